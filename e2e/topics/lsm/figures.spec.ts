@@ -81,6 +81,7 @@ test('a bet starts the race, and a load of one’s own is given to all eight sto
   await figure.root.getByRole('button', { name: 'Bet that universal' }).click();
   await expect(figure.root.getByText('your bet')).toBeVisible();
   await expect(figure.caption).toContainText('182 MB at most', { timeout: 15_000 });
+  await figure.openSettings();
   await figure.root.getByLabel('Records of').selectOption('1,000 bytes');
   await figure.root.getByLabel('Disk', { exact: true }).selectOption('a disk 40 times slower');
   const lines = Array.from({ length: 3000 }, (_, i) => `put,user${(i * 48_271) % 500},900`);
@@ -106,6 +107,7 @@ test('a bet starts the race, and a load of one’s own is given to all eight sto
 
 test('a load of one’s own is given to the incremental and unified strategies', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/lsm/race/?f=1');
+  await figure.openSettings();
   const lines = Array.from({ length: 3000 }, (_, i) => `put,user${(i * 48_271) % 500},900`);
   await figure.root.getByLabel('Open your operations').setInputFiles({
     name: 'mine.csv',
@@ -130,7 +132,8 @@ test('the article’s bill starts at zero, ends with the average, and takes one 
   await bill.press('End');
   await expect(sums).toHaveText(['6 KB', '6.0 KB']);
   await bill.getByRole('button', { name: 'Add a level' }).click();
-  await bill.getByRole('button', { name: 'Skip' }).click();
+  await expect(bill).toHaveClass(/mid-story/);
+  await new FigureView(page, 'bill').skipStory();
   await expect(sums).toHaveText(['12 KB', '11.7 KB']);
   await expect(bill.locator('.picture .line')).toHaveCount(12);
 });
@@ -175,7 +178,7 @@ test('a pasted log is analysed for write stalls, until the text changes', async 
 
 test('the panel is that of the picture, also where a figure has two kinds', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/lsm/tombstones/?f=38');
-  const panel = figure.root.locator('> .panel').last();
+  const panel = figure.root.locator('.state');
   await expect(panel).toContainText('write amp');
   for (let i = 0; i < 2; i++) await figure.press('Step');
   await expect(panel).toContainText('Each cursor stands at its first entry');

@@ -149,7 +149,7 @@ function followKey(key: number): void {
   {/each}
 {/snippet}
 
-<Stage height={HEIGHT}>
+<Stage height={HEIGHT} panelPlace="below" panel={controller && keyPicker}>
   {#snippet picture()}
     {@render slip(RECEIPT_LEFT, 1, 'Your bill', String(entryWrites.length))}
     {#if kind === 'average'}{@render average()}{:else}{@render tree()}{/if}
@@ -203,19 +203,18 @@ function followKey(key: number): void {
       </div>
     {/if}
   {/snippet}
-  {#snippet panel()}
-    {#if controller}
-      <Slider
-        label="Follow another key"
-        min={0}
-        max={config.keys - 1}
-        value={config.key}
-        format={String}
-        onchange={followKey}
-      />
-    {/if}
-  {/snippet}
 </Stage>
+
+{#snippet keyPicker()}
+  <Slider
+    label="Follow another key"
+    min={0}
+    max={config.keys - 1}
+    value={config.key}
+    format={String}
+    onchange={followKey}
+  />
+{/snippet}
 
 <style>
 .entry {

@@ -145,7 +145,6 @@ form {
   flex-wrap: wrap;
   gap: 6px 8px;
   align-items: center;
-  margin-bottom: 12px;
 }
 strong {
   flex-basis: 100%;

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -30,7 +31,12 @@ const laneY = (i: number) =>
 const MIN_LABELLED_WIDTH = 0.075;
 </script>
 
-<Stage height={lanesTop + LANES_HEIGHT_PX} hasLaneNames>
+<Stage
+  height={lanesTop + LANES_HEIGHT_PX}
+  hasLaneNames
+  panelWidth={340}
+  panelHeight={{ narrow: 214 }}
+>
   {#snippet picture()}
     {#each view.scores as bar, i (bar.level)}
       {@const y = 16 + i * BAR_STEP_PX}
@@ -109,7 +115,7 @@ const MIN_LABELLED_WIDTH = 0.075;
         {#if lane.level !== 0 && file.to - file.from > MIN_LABELLED_WIDTH}
           <text
             data-shared-id="number-{file.number}"
-            class="number detail {file.role}"
+            class="number {file.role}"
             x={toPercent(file.from)}
             dx="5"
             y={fileY + 17}
@@ -139,6 +145,14 @@ const MIN_LABELLED_WIDTH = 0.075;
     <ol>
       {#each view.rules as { name, text } (name)}<li><strong>{name}.</strong> {text}</li>{/each}
     </ol>
+  {/snippet}
+  {#snippet legend()}
+    <Legend
+      colours={[
+        ['active', 'picked for compaction'],
+        ['calm', 'not picked'],
+      ]}
+    />
   {/snippet}
 </Stage>
 
@@ -194,19 +208,18 @@ const MIN_LABELLED_WIDTH = 0.075;
 }
 ol {
   display: grid;
-  grid-template-columns: 1fr 1fr;
-  gap: 6px 40px;
+  gap: 2px;
   margin: 0;
   padding-left: 1.2em;
+}
+li {
+  margin: 0;
 }
 @container (max-width: 559px) {
   .what,
   .number,
   .measure {
     display: none;
-  }
-  ol {
-    grid-template-columns: 1fr;
   }
 }
 </style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -59,7 +60,7 @@ function rebuild(bits: number) {
 }
 </script>
 
-<Stage height={TOP + filterState.filters.length * STEP - 8} hasLaneNames>
+<Stage height={TOP + filterState.filters.length * STEP - 8} hasLaneNames panelPlace="below">
   {#snippet picture()}
     <text class="key" x="0" y="16">{key}?</text>
     {#each filterState.filters as filter, i (i)}
@@ -127,6 +128,16 @@ function rebuild(bits: number) {
         </button>{/if}
     </div>
   {/snippet}
+  {#snippet legend()}
+    <Legend
+      colours={[
+        ['calm', 'set bit'],
+        ['well', 'unset bit'],
+        ['ink', 'probed and set'],
+        ['danger', 'probed and unset'],
+      ]}
+    />
+  {/snippet}
 </Stage>
 
 <style>
@@ -159,6 +170,7 @@ function rebuild(bits: number) {
   flex-wrap: wrap;
   gap: 6px 12px;
   align-items: center;
+  justify-content: space-between;
 }
 .dial p {
   margin: 0;

@@ -100,7 +100,12 @@ function formatLevelFill(level: number): string {
   {/if}
 {/snippet}
 
-<Stage height={getLaneY(LEVELS.length) - 8} hasLaneNames>
+<Stage
+  height={getLaneY(LEVELS.length) - 8}
+  hasLaneNames
+  panelPlace="below"
+  panel={controller && remedies}
+>
   {#snippet picture()}
     <text class="lane" x="-12" y="24" text-anchor="end">on disk</text>
     {#if growthState.round === 0}
@@ -181,49 +186,53 @@ function formatLevelFill(level: number): string {
       </div>
     {/if}
   {/snippet}
-  {#snippet panel()}
-    {#if controller && growthState.round > 0}
-      <div class="remedies">
-        <strong>What helps?</strong>
-        <Slider
-          label="Delete after every"
-          min={100}
-          max={1000}
-          step={100}
-          value={growthState.growth.records}
-          format={(records) => `${formatInteger(records)} records`}
-          onchange={(records) => rerun(records, memtable)}
-        />
-        <button
-          type="button"
-          class="button"
-          onclick={() =>
-            rerun(
-              growthState.growth.records,
-              memtable === SMALL_MEMTABLE_MB ? LARGE_MEMTABLE_MB : SMALL_MEMTABLE_MB,
-            )}
-        >
-          A memtable of {memtable === SMALL_MEMTABLE_MB ? LARGE_MEMTABLE_MB : SMALL_MEMTABLE_MB} MB
-        </button>
-        <button
-          type="button"
-          class="button"
-          disabled={growthState.round === growthState.lastFullCompactionRound}
-          onclick={() => controller.act({ type: 'merge-all' })}
-        >
-          Merge everything by hand
-        </button>
-      </div>
-    {/if}
+  {#snippet legend()}
     <Legend
-      colours={[
-        ['calm', 'a file with records, most of them deleted'],
-        ['danger', `a file of deletes alone${controller ? '; touch one' : ''}`],
-        ...(selectedFile ? [['active', 'what it would erase'] as const] : []),
-      ]}
+      colours={growthState.round === 0
+        ? [
+            ['calm', 'record that is deleted'],
+            ['active', 'record that is kept'],
+          ]
+        : [
+            ['calm', 'file of records'],
+            ['danger', `file of deletes${controller ? '; press one' : ''}`],
+            ...(selectedFile ? [['active', 'what it would erase'] as const] : []),
+          ]}
     />
   {/snippet}
 </Stage>
+
+{#snippet remedies()}
+  <div class="remedies">
+    <Slider
+      label="Delete after every"
+      min={100}
+      max={1000}
+      step={100}
+      value={growthState.growth.records}
+      format={(records) => `${formatInteger(records)} records`}
+      onchange={(records) => rerun(records, memtable)}
+    />
+    <button
+      type="button"
+      onclick={() =>
+        rerun(
+          growthState.growth.records,
+          memtable === SMALL_MEMTABLE_MB ? LARGE_MEMTABLE_MB : SMALL_MEMTABLE_MB,
+        )}
+    >
+      A memtable of {memtable === SMALL_MEMTABLE_MB ? LARGE_MEMTABLE_MB : SMALL_MEMTABLE_MB} MB
+    </button>
+    <button
+      type="button"
+      disabled={growthState.round === 0 ||
+        growthState.round === growthState.lastFullCompactionRound}
+      onclick={() => controller?.act({ type: 'merge-all' })}
+    >
+      Merge everything by hand
+    </button>
+  </div>
+{/snippet}
 
 <style>
 .remedies {
@@ -231,7 +240,6 @@ function formatLevelFill(level: number): string {
   flex-wrap: wrap;
   gap: 8px 14px;
   align-items: center;
-  margin-bottom: 12px;
 }
 .sum {
   font: 800 34px var(--display);

@@ -1,6 +1,7 @@
 <script lang="ts">
 import Block from '#drawing/Block.svelte';
 import Legend from '#drawing/Legend.svelte';
+import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Sparkline from '#drawing/Sparkline.svelte';
@@ -13,13 +14,15 @@ import {
   type MapFile,
   type MapView,
   MIN_FILE_WIDTH,
+  PANEL_HEIGHT,
 } from './map-view.ts';
 
 interface Props {
   view: MapView;
   extent: MapExtent;
   /** Tones to list in the legend. */
-  legend?: readonly (keyof typeof LEGEND)[];
+  tones?: readonly (keyof typeof LEGEND)[];
+  panelPlace?: StageParts['panelPlace'];
 }
 const LEGEND = {
   active: 'merging now',
@@ -27,7 +30,7 @@ const LEGEND = {
   fresh: 'being written',
   danger: 'tombstone',
 } as const;
-const { view, extent, legend = ['active', 'calm', 'fresh', 'danger'] }: Props = $props();
+const { view, extent, tones = ['active', 'calm', 'fresh', 'danger'], panelPlace }: Props = $props();
 
 const layout = $derived(layOutLanes(extent));
 /** A file never vanishes, and leaves its neighbour a gap. */
@@ -62,7 +65,7 @@ const isNumberCovered = (file: MapFile) =>
 {#snippet drawLabels(file: MapFile, at: Lane)}
   {#if at.height >= 11 && file.to - file.from > MIN_LABELLED_WIDTH && !isNumberCovered(file)}
     <text
-      class="number detail {file.tone}"
+      class="number {file.tone}"
       data-shared-id="number-{file.number}"
       x={toPercent(file.from)}
       dx="5"
@@ -85,12 +88,12 @@ const isNumberCovered = (file: MapFile) =>
     </SharedElement>
   {:else if file.keyMarker != null}
     <SharedElement name="spot-{file.number}" x={toPercent(file.keyMarker)} y={middle(at)}>
-      <path class="spot detail" d="M0-6.500 6 0 0 6.500-6 0z" />
+      <path class="spot" d="M0-6.500 6 0 0 6.500-6 0z" />
     </SharedElement>
   {/if}
 {/snippet}
 
-<Stage height={layout.height} hasLaneNames>
+<Stage height={layout.height} hasLaneNames {panelPlace} panelWidth={250} panelHeight={PANEL_HEIGHT}>
   {#snippet picture()}
     {#each layout.memory as at, i (i)}
       {@render name(i === 0 ? 'memtable' : 'immutable', view.memory[i]?.note ?? 'none', at)}
@@ -129,14 +132,14 @@ const isNumberCovered = (file: MapFile) =>
     {/each}
     {#if view.key}
       <line
-        class="followed detail"
+        class="followed"
         x1={toPercent(view.key.at)}
         x2={toPercent(view.key.at)}
         y1="0"
         y2={layout.axisY + 14}
       />
       <text
-        class="key detail"
+        class="key"
         x={toPercent(view.key.at)}
         y={layout.axisY + 28}
         text-anchor={view.key.at < 0.08 ? 'start' : view.key.at > 0.92 ? 'end' : 'middle'}
@@ -196,7 +199,7 @@ const isNumberCovered = (file: MapFile) =>
       {/each}
       {#if view.merge.progress < 0.7}
         <text
-          class="annotation detail"
+          class="annotation"
           data-shared-id="merged"
           x={toPercent(view.merge.progress)}
           dx="10"
@@ -224,8 +227,8 @@ const isNumberCovered = (file: MapFile) =>
       {/each}
       {#if view.next}<p class="next"><span>{view.next.title}</span> {view.next.text}</p>{/if}
     </div>
-    <Legend colours={legend.map((tone) => [tone, LEGEND[tone]])} />
   {/snippet}
+  {#snippet legend()}<Legend colours={tones.map((tone) => [tone, LEGEND[tone]])} />{/snippet}
 </Stage>
 
 <style>
@@ -297,15 +300,25 @@ const isNumberCovered = (file: MapFile) =>
 .gauges {
   display: grid;
   grid-template-columns: repeat(3, 1fr);
-  gap: 12px 30px;
-  margin-bottom: 12px;
+  gap: 6px 16px;
 }
 .next {
   grid-column: 1 / -1;
+  margin: 0;
+}
+@container (max-width: 259px) {
+  .gauges {
+    grid-template-columns: 1fr;
+  }
+}
+@container (260px <= width < 560px) {
+  .gauges :global(strong) {
+    width: 100%;
+  }
 }
 @container (min-width: 760px) {
   .gauges {
-    grid-template-columns: repeat(3, 1fr) 1.6fr;
+    grid-template-columns: repeat(3, 1fr) 2.6fr;
   }
   .next {
     grid-column: auto;

@@ -1,12 +1,14 @@
 <script lang="ts">
 import Facts from '#drawing/Facts.svelte';
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import type { simEngine } from '../engine/sim/engine.ts';
 import KeyMap from './KeyMap.svelte';
-import { layOutLanes } from './map-view.ts';
+import { layOutLanes, PANEL_HEIGHT } from './map-view.ts';
 import { buildMergeView } from './merge-view.ts';
 import { buildSimView, getSimExtent } from './sim-view.ts';
 
@@ -22,7 +24,7 @@ const MAX_LABELLED_SLOTS = 34;
 /** Digits that fit side by side in a row of a slide; more are condensed. */
 const MAX_DIGITS_PER_ROW = 60;
 /** Height of all but the distances between rows: top, gap before the output, last row and axis. */
-const FIXED_HEIGHT_PX = TOP + 8 + CELL_HEIGHT_PX + 50;
+const FIXED_HEIGHT_PX = TOP + 8 + CELL_HEIGHT_PX + 28;
 const mapHeight = $derived(layOutLanes(getSimExtent(frames)).height);
 /** Distance between rows. A few rows spread over the key map's height. */
 const step = $derived.by(() => {
@@ -39,13 +41,13 @@ const bottom = $derived(view ? rowY(view.rows.length - 1) + CELL_HEIGHT_PX : 0);
 /** Every nth key is labelled, so that labels do not overlap. */
 const labelInterval = $derived([1, 2, 5, 10, 20, 50].find((n) => n * unit >= 0.045) ?? 100);
 /** As high as the key map that it takes turns with, so that nothing below it moves. */
-const height = $derived(Math.max(bottom + 50, mapHeight));
+const height = $derived(Math.max(bottom + 28, mapHeight));
 const hasSnapshot = $derived(view?.rows.some((row) => row.cells.some((cell) => cell.isInSnapshot)));
 const id = $props.id();
 </script>
 
 {#if view}
-  <Stage {height} hasLaneNames>
+  <Stage {height} hasLaneNames panelPlace="below" panelHeight={PANEL_HEIGHT}>
     {#snippet picture()}
       <pattern
         {id}
@@ -105,7 +107,6 @@ const id = $props.id();
                   height="2.500"
                 />{/if}
               {#if view.slots < MAX_LABELLED_SLOTS}<text
-                  class="detail"
                   class:long={String(cell.seq).length * view.slots > MAX_DIGITS_PER_ROW}
                   x={toPercent(unit * 0.465)}
                   y="16.500"
@@ -145,11 +146,7 @@ const id = $props.id();
           </text>
         {/if}
       {/each}
-      <text class="legend" x="-12" y={bottom + 22} text-anchor="end">key</text>
-      <text class="legend" x="100%" y={bottom + 43} text-anchor="end">
-        <tspan class="tombstone">red: a tombstone</tspan>
-        {#if hasSnapshot}<tspan class="snapshot" dx="10">thick frame: in the snapshot</tspan>{/if}
-      </text>
+      <text class="small" x="-12" y={bottom + 22} text-anchor="end">key</text>
     {/snippet}
     {#snippet panel()}
       <div class="verdict">
@@ -160,9 +157,25 @@ const id = $props.id();
         <Facts facts={view.tallies} />
       </div>
     {/snippet}
+    {#snippet legend()}
+      <Legend
+        colours={[
+          ['active', 'compared now'],
+          ['fresh', 'kept'],
+          ['danger', 'tombstone'],
+        ]}
+      >
+        {#if hasSnapshot}
+          <LegendItem meaning="in the snapshot">
+            <rect class="in-snapshot" x="-7" y="-6" width="14" height="12" rx="2" />
+          </LegendItem>
+        {/if}
+        <li>number: sequence number</li>
+      </Legend>
+    {/snippet}
   </Stage>
 {:else}
-  <KeyMap view={buildSimView(frame, frames)} extent={getSimExtent(frames)} />
+  <KeyMap view={buildSimView(frame, frames)} extent={getSimExtent(frames)} panelPlace="below" />
 {/if}
 
 <style>
@@ -223,26 +236,24 @@ const id = $props.id();
   stroke: var(--ink);
   stroke-width: 2.5;
 }
-.legend {
-  font-size: 13px;
-  fill: var(--soft);
-}
-.tombstone {
-  fill: var(--danger-ink);
-}
-.snapshot {
-  fill: var(--ink);
-  font-weight: 700;
-}
 .cursor {
   fill: var(--accent);
 }
 .verdict {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 6px 40px;
-  justify-content: space-between;
-  min-height: 44px;
+  display: grid;
+  gap: 0 40px;
+}
+.verdict :global(dl) {
+  display: grid;
+  grid-template-columns: auto auto;
+  align-content: start;
+  gap: 0 16px;
+  margin-bottom: 0;
+}
+@container (min-width: 760px) {
+  .verdict {
+    grid-template-columns: 1fr 340px;
+  }
 }
 .bad strong {
   color: var(--danger-ink);

@@ -26,6 +26,8 @@ let bet = $state<number | null>(null);
 const TOP = 24;
 const STEP = $derived(Math.min(60, Math.floor((338 - TOP) / lanes.length)));
 const HEIGHT = $derived(STEP - 14);
+/** A longer table has no room for explanations. */
+const MAX_EXPLAINED_STORES = 5;
 const FILES_WIDTH_FRACTION = 0.2;
 const ceiling = $derived(
   1.1 * Math.max(...raceState.race.lanes.map(({ counters }) => counters.peakBytes)),
@@ -54,7 +56,12 @@ function betOn(lane: number): void {
 }
 </script>
 
-<Stage height={TOP + lanes.length * STEP} hasLaneNames>
+<Stage
+  height={TOP + lanes.length * STEP}
+  hasLaneNames
+  panelWidth={350}
+  settings={controller && workload}
+>
   {#snippet picture()}
     {#if started}
       <text class="small wide" y="12">files, newest on top</text>
@@ -196,14 +203,12 @@ function betOn(lane: number): void {
     {/if}
   {/snippet}
   {#snippet panel()}
-    {#if controller}<CustomRaceForm {controller} />{/if}
-    {#if raceState.userBytes === raceState.race.bytes}<p>{summarizeWinners(lanes)}</p>{/if}
     <table>
       <thead>
         <tr>
           <th scope="col">Store</th><th scope="col">Largest merge</th><th scope="col">
             Writes waited
-          </th><th scope="col">Files per lookup</th><th scope="col">What it does</th>
+          </th><th scope="col">Files per lookup</th>
         </tr>
       </thead>
       <tbody>
@@ -220,13 +225,22 @@ function betOn(lane: number): void {
             </td>
             <td>{formatStalls(lane.stalls)}</td>
             <td>{STORE_DESCRIPTIONS[lane.store].countFilesPerLookup(lane)}</td>
-            <td>{STORE_DESCRIPTIONS[lane.store].explanation}</td>
           </tr>
+          {#if lanes.length <= MAX_EXPLAINED_STORES}
+            <tr>
+              <td class="explanation" colspan="4">{STORE_DESCRIPTIONS[lane.store].explanation}</td>
+            </tr>
+          {/if}
         {/each}
       </tbody>
     </table>
+    <p>
+      {#if raceState.userBytes === raceState.race.bytes}{summarizeWinners(lanes)}{/if}
+    </p>
   {/snippet}
 </Stage>
+
+{#snippet workload()}<CustomRaceForm controller={controller!} />{/snippet}
 
 <style>
 symbol {
@@ -284,24 +298,46 @@ symbol {
   fill: var(--fresh);
 }
 p {
-  margin: 0 0 12px;
+  min-height: 2lh;
+  margin: 4px 0 0;
+  font-size: 13px;
   font-weight: 700;
 }
 table {
-  width: 100%;
-  font-size: 14px;
-  border-collapse: collapse;
+  margin: 0;
+  table-layout: fixed;
 }
 th,
 td {
-  padding: 2px 14px 2px 0;
-  line-height: 24px;
-  text-align: left;
-  vertical-align: top;
+  padding: 0;
+  white-space: nowrap;
 }
 thead th {
+  padding-right: 14px;
   font-weight: 400;
+  line-height: 1.15;
+  white-space: normal;
+}
+thead th:first-child {
+  width: 29%;
+}
+thead th:last-child {
+  width: 18%;
+  padding-right: 0;
+}
+tbody th {
+  border-top: 1px solid var(--rule);
+  font-weight: 700;
+  line-height: 24px;
+  color: var(--ink);
+}
+.explanation {
+  padding-bottom: 3px;
+  border: 0;
+  font-size: 13px;
+  line-height: 1.15;
   color: var(--soft);
+  white-space: normal;
 }
 td button {
   min-height: 24px;
@@ -326,10 +362,6 @@ td button {
   }
   .narrow {
     display: inline;
-  }
-  td:last-child,
-  th:last-child {
-    display: none;
   }
 }
 /* A slide is laid out wide enough for a gap between the two columns of numbers. */

@@ -1,9 +1,8 @@
 <script lang="ts">
-import { onDestroy, type Snippet } from 'svelte';
 import { formatInteger } from '#core/format.ts';
 import { Cancelled } from '#core/slices.ts';
 import { type Connection } from '#core/worker-service.ts';
-import { getPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
+import Panel from '#drawing/Panel.svelte';
 import { Job } from '#player/job.svelte.ts';
 import type { FigureControlsProps } from '#player/stage.ts';
 import { parseTableNumber } from '../engine/real/table-name.ts';
@@ -50,12 +49,6 @@ const hasTables = $derived(
   stores[storeIndex]?.files.some(({ name }) => parseTableNumber(name) !== null) ?? false,
 );
 
-/** The answer stands below the figure's controls, and over the panel that the stage has there. */
-const outlet = getPanelOutlet();
-let stagePanel = $state.raw<Snippet | undefined>();
-let unregisterPanel: (() => void) | undefined;
-onDestroy(() => unregisterPanel?.());
-
 /** Reads a folder and opens the store at index `at`; by default the largest. */
 function openStores(read: () => Promise<readonly StoreFolder[]>, at = 0) {
   const work = async (api: typeof service, report: (progress: ReplayProgress) => void) => {
@@ -75,10 +68,6 @@ function openStores(read: () => Promise<readonly StoreFolder[]>, at = 0) {
     summary = result;
     scan = null;
     latestWindow = appendCurrentFrame(window, result.forecast.next?.files ?? []);
-    if (!unregisterPanel) {
-      stagePanel = outlet.parts.panel;
-      unregisterPanel = outlet.register({ ...outlet.parts, panel: answer });
-    }
     display(latestWindow, latestWindow.steps.length);
     if (hasTables && result.forecast.bytes <= MAX_AUTO_SCAN_BYTES) scanTables();
   });
@@ -136,21 +125,6 @@ function ondrop(event: DragEvent) {
   openStores(async () => findStores(await readDroppedEntries(entries)));
 }
 </script>
-
-{#snippet answer()}
-  {#if summary}
-    <StoreReport
-      forecast={summary.forecast}
-      {scan}
-      progress={isScanning && job.busy ? progress.fraction : null}
-      onscan={hasTables ? scanTables : undefined}
-      oncancel={() => job.cancel()}
-      onplay={playFullCompaction}
-    />
-    <StoreHistory store={summary} first={visibleWindow?.before.index ?? 0} {show} />
-  {/if}
-  {@render stagePanel?.()}
-{/snippet}
 
 <div
   class="figure-controls"
@@ -223,8 +197,26 @@ function ondrop(event: DragEvent) {
     {/each}
   {/if}
 </div>
+{#if summary}
+  <div class="report">
+    <Panel>
+      <StoreReport
+        forecast={summary.forecast}
+        {scan}
+        progress={isScanning && job.busy ? progress.fraction : null}
+        onscan={hasTables ? scanTables : undefined}
+        oncancel={() => job.cancel()}
+        onplay={playFullCompaction}
+      />
+      <StoreHistory store={summary} first={visibleWindow?.before.index ?? 0} {show} />
+    </Panel>
+  </div>
+{/if}
 
 <style>
+.report {
+  padding: 0 var(--inset) 12px;
+}
 .over {
   background: var(--accent-wash);
   box-shadow: inset 0 0 0 2px var(--accent);
@@ -244,19 +236,12 @@ code {
   background: var(--card);
   font: 600 15px var(--mono);
 }
-.opened {
-  padding-inline: 30px;
-  border: 0;
-}
 p.finding {
   font: 800 28px/1.15 var(--display);
   letter-spacing: -0.03em;
   text-wrap: balance;
 }
 @container (max-width: 600px) {
-  .opened {
-    padding-inline: 18px;
-  }
   .opened :is(.lesser, .hint) {
     display: none;
   }

@@ -11,7 +11,7 @@ const view = $derived(buildReplayView(frame, frames));
 <KeyMap
   {view}
   extent={getReplayExtent(frames)}
-  legend={[
+  tones={[
     'active',
     'calm',
     'fresh',

@@ -19,7 +19,7 @@ const stall = $derived(getCurrentStall(state));
 const causes = $derived(countStallsByCause(timeline));
 
 /** Overview of the whole LOG, in pixels. It fills the figure until lanes appear below it. */
-const OVERVIEW = { y: 22, height: 34, fullHeight: 200 };
+const OVERVIEW = { y: 22, height: 34, fullHeight: 196 };
 const LANES = { top: 104, step: 46, height: 26 };
 /** Lanes are of the time around the wait, or of the whole LOG where no write waited. */
 const hasLanes = $derived(stall !== undefined || timeline.waits.length === 0);
@@ -60,7 +60,12 @@ function layOutSpans(spans: readonly Span[]) {
 }
 </script>
 
-<Stage height={LANES.top + lanes.length * LANES.step} hasLaneNames>
+<Stage
+  height={LANES.top + lanes.length * LANES.step - 16}
+  hasLaneNames
+  panelPlace="below"
+  panel={causes.length > 0 ? advice : undefined}
+>
   {#snippet picture()}
     <text class="lane" x="-12" y={OVERVIEW.y + OVERVIEW.height / 2 + 5} text-anchor="end">
       all waits
@@ -108,22 +113,23 @@ function layOutSpans(spans: readonly Span[]) {
       {/each}
     {/if}
   {/snippet}
-  {#snippet panel()}
-    {#each causes as [cause, count] (cause)}
-      <p>
-        <strong>
-          {count}
-          {count === 1 ? 'wait' : 'waits'} for {cause === 'memtable'
-            ? 'a full memtable'
-            : cause === 'level 0'
-              ? 'level 0'
-              : 'merges that are behind'}{scenario.hasCustomConfig ? '' : ' in this sample'}.
-        </strong>
-        {STALL_ADVICE[timeline.maker][cause][0]}
-      </p>
-    {/each}
-  {/snippet}
 </Stage>
+
+{#snippet advice()}
+  {#each causes as [cause, count] (cause)}
+    <p>
+      <strong>
+        {count}
+        {count === 1 ? 'wait' : 'waits'} for {cause === 'memtable'
+          ? 'a full memtable'
+          : cause === 'level 0'
+            ? 'level 0'
+            : 'merges that are behind'}{scenario.hasCustomConfig ? '' : ' in this sample'}.
+      </strong>
+      {STALL_ADVICE[timeline.maker][cause][0]}
+    </p>
+  {/each}
+{/snippet}
 
 <style>
 .danger {
@@ -139,8 +145,5 @@ function layOutSpans(spans: readonly Span[]) {
   fill: none;
   stroke: var(--accent);
   stroke-width: 2;
-}
-p {
-  margin: 0 0 8px;
 }
 </style>

@@ -31,10 +31,8 @@ const extent = $derived.by(() => {
 /** Keeps the cells of a short lane from growing too wide. */
 const MIN_CELLS = 10;
 const CELL_HEIGHT_PX = 30;
-/** Games have no legend. */
-const legendHeight = $derived(moves ? 0 : 18);
 /** Distance between lanes in pixels, reduced so that the figure's height stays bounded. */
-const step = $derived(Math.min(46, Math.floor((334 - legendHeight) / extent.lanes)));
+const step = $derived(Math.min(46, Math.floor((moves ? 334 : 316) / extent.lanes)));
 const height = $derived(Math.min(CELL_HEIGHT_PX, step - 6));
 /** Narrow cells have their sequence number underneath, if the lanes leave room for it. */
 const hasRoomBelow = $derived(!moves && step - height >= 12);
@@ -80,7 +78,25 @@ const SOURCE_LANE: Readonly<Record<string, string>> = {
     </text>{/if}
 {/snippet}
 
-<Stage height={extent.lanes * step + legendHeight} hasLaneNames>
+{#snippet legend()}
+  <Legend
+    colours={[
+      ['active', 'touched now'],
+      ['danger', 'delete'],
+    ]}
+  >
+    <li><b>bold</b> key</li>
+    <li><small>small</small> sequence number</li>
+  </Legend>
+{/snippet}
+
+<Stage
+  height={extent.lanes * step}
+  hasLaneNames
+  panelPlace="below"
+  isPanelBrief
+  legend={moves ? undefined : legend}
+>
   {#snippet picture()}
     {#each view.lanes as lane, i (lane.id)}
       {@const y = i * step}
@@ -117,12 +133,6 @@ const SOURCE_LANE: Readonly<Record<string, string>> = {
         </SharedElement>
       {/if}
     {/each}
-    {#if !moves}
-      <text class="legend" x="100%" y={extent.lanes * step + 12} text-anchor="end">
-        bold: key <tspan dx="8">small: sequence number</tspan>
-        <tspan class="delete" dx="8">red: a delete</tspan>
-      </text>
-    {/if}
     {#if view.isCrashed}
       <text class="lost" x="50%" y={step + height / 2 + 5} text-anchor="middle">
         lost in the crash; the log is still there
@@ -131,8 +141,7 @@ const SOURCE_LANE: Readonly<Record<string, string>> = {
   {/snippet}
   {#snippet panel()}
     {#if moves}{@render moves()}{:else}
-      <Facts facts={view.facts} />
-      <Legend colours={[['active', 'touched now']]} />
+      <div class="facts"><Facts facts={view.facts} /></div>
     {/if}
   {/snippet}
 </Stage>
@@ -172,13 +181,6 @@ const SOURCE_LANE: Readonly<Record<string, string>> = {
 .seq-below {
   display: none;
 }
-.legend {
-  font-size: 13px;
-  fill: var(--soft);
-}
-.delete {
-  fill: var(--danger-ink);
-}
 .touched text,
 .found text {
   fill: var(--on-active);
@@ -201,7 +203,18 @@ const SOURCE_LANE: Readonly<Record<string, string>> = {
   fill: var(--danger-ink);
   font-weight: 700;
 }
+small {
+  font: 12px var(--mono);
+}
+.facts :global(dl) {
+  margin: 0;
+}
 @container (max-width: 559px) {
+  .facts :global(dl) {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: 0 8px;
+  }
   .note,
   .seq {
     display: none;

@@ -167,3 +167,6 @@ export function sampleSeries<F>(
   }
   return series;
 }
+
+/** Panel height that the key map and the merge view reserve, since they take turns in a figure. */
+export const PANEL_HEIGHT = { wide: 92, narrow: 144 } as const;

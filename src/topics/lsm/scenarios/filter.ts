@@ -41,6 +41,7 @@ export const filterScenario: AnyScenario = defineScenario(filterEngine, {
   config,
   course: filterCourse,
   maxFrames: 60,
+  phases: { 'present key': 0, 'absent key': 6 },
   labels: {
     'first-no': ({ state }) => state.probeResults.length === 1,
     found: ({ state }) => state.probeResults.at(-1) === 'found',

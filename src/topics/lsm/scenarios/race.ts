@@ -18,6 +18,7 @@ const createRaceScenario = (options: ScenarioOptions): AnyScenario =>
   defineScenario(raceEngine, {
     course: raceCourse,
     maxFrames: 200,
+    phases: { writes: 0 },
     labels: {
       // The moment of the largest disk that any of them needs.
       'most-disk': ({ state }) => {

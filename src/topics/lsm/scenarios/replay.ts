@@ -37,6 +37,7 @@ export const sampleReplayScenario = defineScenario(windowEngine, {
       'A real LevelDB is about to merge. Would the simulator behind these figures pick the same files?',
     buttonLabel: 'Compare them',
   },
+  phases: { 'flushes and compactions': 0 },
   labels: {
     ...outcomeLabels,
     'first-wide': (frame) => (frame.state.taken?.files.flat().length ?? 0) >= 10,

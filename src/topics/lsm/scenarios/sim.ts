@@ -139,6 +139,7 @@ export const simScenarios: readonly AnyScenario[] = [
       'Random overwrites over the whole key space: every level 0 compaction meets all of level 1.',
     config: { ...UNIFORM_OVERWRITES.config, trackedKey: TRACKED_ENTRY.key },
     questions: { 'next-file': nextFileQuestion },
+    phases: { 'L0→L1': 0, 'L1→L2': 'level-1-pick', 'L1→L2 again': 'level-1-turn' },
     labels: {
       'key-put': ({ state }) => state.memtable.entries.some(isTracked),
       'key-flushed': ({ events }) =>
@@ -191,6 +192,7 @@ export const simScenarios: readonly AnyScenario[] = [
     id: 'crash',
     title: 'The write-ahead log: a crash before the answer',
     summary: 'The store dies with a write logged and not yet acknowledged, and recovers.',
+    phases: { writes: 0, flush: 'rotated', crash: 'crashed' },
     labels: {
       'first-logged': hasEvent('logged'),
       'first-ack': hasEvent('acknowledged'),
@@ -213,6 +215,7 @@ export const simScenarios: readonly AnyScenario[] = [
     id: 'lookups',
     title: 'Reads through level 0',
     summary: 'A get looks into every level 0 file that covers its key, then into one file a level.',
+    phases: { writes: 0, 'level 0 fills': 'one-file', compacted: 'level-0-merged' },
     labels: {
       'one-file': readsKey(50, 4),
       'two-files': readsKey(50, 5),
@@ -233,6 +236,7 @@ export const simScenarios: readonly AnyScenario[] = [
     id: 'one-compaction',
     title: 'One compaction, entry by entry',
     summary: 'Every entry of one merge: which version is kept, which is dropped, and why.',
+    phases: { writes: 0, compaction: 'picked', installed: 'installed' },
     labels: {
       picked: hasEvent('picked'),
       'first-dropped': (frame) =>
@@ -259,6 +263,7 @@ export const simScenarios: readonly AnyScenario[] = [
     id: 'tombstones',
     title: 'Deletes under a snapshot',
     summary: 'A snapshot holds old versions back; once it is released, the next merge drops them.',
+    phases: { snapshot: 'snapshot', compaction: 'picked', released: 'released' },
     labels: {
       snapshot: hasEvent('snapshot-taken'),
       picked: hasEvent('picked'),

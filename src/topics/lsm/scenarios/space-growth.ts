@@ -18,6 +18,7 @@ const createGrowthScenario = (options: ScenarioOptions): AnyScenario =>
   defineScenario(spaceGrowthEngine, {
     course: spaceGrowthCourse,
     maxFrames: 60,
+    phases: { 'rounds of writes and deletes': 0 },
     labels: {
       'first-merge': ({ events }) => events.some(({ kind }) => kind === 'merge'),
       end: ({ state }) => state.round === state.growth.rounds.length,

@@ -42,6 +42,7 @@ export const stallScenario: AnyScenario = defineScenario(stallEngine, {
   course: ({ selectedStalls, position }) =>
     position < selectedStalls.length ? { type: 'next' } : null,
   maxFrames: 200,
+  phases: { 'write stalls': 0 },
   labels: {
     'during-a-merge': ({ state }) => {
       const wait = state.selectedStalls[state.position - 1];

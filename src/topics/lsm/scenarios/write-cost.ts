@@ -67,6 +67,7 @@ const billScenario: AnyScenario = createBillScenario({
   summary: 'One kilobyte from its put to its end, with a line for each time that it is written.',
   config: { keys: 500, key: TRACKED_KEY },
   seed: 172,
+  phases: { log: 0, flush: 'flushed', compactions: 'in-level-1', average: 'dropped' },
   labels: {
     logged: isStep('log'),
     flushed: isStep('flush'),
