@@ -11,6 +11,7 @@ test('every position of three machines is checked, without a long task on the pa
   page,
 }) => {
   const figure = await FigureView.open(page, '/embed/raft/own-term-first/refused/');
+  await figure.openSettings();
   await expectNoLongTask(page, async () => {
     await figure.press(CHECK);
     await expect(verdict(figure)).toContainText(
@@ -30,6 +31,7 @@ test('with a rule off the shortest loss is there to step, and a link holds it', 
 }) => {
   const figure = await FigureView.open(page, '/embed/raft/is-it-safe/gone/');
   await figure.press('Compare');
+  await figure.openSettings();
   await figure.press(CHECK);
   await expect(verdict(figure)).toContainText('After 18 moves, the fewest', { timeout: 30_000 });
   await expect(figure.root.locator('.opposite')).toHaveCount(0);

@@ -11,7 +11,7 @@ sharedPageTest(
       const topOfEntry = () =>
         root.querySelector('[data-shared-id="entry 1-0-1 1"]')!.getBoundingClientRect().top;
       const before = topOfEntry();
-      root.querySelector<HTMLElement>('.onward button')!.click();
+      root.querySelector<HTMLElement>('footer .action button')!.click();
       while (root.dataset.frame !== '19') await new Promise((done) => setTimeout(done));
       for (const animation of document.getAnimations()) {
         animation.pause();
@@ -35,18 +35,15 @@ sharedPageTest('Compare sets the run with the rule on beside the one without', a
   await expect(opposite).toHaveCount(0);
 });
 
-sharedPageTest(
-  'by keyboard, the one button of a quiet figure plays as far as by mouse',
-  async ({ page }) => {
-    await page.goto('/embed/raft/who-may-lead/');
-    const figure = new FigureView(page);
-    await figure.waitUntilReady();
-    await figure.button('Let A and C ask for votes').press('Enter');
-    await figure.expectMode('playing');
-    await figure.skipStory();
-    await figure.expectFrame(18);
-  },
-);
+sharedPageTest('by keyboard, the story’s button plays as far as by mouse', async ({ page }) => {
+  await page.goto('/embed/raft/who-may-lead/');
+  const figure = new FigureView(page);
+  await figure.waitUntilReady();
+  await figure.button('Let A and C ask for votes').press('Enter');
+  await figure.expectMode('playing');
+  await figure.skipStory();
+  await figure.expectFrame(18);
+});
 
 test('a leader who calls a write saved too early sees it written over, and then keeps it in par', async ({
   page,
@@ -133,7 +130,7 @@ sharedPageTest('the line below the board names a voter only after its vote', asy
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   const figure = await FigureView.open(page, '/embed/raft/is-it-safe/?f=21');
   const shown = await figure.root.evaluate(async (root) => {
-    root.querySelector<HTMLElement>('footer .main')!.click();
+    root.querySelector<HTMLElement>('footer .step')!.click();
     await new Promise((done) => setTimeout(done));
     for (const animation of document.getAnimations()) {
       animation.pause();
@@ -150,8 +147,8 @@ sharedPageTest('a message with many entries is printed to its end', async ({ pag
   const figure = await FigureView.open(page, '/embed/raft/seven-logs/');
   const messages = await figure.root.evaluate(async (root) => {
     const texts: string[] = [];
-    const step = root.querySelector<HTMLElement>('footer .main')!;
-    while (step.textContent === 'Step') {
+    const step = root.querySelector<HTMLElement>('footer .step')!;
+    while (step.ariaDisabled !== 'true') {
       step.click();
       await new Promise((done) => setTimeout(done));
       texts.push(root.querySelector('.panel code')?.textContent ?? '');

@@ -14,18 +14,18 @@ import type { RaftAction, RaftConfig, RaftEvent, RaftState } from '../engine/typ
 import { QUESTIONS } from '../scenarios/question.ts';
 import { createServerViews, HEIGHT, isCompact, MACHINE, WIRE_Y } from './board-view.ts';
 import Entry from './Entry.svelte';
+import EntryLegend from './EntryLegend.svelte';
 import Offers from './Offers.svelte';
 import QuestionPrompt from './QuestionPrompt.svelte';
 import VoteComparison from './VoteComparison.svelte';
 
 /** Machines with their logs as piles, the newest entry on top, and the wire between them. */
 interface Props extends StageProps<PlayableEngine<RaftConfig, State, RaftAction, RaftEvent>> {
-  /** Content below the legend. */
-  panelExtra?: Snippet;
+  settings?: Snippet | undefined;
   /** Returns the action buttons of each server. Default: `listOffers`. */
   getOffers?: (state: State) => readonly (readonly Offer[])[];
 }
-const { frame, frames, scenario, controller, panelExtra, getOffers = listOffers }: Props = $props();
+const { frame, frames, scenario, controller, settings, getOffers = listOffers }: Props = $props();
 const past = $derived(frames.slice(0, frame.index + 1));
 const servers = $derived(createServerViews(past));
 const state = $derived(frame.state);
@@ -49,15 +49,16 @@ const getX = (server: number) => `${left + (100 * server) / servers.length}%`;
 </script>
 
 {#snippet legend()}
-  <p>
-    {#if isInteractive}Press what happens next. A dashed move breaks a rule of Raft, and its answer
-      says which. “What if…” has every move there is, such as half a message.{:else}Below its line a
-      machine keeps its term and its log, with the newest entry on top: a letter, and the term in
-      which it was written. A ring says that {state.config.members
-        ? 'it is saved. ABC are the members from there on, and with a + the old ones have to agree as well'
-        : 'a client was told it is saved'}.{/if}
-  </p>
-  {@render panelExtra?.()}
+  <EntryLegend>
+    {#if state.config.members}
+      <li>
+        <span>
+          <b>ABC</b> the members from this entry on; with <b>+</b> the old ones must agree too
+        </span>
+      </li>
+    {/if}
+    {#if isInteractive}<li>Press the next move. A dashed move breaks a rule.</li>{/if}
+  </EntryLegend>
 {/snippet}
 
 <div
@@ -67,7 +68,7 @@ const getX = (server: number) => `${left + (100 * server) / servers.length}%`;
   style:--shift={50 / servers.length - left}
   style:--left={left}
 >
-  <Stage height={HEIGHT} panel={hasPanelOutlet() ? legend : undefined}>
+  <Stage height={HEIGHT} legend={hasPanelOutlet() ? legend : undefined} {settings}>
     {#snippet picture()}
       <g class="wires">
         <line x1={getX(0)} x2={getX(servers.length - 1)} y1={WIRE_Y} y2={WIRE_Y} />
@@ -85,7 +86,7 @@ const getX = (server: number) => `${left + (100 * server) / servers.length}%`;
               <Machine width={MACHINE.width} {gaze} />
             </g>
             <rect class="slab" x="-43" y={MACHINE.bottom - 14} width="86" height="9" rx="1" />
-            <text class="term detail" y={MACHINE.line + 16} text-anchor="middle">
+            <text class="term" y={MACHINE.line + 16} text-anchor="middle">
               {term > 0 ? `term ${term}` : ''}
             </text>
             {#if trail}<g transform="translate(0 {WIRE_Y})">
@@ -109,7 +110,7 @@ const getX = (server: number) => `${left + (100 * server) / servers.length}%`;
             {#if votes}
               {@const start = getBallotX(server, votes.length)}
               <SharedElement name="ballot {server}" x={start + BALLOT_WIDTH / 2} y={28}>
-                <g class="ballot detail">
+                <g class="ballot">
                   <rect
                     x={3 - BALLOT_WIDTH / 2}
                     y="-13"
@@ -127,7 +128,7 @@ const getX = (server: number) => `${left + (100 * server) / servers.length}%`;
                   x={start + BALLOT_WIDTH + VOTE_WIDTH * (i + 0.5)}
                   y={28}
                 >
-                  <g class="ballot detail">
+                  <g class="ballot">
                     <rect x="-13" y="-13" width="26" height="26" rx="3" />
                     <text y="6" text-anchor="middle">{formatServer(voter)}</text>
                   </g>

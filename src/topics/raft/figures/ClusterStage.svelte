@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
@@ -46,7 +47,7 @@ const getGaze = (at: number): [number, number] => {
   style:--fit={Math.min(1, 3.2 / members.length)}
   style:--wide={Math.min(1, 8 / members.length)}
 >
-  <Stage height={284}>
+  <Stage height={284} panelPlace="below">
     {#snippet picture()}
       {#each members as { leads, learner, answered, term, index, unstarted }, at (at)}
         {@const about = finding?.memberIndexes.includes(at) ? finding : null}
@@ -105,7 +106,10 @@ const getGaze = (at: number): [number, number] => {
       {/each}
     {/snippet}
     {#snippet panel()}
-      {#if finding}<p class="help">{finding.help}</p>{/if}
+      <div class="help">
+        <p class:other={finding}>Step to see each finding, and what to do about it.</p>
+        {#each findings as { id, help } (id)}<p class:other={id !== finding?.id}>{help}</p>{/each}
+      </div>
       {#if findings.length > 1}
         <ol>
           {#each findings as { id, tone, verdict }, i (id)}
@@ -122,7 +126,9 @@ const getGaze = (at: number): [number, number] => {
           {/each}
         </ol>
       {/if}
-      <p class="legend">Below the line stand the term, and the newest entry that is committed.</p>
+    {/snippet}
+    {#snippet legend()}
+      <Legend><li>Index: the newest entry that the member knows to be committed</li></Legend>
     {/snippet}
   </Stage>
 </div>
@@ -168,28 +174,35 @@ const getGaze = (at: number): [number, number] => {
   fill: var(--danger-ink);
 }
 .help {
-  max-width: 76ch;
-  font-size: 17px;
+  display: grid;
+}
+/* All texts share one cell, so that the panel has the height of the longest. */
+.help p {
+  grid-area: 1 / 1;
+  margin: 0;
+}
+.other {
+  visibility: hidden;
 }
 /* The answer to a reader's text has all findings and what to do. */
-:global(:is(.figure:has(.answer), .case)) :is(.help, ol) {
+:global(:is(.figure:has(.answer), .case) .state):has(.help) {
   display: none;
 }
 ol {
   display: grid;
   gap: 4px;
-  margin: 10px 0;
+  margin: 6px 0 0;
   padding: 0;
   list-style: none;
 }
-li {
+ol li {
   display: flex;
   border-left: 5px solid var(--fresh);
 }
-li.watch {
+ol .watch {
   border-color: var(--active-line);
 }
-li.bad {
+ol .bad {
   border-color: var(--danger);
 }
 li button {
@@ -202,9 +215,6 @@ li button {
 }
 li .on {
   font-weight: 700;
-}
-.legend {
-  color: var(--soft);
 }
 @container (max-width: 559px) {
   .cluster {

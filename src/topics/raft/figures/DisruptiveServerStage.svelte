@@ -44,7 +44,12 @@ const PRESS_AREAS = [
 ] as const;
 </script>
 
-<Stage height={300} overlay={controller && presses}>
+<Stage
+  height={296}
+  overlay={controller && presses}
+  panelPlace="below"
+  panel={controller && variants}
+>
   {#snippet picture()}
     <line class="cable" x1={getX(1)} x2={getX(3)} y1={WIRE_Y} y2={WIRE_Y} />
     {#each nodes as node (node.id)}
@@ -84,30 +89,29 @@ const PRESS_AREAS = [
       </SharedElement>
     {/if}
   {/snippet}
-  {#snippet panel()}
-    {#if controller}
-      <div class="variants" role="group" aria-label="Before an election">
-        <button
-          type="button"
-          class="toggle"
-          aria-pressed={!config.preVote}
-          onclick={() => setPreVote(false)}
-        >
-          Stand at once
-        </button>
-        <button
-          type="button"
-          class="toggle"
-          aria-pressed={config.preVote}
-          onclick={() => setPreVote(true)}
-        >
-          Ask first (PreVote)
-        </button>
-      </div>
-    {/if}
-    <p>Press a cable to pull it or to plug it in, and a machine to let its timer run out.</p>
-  {/snippet}
 </Stage>
+
+{#snippet variants()}
+  <div class="variants" role="group" aria-label="Before an election">
+    <button
+      type="button"
+      class="toggle"
+      aria-pressed={!config.preVote}
+      onclick={() => setPreVote(false)}
+    >
+      Stand at once
+    </button>
+    <button
+      type="button"
+      class="toggle"
+      aria-pressed={config.preVote}
+      onclick={() => setPreVote(true)}
+    >
+      Ask first (PreVote)
+    </button>
+    <p>Press a cable to pull it or to plug it in, and a machine to let its timer run out.</p>
+  </div>
+{/snippet}
 
 {#snippet presses()}
   <div>
@@ -146,8 +150,8 @@ const PRESS_AREAS = [
 .variants {
   display: flex;
   flex-wrap: wrap;
-  gap: 8px;
-  margin-bottom: 8px;
+  align-items: center;
+  gap: 4px 8px;
 }
 @container (max-width: 559px) {
   .strong {

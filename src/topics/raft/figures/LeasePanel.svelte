@@ -93,7 +93,8 @@ async function set(change: Partial<ReadConfig>) {
   color: var(--fresh-ink);
 }
 button {
-  margin-left: 8px;
+  display: block;
+  margin-top: 6px;
 }
 @container (max-width: 559px) {
   .numbers {

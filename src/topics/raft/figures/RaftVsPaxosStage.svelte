@@ -1,10 +1,12 @@
 <script lang="ts">
 import Hat from '#drawing/Hat.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import type { raftVsPaxosEngine } from '../engine/raft-vs-paxos/engine.ts';
 import Entry from './Entry.svelte';
+import EntryLegend from './EntryLegend.svelte';
 import { createSideViews } from './raft-vs-paxos-view.ts';
 
 /** Two boards: a row for each machine, a column for each term. On a phone one is above the other. */
@@ -14,13 +16,13 @@ const terms = $derived(Array.from({ length: frame.state.config.terms }, (_, i) =
 </script>
 
 <div class="both" style:--terms={terms.length}>
-  <Stage height={250}>
+  <Stage height={242}>
     {#snippet picture()}
       {#each sides as { id, title, column, status, rows } (id)}
         <g class="side {id}">
           <text class="title" y="16">{title}</text>
           <text
-            class="status detail"
+            class="status"
             data-shared-id="status {id}"
             data-motion-phase="2"
             y="16"
@@ -89,13 +91,12 @@ const terms = $derived(Array.from({ length: frame.state.config.terms }, (_, i) =
         </g>
       {/each}
     {/snippet}
-    {#snippet panel()}
-      <p>
-        Machines, messages and the crash are the same on both boards. A vote for a candidate in Raft
-        is a promise in Paxos, and a copy that is taken is a vote. The one difference is the number
-        on it: Raft keeps the term in which an entry was written, and Paxos votes anew, in the
-        ballot of now. Left of its dark bar a machine answers nothing. A ring says that b is saved.
-      </p>
+    {#snippet legend()}
+      <EntryLegend numberName="term or ballot">
+        <LegendItem meaning="rejects lower terms or ballots" width={6}>
+          <rect class="bar" x="-2.5" y="-8" width="5" height="16" />
+        </LegendItem>
+      </EntryLegend>
     {/snippet}
   </Stage>
 </div>
@@ -148,6 +149,9 @@ const terms = $derived(Array.from({ length: frame.state.config.terms }, (_, i) =
   x: calc(var(--heads) + var(--pitch) * (var(--term) - 1));
   y: calc(var(--row) / -2 + 2px);
   height: calc(var(--row) - 4px);
+}
+.bar {
+  fill: var(--wall);
 }
 .wall {
   transform: translateX(-6px);

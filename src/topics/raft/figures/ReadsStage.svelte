@@ -89,6 +89,7 @@ const MOVES: readonly ReadAction[] = [
   height={isGame ? 292 : END + 14}
   hasLaneNames
   overlay={controller && isGame ? moves : undefined}
+  panelWidth={340}
   panel={isGame ? undefined : numbers}
 >
   {#snippet picture()}
@@ -129,7 +130,7 @@ const MOVES: readonly ReadAction[] = [
       </svg>{/if}
     {@render bars(createRivalBars(past, axisSeconds), LANES.b)}
     {#if !isGame}
-      <g class="detail">
+      <g>
         <text class="label name" x="-12" y={LANES.guard + 13} text-anchor="end">
           {isLameDuck ? 'with' : 'B, with'}
         </text>

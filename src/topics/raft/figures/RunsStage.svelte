@@ -1,4 +1,6 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -34,7 +36,12 @@ const formatMessageLine = (message: Message): string =>
 const TONES = ['calm', 'green', 'blue', 'red'];
 </script>
 
-<Stage height={TOP + order.length * pitch + 4} hasLaneNames>
+<Stage
+  height={TOP + order.length * pitch + 4}
+  hasLaneNames
+  panelPlace="below"
+  panelHeight={{ wide: 52, narrow: 122 }}
+>
   {#snippet picture()}
     {#each { length: width }, i (i)}
       <svg x={getX(first + i + 0.5)} overflow="visible">
@@ -88,7 +95,7 @@ const TONES = ['calm', 'green', 'blue', 'red'];
           x={0}
           y={middle(id)}
         >
-          <g class="packet detail">
+          <g class="packet">
             <Packet
               text={packet.text}
               width={44}
@@ -107,10 +114,22 @@ const TONES = ['calm', 'green', 'blue', 'red'];
         </span>{/if}
       {#if runStep.line > 0}<span>line {runStep.line} of {run.name}</span>{/if}
     </p>
-    <p>
-      The number in an entry is the term in which it was written. Thick ones are known to be
-      committed by the machine that holds them.
-    </p>
+  {/snippet}
+  {#snippet legend()}
+    <Legend>
+      <LegendItem meaning="log entry and its term">
+        <g class="entry green">
+          <rect class="top" x="-8" y="-8" width="16" height="16" rx="2" />
+          <text class="sample" y="4.5" text-anchor="middle">1</text>
+        </g>
+      </LegendItem>
+      <LegendItem meaning="thick edge: known to be committed">
+        <g class="entry green">
+          <rect class="side" x="-8" y="-4" width="16" height="13" rx="2" />
+          <rect class="top" x="-8" y="-8" width="16" height="13" rx="2" />
+        </g>
+      </LegendItem>
+    </Legend>
   {/snippet}
 </Stage>
 
@@ -131,6 +150,9 @@ const TONES = ['calm', 'green', 'blue', 'red'];
   font-size: 15px;
   font-weight: 700;
   fill: var(--on-value);
+}
+.entry .sample {
+  font-size: 12px;
 }
 .entry.calm text {
   fill: var(--on-calm);
@@ -170,12 +192,15 @@ const TONES = ['calm', 'green', 'blue', 'red'];
 .line {
   display: flex;
   flex-wrap: wrap;
-  gap: 4px 20px;
+  gap: 0 20px;
+  margin: 0;
   color: var(--soft);
 }
 code {
+  padding: 0;
+  background: none;
   color: var(--ink);
-  font-size: 14px;
+  font-size: 13px;
 }
 @container (max-width: 559px) {
   .lane-label {

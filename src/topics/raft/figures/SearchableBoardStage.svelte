@@ -14,17 +14,17 @@ const canSearch = $derived(
 );
 </script>
 
-<BoardStage {...props}>
-  {#snippet panelExtra()}
-    {#if canSearch && isSearchOpen}
-      {#await import('./SearchPanel.svelte') then { default: SearchPanel }}
-        <SearchPanel
-          initialRule={getDisabledRule(props.scenario.config)}
-          open={props.controller!.open}
-        />
-      {/await}
-    {:else if canSearch}
-      <button type="button" onclick={() => (isSearchOpen = true)}>Check every position</button>
-    {/if}
-  {/snippet}
-</BoardStage>
+<BoardStage {...props} settings={canSearch ? search : undefined} />
+
+{#snippet search()}
+  {#if isSearchOpen}
+    {#await import('./SearchPanel.svelte') then { default: SearchPanel }}
+      <SearchPanel
+        initialRule={getDisabledRule(props.scenario.config)}
+        open={props.controller!.open}
+      />
+    {/await}
+  {:else}
+    <button type="button" onclick={() => (isSearchOpen = true)}>Check every position</button>
+  {/if}
+{/snippet}

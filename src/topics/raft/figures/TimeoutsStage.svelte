@@ -41,7 +41,7 @@ const share = (time: number) => time / (end + before);
 const ticks = $derived([0, earliest, latest].filter((time) => time === 0 || share(time) > 0.2));
 </script>
 
-<Stage height={218} hasLaneNames>
+<Stage height={200} hasLaneNames panelPlace="below">
   {#snippet picture()}
     <g class="lane-label">
       <g transform="translate(0 {LANES.a + BAR_HEIGHT / 2})">

@@ -113,12 +113,12 @@ input:invalid {
 ul {
   display: grid;
   gap: 6px;
-  margin: 14px 0 10px;
+  margin: 8px 0 0;
   padding: 0;
   list-style: none;
 }
 li {
-  max-width: 100ch;
+  margin: 0;
   padding-left: 12px;
   border-left: 5px solid var(--fresh);
 }
@@ -130,7 +130,11 @@ li {
 }
 @container (max-width: 559px) {
   .questions {
-    grid-template-columns: repeat(2, minmax(0, 1fr));
+    grid-template-columns: repeat(3, minmax(0, 1fr));
+    column-gap: 8px;
+  }
+  input {
+    width: 72px;
   }
 }
 </style>

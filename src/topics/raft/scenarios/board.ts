@@ -167,6 +167,7 @@ export const boardScenarios: readonly AnyScenario[] = [
       ...replicate(4, 'E', 1, 'A', 'B', 'C'),
     ]),
     maxFrames: 80,
+    phases: { 'term 1': 0, 'term 2': 8, 'term 3': 13, 'term 4': 'saved' },
     labels: {
       written: atFrame(5),
       'rival-writes': atFrame(12),

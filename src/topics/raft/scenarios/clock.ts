@@ -29,6 +29,7 @@ export const readScenarios: readonly AnyScenario[] = [
       return rivalMayCommit(lease) ? { type: 'read' } : getNextRivalAction(lease);
     },
     maxFrames: 40,
+    phases: { lease: 0, election: 'stands', read: 'two-leaders' },
     labels: {
       start: ({ index }) => index === 0,
       stands: ({ events: [event] }) => event?.kind === 'stand',

@@ -70,6 +70,7 @@ const NO_SPACE = FULL_MEMBERS.map(([, id]) => `memberID:${BigInt(`0x${id}`)} ala
 export const clusterScenarios: readonly AnyScenario[] = [
   createClusterScenario({
     id: 'your-cluster',
+    phases: { findings: 0 },
     title: 'An etcd cluster with two leaders',
     summary: 'Paste what etcdctl says of your cluster, and hear what it means and what to do.',
     prompt:

@@ -60,6 +60,7 @@ const createScenario = (
 export const disruptiveServerScenarios: readonly AnyScenario[] = [
   createScenario(false, {
     id: 'wanderer',
+    phases: { partition: 'out', rejoin: 'back', election: 12 },
     title: 'The wanderer that unseats a healthy leader',
     summary:
       'A server was cut off for a while. It comes back with a later term, and the leader steps down.',

@@ -40,6 +40,7 @@ export const memberScenarios: readonly AnyScenario[] = [
       ...[...write('A'), ...replicate(3, 'A', 2, 'C'), ...commit('A', 2)],
     ]),
     maxFrames: 80,
+    phases: { election: 0, 'drop D': 'drops-d', 'drop C': 'drops-c', 'two groups': 'two-groups' },
     labels: {
       'drops-d': atFrame(5),
       'drops-c': atFrame(10),

@@ -92,6 +92,7 @@ export const voteScenarios = createQuestionScenarios({
   config: createRaftConfig([3, 3, 5], { restarts: true }),
   setup: {
     id: 'who-may-lead',
+    phases: { 'term 1': 0, 'term 2': 7, restart: 16 },
     title: 'Who may lead?',
     summary: 'One candidate has the longer log, the other the newer entry. Whom does B vote for?',
     moves: [
@@ -131,6 +132,7 @@ export const cutScenarios = createQuestionScenarios({
   config: createRaftConfig([3, 2, 2], { restarts: true }),
   setup: {
     id: 'cut-or-keep',
+    phases: { election: 0, replication: 4, restart: 8 },
     title: 'Cut or keep?',
     summary: 'A leader sends its first entry to a machine that has two. What becomes of the other?',
     moves: [

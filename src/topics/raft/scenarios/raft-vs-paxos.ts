@@ -47,6 +47,7 @@ export const raftVsPaxosScenarios: readonly AnyScenario[] = [
   defineScenario(raftVsPaxosEngine, {
     ...common,
     id: 'same-crash-twice',
+    phases: { 'term 1': 0, 'term 2': 4, 'term 3': 8, crash: 'crashed' },
     title: 'The same crash, twice',
     summary:
       'The same machines, messages and crash under Raft and under Paxos. One of the two boards loses b.',

@@ -33,6 +33,7 @@ export const runScenarios: readonly AnyScenario[] = [
     summary:
       'Figure 7 of the Raft paper, message by message: a new leader makes six other logs equal to its own.',
     load: async () => (await import('../engine/etcd/figure-seven.ts')).createFigureSevenRun(),
+    phases: { election: 0, 'log repair': 'leads', committed: 'committed' },
     labels: {
       start: ({ index }) => index === 0,
       refuses: ({ state }) => {

@@ -17,6 +17,7 @@ export const tuningScenarios: readonly AnyScenario[] = [
     configSchema: tuningSchema,
     course: ({ phase }) => (phase === PHASES.at(-1) ? null : { type: 'next' }),
     maxFrames: 20,
+    phases: { heartbeats: 'well', timeout: 'silent', election: 'stands', commit: 'leads' },
     labels: {
       well: at('well'),
       silent: at('silent'),
