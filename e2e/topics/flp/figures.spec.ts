@@ -30,9 +30,9 @@ test.describe('the scheduler', () => {
     const figure = await FigureView.open(page, CRITICAL);
     await pressControl(figure, 'hide');
     await expect(chip(figure, /^\(p0, V1\) vote arrives$/)).toBeVisible();
-    await expect(figure.root).not.toContainText('critical');
+    await expect(figure.picture).not.toContainText('critical');
     await pressControl(figure, 'hide');
-    await expect(figure.root).toContainText('critical');
+    await expect(figure.picture).toContainText('critical');
   });
 
   test('plays the shortest run to a decision, also from a selected configuration', async ({
@@ -74,7 +74,8 @@ test.describe('the graph', () => {
     page,
   }) => {
     const figure = await FigureView.open(page, CRITICAL);
-    await figure.press('Formal');
+    await figure.press('More');
+    await figure.press('Formal view');
     await expect(figure.root).toContainText('V(C) = {0, 1}: C is bivalent');
     await expect(figure.root).toContainText('by (p2, ∅) from C');
     await figure.root.locator('.formal').getByRole('button', { name: '(p0, ∅)' }).click();
@@ -91,7 +92,7 @@ test.describe('the game', () => {
     const figure = await FigureView.open(page, `${GAME}?f=begun`);
     for (let frame = 4; frame <= 9; frame += 1) {
       await expect(figure.root).not.toContainText('A fair loop');
-      await figure.press(/Step/);
+      await figure.press('Step');
       await figure.expectFrame(frame);
     }
     await expect(figure.picture).toContainText('A fair loop: nobody ever decides');
@@ -109,7 +110,7 @@ test.describe('the game', () => {
   test('shows the deciding step, and crashing its process blocks the others', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/flp/last-vote/one-missing/');
     await expect(figure.root).not.toContainText('can be decided');
-    await figure.press(/Step/);
+    await figure.press('Step');
     await expect(figure.root).toContainText('The step that settled it was p0’s');
     await expect(figure.root).toContainText('(p0, V1) vote arrives');
     await pressControl(figure, 'stop-before');

@@ -35,6 +35,8 @@ let lastError = $state.raw<{
   readonly line: number | null;
 } | null>(null);
 const currentError = $derived(lastError?.text === text ? lastError : null);
+/** A run of one frame has no bar that could hold the search button. */
+const hasBar = $derived(frames.length > 1);
 const job = new Job<SearchProgress>();
 /** Limit for “Look further”; undefined if the search was complete or found a conflict. */
 const nextLimit = $derived.by(() => {
@@ -104,6 +106,18 @@ function startSearch(limit: number) {
 }
 </script>
 
+{#snippet beat()}
+  <button
+    type="button"
+    class="button main danger"
+    data-name="beat"
+    disabled={job.busy}
+    onclick={searchCounterexample}
+  >
+    Beat it
+  </button>
+{/snippet}
+
 <div class="own">
   <div class="left">
     <CodeEditor
@@ -117,15 +131,7 @@ function startSearch(limit: number) {
     />
     {#if controller}
       <div class="row">
-        <button
-          type="button"
-          class="beat"
-          data-name="beat"
-          disabled={job.busy}
-          onclick={searchCounterexample}
-        >
-          Beat it
-        </button>
+        {#if !hasBar}{@render beat()}{/if}
         {#if job.busy}
           <span role="status">{describeProgress(job.progress)}</span>
           <button type="button" class="more" data-name="stop-search" onclick={() => job.cancel()}>
@@ -159,7 +165,11 @@ function startSearch(limit: number) {
     <div class="verdict" class:partial={current.verdict?.limit} role="status">
       {#if verdict}<strong>{verdict.title}</strong><span>{verdict.detail}</span>{/if}
     </div>
-    <Stage label={isStale ? 'This text has not been run.' : undefined} height={166}>
+    <Stage
+      label={isStale ? 'This text has not been run.' : undefined}
+      height={166}
+      action={controller && beat}
+    >
       {#snippet picture()}
         {#each current.processes as { input, output, stopped }, p (p)}
           <svg x="{getXPercent(p)}%" y={CENTER_Y} overflow="visible">
@@ -240,23 +250,6 @@ function startSearch(limit: number) {
   gap: 14px;
   font-size: 14px;
   line-height: 1.3;
-}
-.beat {
-  flex: none;
-  min-height: 44px;
-  padding: 0 20px;
-  border: 0;
-  border-radius: 6px;
-  background: var(--danger);
-  color: var(--on-danger);
-  font: 700 17px var(--sans);
-  cursor: pointer;
-}
-.beat:disabled {
-  opacity: 0.6;
-}
-:global(.inviting) .row {
-  visibility: hidden;
 }
 .hint {
   color: var(--soft);

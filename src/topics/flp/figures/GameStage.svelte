@@ -1,4 +1,5 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
 import type { StageProps } from '#player/stage.ts';
 import type { flpEngine } from '../engine/run/engine.ts';
 import { readAnalysis, requestAnalysis } from './analysis-store.svelte.ts';
@@ -26,6 +27,8 @@ const decidingStep = $derived(
 let hintFrames = $state<readonly number[]>([]);
 const isHintVisible = $derived(hintFrames.includes(frame.index));
 const hasRounds = $derived(frame.state.config.protocol.name === 'majority-rounds');
+/** Height of the panel at the highest frame of the article's runs, by protocol. */
+const PANEL_HEIGHTS = { commit: { narrow: 196 }, rounds: { wide: 312, narrow: 494 } } as const;
 
 /** Rewinds to before the deciding step and stops the process that took it. */
 function stopBefore() {
@@ -42,8 +45,28 @@ function stopBefore() {
   {scenario}
   {controller}
   outcome={game.tone === 'won' ? game.title : undefined}
->
-  {#snippet panel()}
+  parts={{
+    panel,
+    legend,
+    panelWidth: 420,
+    panelHeight: hasRounds ? PANEL_HEIGHTS.rounds : PANEL_HEIGHTS.commit,
+  }}
+/>
+
+{#snippet legend()}
+  <Legend
+    colours={[
+      ['active', 'message in flight'],
+      ['paper', 'what a process knows'],
+    ]}
+  >
+    {#if hasRounds}<li><b>0?</b> reports 0</li>
+      <li><b>0!</b> proposes 0</li>{/if}
+  </Legend>
+{/snippet}
+
+{#snippet panel()}
+  <div class="game">
     <div class="top">
       <p class={game.tone} role="status"><strong>{game.title}.</strong> {game.lines.join(' ')}</p>
       {#if controller && analysis && game.tone === 'open'}
@@ -110,7 +133,6 @@ function stopBefore() {
         {/if}
       </section>
     {/if}
-    {#if hasRounds}<p class="soft">0? reports a value, and 0! proposes it.</p>{/if}
     {#if game.loop.length > 0}<p class="loop">{game.loop.join(' · ')}</p>{/if}
     {#if controller && game.tone !== 'lost'}
       <h3>What may come next</h3>
@@ -152,8 +174,8 @@ function stopBefore() {
       </ul>
     {/if}
     {#if frame.state.config.hatch}<ExtensionTable state={frame.state} />{/if}
-  {/snippet}
-</NetworkStage>
+  </div>
+{/snippet}
 
 <style>
 .top,
@@ -164,14 +186,13 @@ function stopBefore() {
   display: flex;
   flex-wrap: wrap;
   align-items: center;
-  gap: 6px 12px;
+  gap: 4px;
 }
 .top {
-  min-height: 44px;
   justify-content: space-between;
 }
 .top p {
-  flex: 1 1 300px;
+  flex: 1 1 auto;
 }
 .lost strong {
   color: var(--danger-ink);
@@ -180,12 +201,21 @@ function stopBefore() {
   color: var(--fresh-ink);
 }
 ul {
-  margin: 6px 0;
+  margin: 4px 0 0;
   padding: 0;
   list-style: none;
 }
 .settled li {
-  gap: 4px 8px;
+  gap: 0 6px;
+}
+li {
+  margin: 0;
+}
+h3 {
+  margin-top: 6px;
+}
+button {
+  padding: 0 8px;
 }
 .not {
   color: var(--soft);
@@ -205,10 +235,15 @@ ul {
   border-color: var(--danger);
   color: var(--danger-ink);
 }
-.soft {
-  color: var(--soft);
-}
 .loop {
-  font-family: var(--mono);
+  font: 12px / 1.35 var(--mono);
+}
+.game {
+  --control-height: 44px;
+}
+@media (pointer: fine) and (min-width: 940px) {
+  .game {
+    --control-height: 30px;
+  }
 }
 </style>

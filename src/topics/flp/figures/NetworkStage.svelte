@@ -1,8 +1,8 @@
 <script lang="ts">
-import type { Snippet } from 'svelte';
 import Hat from '#drawing/Hat.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
+import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -13,11 +13,11 @@ import { createSchedulerView } from './scheduler-view.ts';
 
 /** Processes and messages in flight. A press on a message delivers it. */
 interface Props extends StageProps<typeof flpEngine> {
-  panel?: Snippet;
+  parts?: StageParts;
   /** Outcome of the game, shown below the machines. */
   outcome?: string | undefined;
 }
-const { frame, controller, panel, outcome }: Props = $props();
+const { frame, controller, parts, outcome }: Props = $props();
 const view = $derived(createSchedulerView(frame, null));
 const network = $derived(createNetworkView(frame, view));
 const activeProcess = $derived(view.rows.findIndex(({ isActive }) => isActive));
@@ -39,7 +39,7 @@ const tileWidth = $derived(
 );
 </script>
 
-<Stage height={236} overlay={controller && presses} {panel}>
+<Stage height={236} overlay={controller && presses} {...parts}>
   {#snippet picture()}
     {#each network.machines as { p, name, x, stopped, isLeader, memory, decision } (p)}
       <svg x={toPercent(x)} y={CENTER_Y} overflow="visible">

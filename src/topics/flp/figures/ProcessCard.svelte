@@ -30,26 +30,31 @@ const fairnessNote = $derived.by(() => {
 <section class:touched={row.isActive} class:stopped={row.stopped}>
   <header>
     <h3>{row.name}</h3>
-    <span>{row.note}</span>
+    <dl>
+      <dt>input</dt>
+      <dd>{row.input}</dd>
+      <dt>output</dt>
+      <dd class:empty={row.output === null}>{row.output ?? ''}</dd>
+      {#each row.fields as { label, values } (label)}
+        <dt>{label}</dt>
+        <dd class="many">
+          {#each values as value, i (i)}<span class:empty={value === null}>
+              {value ?? ''}
+            </span>{/each}
+        </dd>
+      {/each}
+    </dl>
     {#if onstop && row.canStop}
       <button type="button" class="stop" data-name="stop-{row.p}" onclick={onstop}>
         Stop {row.name}
       </button>
     {/if}
   </header>
-  <dl>
-    <dt>input</dt>
-    <dd>{row.input}</dd>
-    <dt>output</dt>
-    <dd class:empty={row.output === null}>{row.output ?? ''}</dd>
-    {#each row.fields as { label, values } (label)}
-      <dt>{label}</dt>
-      <dd class="many">
-        {#each values as value, i (i)}<span class:empty={value === null}>{value ?? ''}</span>{/each}
-      </dd>
-    {/each}
-  </dl>
-  <p>{row.stopped ? 'It takes no more steps.' : row.status}</p>
+  <p>
+    {#if row.note && !row.isActive}{row.note}:{/if}
+    {row.stopped ? 'It takes no more steps.' : row.status}
+    {#if !row.stopped}<span class="fair">· {fairnessNote}</span>{/if}
+  </p>
   <ul>
     {#each row.options as option, i (`${option.message} ${option.action.coins}`)}
       <li>
@@ -64,9 +69,9 @@ const fairnessNote = $derived.by(() => {
           <b>{option.name}</b> <span>{option.description}</span>
           <i class="visually-hidden">{describeNextValency(option)}</i>
           {#if !option.isForbidden}<svg
-              viewBox="-13 -13 26 26"
-              width="26"
-              height="26"
+              viewBox="-11 -11 22 22"
+              width="22"
+              height="22"
               aria-hidden="true"
             >
               <Glyph valency={isValencyHidden ? null : option.valency} x={0} y={0} />
@@ -75,14 +80,11 @@ const fairnessNote = $derived.by(() => {
       </li>
     {/each}
   </ul>
-  {#if !row.stopped}
-    <p class="fair">{fairnessNote}</p>
-  {/if}
 </section>
 
 <style>
 section {
-  padding: 10px 12px;
+  padding: 3px 6px;
   border-radius: 6px;
   background: color-mix(in oklab, var(--well) 55%, transparent);
 }
@@ -96,9 +98,9 @@ header {
   display: flex;
   align-items: center;
   gap: 8px;
-  min-height: 40px;
 }
 .stop {
+  flex: none;
   margin-left: auto;
   font-weight: 400;
 }
@@ -106,8 +108,8 @@ dl {
   display: flex;
   flex-wrap: wrap;
   align-items: center;
-  gap: 4px 7px;
-  margin: 4px 0;
+  gap: 2px 4px;
+  margin: 0;
 }
 dt {
   color: var(--soft);
@@ -116,9 +118,9 @@ dd:not(.many),
 .many span {
   display: inline-grid;
   place-items: center;
-  width: 20px;
-  height: 20px;
-  margin: 0 5px 0 0;
+  width: 17px;
+  height: 18px;
+  margin: 0 2px 0 0;
   border-radius: 3px;
   background: var(--card);
   font: 650 14px var(--mono);
@@ -134,25 +136,30 @@ dd.empty,
   outline-offset: -1.5px;
 }
 ul {
-  display: grid;
-  gap: 6px;
-  margin: 8px 0;
+  display: flex;
+  flex-wrap: wrap;
+  gap: 3px;
+  margin: 0;
   padding: 0;
   list-style: none;
 }
 li button {
   display: flex;
   align-items: center;
-  gap: 4px 8px;
-  width: 100%;
+  gap: 4px;
   font-weight: 400;
   text-align: left;
 }
-li b {
-  font: 650 14px var(--mono);
+p,
+li {
+  margin: 0;
 }
-li span {
-  flex: 1;
+button {
+  padding: 0 5px;
+}
+li b {
+  font-weight: 650;
+  white-space: nowrap;
 }
 .idle {
   border-style: dashed;
@@ -160,6 +167,5 @@ li span {
 }
 .fair {
   color: var(--soft);
-  font-size: 14px;
 }
 </style>

@@ -2,6 +2,7 @@
 import { scaleLog } from 'd3-scale';
 import { formatInteger } from '#core/format.ts';
 import Axis from '#drawing/Axis.svelte';
+import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -68,6 +69,12 @@ const lanes = $derived(
       {/if}
     {/each}
   {/snippet}
+  {#snippet legend()}<Legend
+      colours={[
+        ['a', 'decided 0'],
+        ['b', 'decided 1'],
+      ]}
+    />{/snippet}
 </Stage>
 
 <style>

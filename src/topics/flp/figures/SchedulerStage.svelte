@@ -1,5 +1,7 @@
 <script lang="ts">
 import { attachArrowKeys } from '#drawing/arrow-keys.ts';
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -30,6 +32,12 @@ const currentNode = $derived(drawing.nodes.find(({ isCurrent }) => isCurrent));
 const witnesses = $derived(
   analysis && createWitnessView(frame.state, analysis, controller?.selection.node),
 );
+const VALENCY_NAMES = [
+  ['bivalent', 'bivalent'],
+  ['zero', '0-valent'],
+  ['one', '1-valent'],
+  ['blocked', 'no decision'],
+] as const;
 const getFirstOptionIndex = (p: number) =>
   view.rows.slice(0, p).reduce((sum, { options }) => sum + options.length, 0);
 /** Process that took this frame's step, which the drawn faces turn to; -1 for none. */
@@ -38,7 +46,12 @@ const getGaze = (p: number) =>
   [activeProcess < 0 || activeProcess === p ? 0.5 : Math.sign(activeProcess - p) * 0.9, 0] as const;
 </script>
 
-<Stage height={HEIGHT} overlay={controller && presses}>
+<Stage
+  height={HEIGHT}
+  overlay={controller && presses}
+  panelWidth={420}
+  panelHeight={{ wide: 344, narrow: 556 }}
+>
   {#snippet picture()}
     {#if !analysis}<text
         class="label soft"
@@ -100,7 +113,7 @@ const getGaze = (p: number) =>
         <circle class="here" r="21" />
         <Glyph valency={isValencyHidden ? null : currentNode.valency} x={0} y={0} r={13} />
         {#if currentNode.isCritical && !isValencyHidden}<text
-            class="critical detail"
+            class="critical"
             y="38"
             text-anchor="middle"
           >
@@ -110,59 +123,70 @@ const getGaze = (p: number) =>
     {/if}
   {/snippet}
   {#snippet panel()}
-    <div class="top">
-      <p>
-        {drawing.title}. {view.valency && !isValencyHidden
-          ? `Here ${VALENCY_PHRASES[view.valency]}. `
-          : ''}{view.fairnessNote}
-      </p>
-      {#if controller}
-        <button
-          type="button"
-          data-name="hide"
-          aria-pressed={isValencyHidden}
-          onclick={() => (isValencyHidden = !isValencyHidden)}
-        >
-          {isValencyHidden ? 'Show what can be decided' : 'Hide what can be decided'}
-        </button>
+    <div class="scheduler">
+      <div class="top">
+        <p>
+          {drawing.title}. {view.valency && !isValencyHidden
+            ? `Here ${VALENCY_PHRASES[view.valency]}. `
+            : ''}{view.fairnessNote}
+        </p>
+        {#if controller}
+          <button
+            type="button"
+            data-name="hide"
+            aria-pressed={isValencyHidden}
+            onclick={() => (isValencyHidden = !isValencyHidden)}
+          >
+            {isValencyHidden ? 'Show valency' : 'Hide valency'}
+          </button>
+        {/if}
+      </div>
+      <div class="cards" data-arrows="" {@attach controller && attachArrowKeys(1)}>
+        {#each view.rows as row (row.p)}
+          <ProcessCard
+            {row}
+            {isValencyHidden}
+            firstOptionIndex={getFirstOptionIndex(row.p)}
+            onstep={controller && ((option) => controller.act(option.action))}
+            onstop={controller && (() => controller.act({ type: 'stop', p: row.p }))}
+          />
+        {/each}
+      </div>
+      {#if witnesses && !isValencyHidden}
+        <div class="witnesses">
+          <h3>{witnesses.title}</h3>
+          {#each witnesses.paths as { value, names, actions } (value)}
+            <p class="why">
+              <svg viewBox="-11 -11 22 22" width="22" height="22" aria-hidden="true">
+                <Glyph valency={value === 0 ? 'zero' : 'one'} x={0} y={0} r={8} />
+              </svg>
+              {#if names === null}no schedule decides {value} any more
+              {:else if names.length === 0}has been decided
+              {:else}
+                <span class="schedule-text">{joinTruncated(names, 24)}</span>
+                {#if controller && actions.length > 0}
+                  <button
+                    type="button"
+                    data-name="why-{value}"
+                    aria-label="Play it: the shortest way to {value}, {names.join(' ')}"
+                    onclick={() => actions.forEach(controller.act)}
+                  >
+                    Play it
+                  </button>
+                {/if}
+              {/if}
+            </p>
+          {/each}
+        </div>
       {/if}
     </div>
-    <div class="cards" data-arrows="" {@attach controller && attachArrowKeys(1)}>
-      {#each view.rows as row (row.p)}
-        <ProcessCard
-          {row}
-          {isValencyHidden}
-          firstOptionIndex={getFirstOptionIndex(row.p)}
-          onstep={controller && ((option) => controller.act(option.action))}
-          onstop={controller && (() => controller.act({ type: 'stop', p: row.p }))}
-        />
+  {/snippet}
+  {#snippet legend()}
+    <Legend>
+      {#each VALENCY_NAMES as [valency, meaning] (valency)}
+        <LegendItem {meaning}><Glyph {valency} x={0} y={0} r={8} /></LegendItem>
       {/each}
-    </div>
-    {#if witnesses && !isValencyHidden}
-      <h3>{witnesses.title}</h3>
-      {#each witnesses.paths as { value, names, actions } (value)}
-        <p class="why">
-          <svg viewBox="-11 -11 22 22" width="22" height="22" aria-hidden="true">
-            <Glyph valency={value === 0 ? 'zero' : 'one'} x={0} y={0} r={8} />
-          </svg>
-          {#if names === null}no schedule decides {value} any more
-          {:else if names.length === 0}has been decided
-          {:else}
-            <span class="schedule-text">{joinTruncated(names, 60)}</span>
-            {#if controller && actions.length > 0}
-              <button
-                type="button"
-                data-name="why-{value}"
-                aria-label="Play it: the shortest way to {value}, {names.join(' ')}"
-                onclick={() => actions.forEach(controller.act)}
-              >
-                Play it
-              </button>
-            {/if}
-          {/if}
-        </p>
-      {/each}
-    {/if}
+    </Legend>
   {/snippet}
 </Stage>
 
@@ -204,12 +228,6 @@ const getGaze = (p: number) =>
   stroke-width: 1.6;
   stroke-dasharray: 5 4;
 }
-/* Hides the rest of the run while the reader is asked to predict it. */
-:global(html[data-js]:not([data-controls]) .inviting) .ahead {
-  stroke: var(--edge);
-  stroke-width: 1;
-  stroke-dasharray: none;
-}
 .zero {
   stroke: var(--a);
   stroke-width: 3;
@@ -240,35 +258,53 @@ const getGaze = (p: number) =>
   font-weight: 700;
   fill: var(--accent);
 }
+.scheduler {
+  --control-height: 44px;
+  display: grid;
+  gap: 4px;
+  font-size: 13px;
+  line-height: 1.3;
+}
 .top,
+.witnesses,
 .why {
   display: flex;
-  flex-wrap: wrap;
   align-items: center;
-  justify-content: space-between;
-  gap: 6px 14px;
+  gap: 2px 6px;
 }
-.why {
-  justify-content: start;
+.witnesses {
+  flex-wrap: wrap;
 }
-.schedule-text {
-  font-family: var(--mono);
+.scheduler p {
+  margin: 0;
+}
+.scheduler button {
+  flex: none;
+  padding: 0 5px;
+}
+.top p {
+  flex: 1;
 }
 .cards {
   display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(min(100%, 270px), 1fr));
-  gap: 12px;
-  margin: 10px 0 14px;
+  gap: 3px;
 }
-@container (max-width: 559px) {
+@media (pointer: fine) and (min-width: 940px) {
+  .scheduler {
+    --control-height: 24px;
+  }
+}
+@container (max-width: 699px) {
   .processes {
     transform: scale(0.72);
   }
-  .event {
-    display: none;
-  }
   .critical {
     translate: -8px 16px;
+  }
+}
+@container (max-width: 559px) {
+  .event {
+    display: none;
   }
 }
 </style>

@@ -35,6 +35,7 @@ export const templateScenarios: readonly AnyScenario[] = TEMPLATES.map(({ id, ti
           },
     course: createCourse(text, RECORDED_RUNS[id] ?? []),
     maxFrames: 60,
+    phases: { counterexample: 1 },
     labels: {
       start: ({ index }) => index === 0,
       inputs: ({ index }) => index === 1,

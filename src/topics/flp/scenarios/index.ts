@@ -119,6 +119,7 @@ const holdBack = defineScenario(flpEngine, {
   id: 'hold-back',
   title: 'Keep three machines from deciding',
   summary: 'Two votes are on their way. Hold them back, and the coordinator gives up.',
+  phases: { votes: 0, timeout: 'gives-up', 'late votes': 6 },
   labels: { 'on-their-way': isAtStep(3), 'gives-up': hasDecision(0) },
   opening: {
     from: 'on-their-way',
@@ -141,6 +142,7 @@ const lastVote = defineScenario(flpEngine, {
   id: 'last-vote',
   title: 'One vote is missing',
   summary: 'To hold it back is to abort, and to let it through is to commit.',
+  phases: { votes: 0, timeout: 'gives-up', 'late vote': 6 },
   labels: { 'one-missing': isAtStep(3), 'gives-up': hasDecision(0), 'too-late': isAtStep(7) },
   figures: ['Game'],
   poster: 'gives-up',
@@ -156,6 +158,7 @@ const coordinatorStops = defineScenario(flpEngine, {
   id: 'all-wait',
   title: 'Two-phase commit with a timeout, and p0 stops',
   summary: 'Eleven configurations were open, and in all of them the others wait for p0.',
+  phases: { bivalent: 0, critical: 'critical', blocked: 'stopped' },
   labels: { start: isAtStep(0), critical: isAtStep(3), stopped: hasCrash, waiting: isAtStep(5) },
   figures: ['Scheduler', 'Game'],
   poster: 'stopped',

@@ -10,6 +10,7 @@ export const raceScenario = defineScenario(raceEngine, {
   course: ({ config, checkpointsPassed }) =>
     checkpointsPassed < config.marks.length ? { type: 'on' } : null,
   maxFrames: 20,
+  phases: { 'steps until a decision': 0 },
   labels: {
     start: ({ index }) => index === 0,
     'oldest-first': ({ state }) => getMeasurement(state, 'oldest').value !== null,

@@ -19,6 +19,7 @@ const lasso = defineScenario(flpEngine, {
   id: 'lasso',
   title: 'Majority rounds, where a tie makes 1',
   summary: 'Six events bring the same estimates back, a round later, and may go on for ever.',
+  phases: { start: 0, loop: 'begun', 'loop again': 'again' },
   labels: { start: isAtStep(0), begun: isAtStep(3), again: isAtStep(9), twice: isAtStep(15) },
   figures: ['Game', 'Scheduler'],
   poster: 'again',
