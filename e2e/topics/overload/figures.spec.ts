@@ -53,6 +53,7 @@ test('a dragged stop and another number of tries are simulated, and survive a li
   };
   await page.getByLabel('Length of the upper stop').fill('2000');
   await expectEnd('Both are busier than ever');
+  await figure.openSettings();
   await page.getByRole('group', { name: 'Tries for each caller' }).getByText('1').click();
   await expectEnd('Both answer again');
   await figure.press('Embed');

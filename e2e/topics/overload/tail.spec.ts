@@ -1,4 +1,4 @@
-import { expect, FigureView, test } from '../../support/site.ts';
+import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 
 /** The settings in the pictures of the tail-latency figures. */
 
@@ -26,6 +26,7 @@ test('a higher load starts a storm, which cancelling the loser prevents', async 
   await expect(figure.caption).toContainText('falls from 200 ms to 30 ms');
   await figure.root.getByRole('slider', { name: 'Load' }).fill('70');
   await expect(figure.caption).toContainText('Not one error');
+  await figure.openSettings();
   await figure.press('leaves it');
   await expect(figure.caption).toContainText('falls from 200 ms to 30 ms');
   await expect(figure.picture).toContainText('70 % load');

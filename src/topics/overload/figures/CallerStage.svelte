@@ -6,6 +6,7 @@ import type { StageProps } from '#player/stage.ts';
 import { formatSeconds } from '../engine/presets.ts';
 import { type callerEngine, FOLLOWED } from '../scenarios/stop.ts';
 import ServerLane from './ServerLane.svelte';
+import TryLegend from './TryLegend.svelte';
 
 const { frame }: StageProps<typeof callerEngine> = $props();
 const { traces, now } = $derived(frame.state);
@@ -59,6 +60,7 @@ const getSpan = (from: number, to: number) => ({
       {/if}
     {/each}
   {/snippet}
+  {#snippet legend()}<TryLegend />{/snippet}
 </Stage>
 
 <style>

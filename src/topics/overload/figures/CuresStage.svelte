@@ -1,4 +1,6 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
@@ -6,6 +8,7 @@ import type { StageProps } from '#player/stage.ts';
 import { CURE_IDS, CURE_STOP, CURES } from '../engine/cures.ts';
 import { type curesEngine, describeOutcome, MAX_ROWS, SHOWN_SECONDS } from '../scenarios/cure.ts';
 import CohortColumns from './CohortColumns.svelte';
+import TryTile from './TryTile.svelte';
 
 const { frame, controller }: StageProps<typeof curesEngine> = $props();
 const { rows, pickCount } = $derived(frame.state);
@@ -68,7 +71,7 @@ function pick({ currentTarget: select }: { currentTarget: HTMLSelectElement }) {
     {/each}
   {/snippet}
   {#snippet overlay()}
-    {#if controller && pickCount > 0}
+    {#if controller}
       <select class="button" aria-label="Pick a cure" onchange={pick}>
         <option value="">Pick a cure…</option>
         {#each CURE_IDS.slice(1) as cure (cure)}
@@ -78,6 +81,11 @@ function pick({ currentTarget: select }: { currentTarget: HTMLSelectElement }) {
         {/each}
       </select>
     {/if}
+  {/snippet}
+  {#snippet legend()}
+    <Legend colours={[['fresh', 'answered']]}>
+      <LegendItem meaning="not answered"><TryTile size={13} isAbandoned /></LegendItem>
+    </Legend>
   {/snippet}
 </Stage>
 

@@ -11,6 +11,7 @@ import { COPY_CAP, type FleetConfig, type fleetEngine, SERVER_COUNT } from '../e
 import { formatLatency, formatShare } from '../engine/latency.ts';
 import { LOAD_RANGE } from '../scenarios/tail.ts';
 import PictureSettings from './PictureSettings.svelte';
+import TryLegend from './TryLegend.svelte';
 import TryTile from './TryTile.svelte';
 
 /** Twenty servers above their queues, the share of copies by second, and the response times. */
@@ -48,10 +49,10 @@ async function rerun(change: Partial<FleetConfig>) {
 }
 </script>
 
-<Stage height={326}>
+<Stage height={326} settings={controller && switches}>
   {#snippet picture()}
     <text class="heading" y="14">{config.load} % load</text>
-    <text class="detail" x="100%" y="14" text-anchor="end">
+    <text x="100%" y="14" text-anchor="end">
       {formatInteger(sample.queuedCount)} tries in the lines
     </text>
     {#each sample.servers as tries, server (server)}
@@ -73,7 +74,7 @@ async function rerun(change: Partial<FleetConfig>) {
     {/each}
     <g class="results">
       <text class="soft" y={COPIES.y - 5}>sent twice, second by second</text>
-      <text class="detail" x="100%" y={COPIES.y - 5} text-anchor="end">
+      <text x="100%" y={COPIES.y - 5} text-anchor="end">
         {formatShare(sample.copyShare)} in all
       </text>
       {#each samples.slice(1) as { recentCopyShare }, second (second)}
@@ -86,16 +87,15 @@ async function rerun(change: Partial<FleetConfig>) {
         <rect class="copies" {...column} y={COPIES.y + COPIES.height - height} {height} />
       {/each}
       {#each ROWS as [row, name], i (row)}
-        <text class="detail" class:heading={row === 'hedged'} y={TABLE.y + (i + 1) * TABLE.pitch}>
+        <text class:heading={row === 'hedged'} y={TABLE.y + (i + 1) * TABLE.pitch}>
           {name}
         </text>
       {/each}
       {#each COLUMNS as [statistic, heading], column (statistic)}
         {@const x = toPercent(0.54 + 0.23 * column)}
-        <text class="soft detail" {x} y={TABLE.y} text-anchor="end">{heading}</text>
+        <text class="soft" {x} y={TABLE.y} text-anchor="end">{heading}</text>
         {#each ROWS as [row], i (row)}
           <text
-            class="detail"
             class:heading={row === 'hedged'}
             {x}
             y={TABLE.y + (i + 1) * TABLE.pitch}
@@ -130,34 +130,34 @@ async function rerun(change: Partial<FleetConfig>) {
       </PictureSettings>
     {/if}
   {/snippet}
-  {#snippet panel()}
-    {#if controller}
-      <div class="settings">
-        <Switch
-          label="Server"
-          options={ROUTINGS}
-          value={config.routing}
-          onchange={(routing) => rerun({ routing })}
-        />
-        {#each TOGGLES as [setting, label, off, on] (setting)}
-          <Switch
-            {label}
-            options={[
-              [false, off],
-              [true, on],
-            ]}
-            value={config[setting]}
-            onchange={(value) => rerun({ [setting]: value })}
-          />
-        {/each}
-      </div>
-    {/if}
-    <p>
-      One try in a hundred takes 200 ms instead of 10. If the question is to blame for that, and not
-      the server, the second try is slow too.
-    </p>
-  {/snippet}
+  {#snippet legend()}<TryLegend />{/snippet}
 </Stage>
+
+{#snippet switches()}
+  <div class="switches">
+    <Switch
+      label="Server"
+      options={ROUTINGS}
+      value={config.routing}
+      onchange={(routing) => rerun({ routing })}
+    />
+    {#each TOGGLES as [setting, label, off, on] (setting)}
+      <Switch
+        {label}
+        options={[
+          [false, off],
+          [true, on],
+        ]}
+        value={config[setting]}
+        onchange={(value) => rerun({ [setting]: value })}
+      />
+    {/each}
+  </div>
+  <p>
+    One try in a hundred takes 200 ms instead of 10. If the question is to blame for that, and not
+    the server, the second try is slow too.
+  </p>
+{/snippet}
 
 <style>
 .heading {
@@ -166,7 +166,7 @@ async function rerun(change: Partial<FleetConfig>) {
 .copies {
   fill: var(--danger);
 }
-.settings {
+.switches {
   display: flex;
   flex-wrap: wrap;
   gap: 8px 24px;

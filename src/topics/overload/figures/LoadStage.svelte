@@ -7,6 +7,7 @@ import type { StageProps } from '#player/stage.ts';
 import { LOADS, type LoadPoint, type loadEngine, STEP_MS } from '../engine/load-steps.ts';
 import { toRate } from '../engine/presets.ts';
 import ServerLane from './ServerLane.svelte';
+import TryLegend from './TryLegend.svelte';
 
 const { frame, controller }: StageProps<typeof loadEngine> = $props();
 const { points, trace } = $derived(frame.state);
@@ -25,7 +26,7 @@ const segments = $derived(points.slice(1).map((to, i) => ({ from: points[i]!, to
   {#snippet picture()}
     <text class="heading" y="17">{Math.round(toRate(current.load))} callers a second</text>
     <ServerLane {trace} now={points.length * STEP_MS} name="try" y={0} />
-    <text class="detail" y="90">
+    <text y="90">
       send {Math.round(current.triesPerSecond)} tries; it can do {toRate(100)}
     </text>
     {#each [['all', 1], ['nobody', 0]] as const as [name, share] (name)}
@@ -77,6 +78,7 @@ const segments = $derived(points.slice(1).map((to, i) => ({ from: points[i]!, to
       </p>
     {/if}
   {/snippet}
+  {#snippet legend()}<TryLegend />{/snippet}
 </Stage>
 
 <style>

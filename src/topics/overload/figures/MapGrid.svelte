@@ -2,6 +2,8 @@
 import { scaleLinear } from 'd3-scale';
 import { withCustomConfig } from '#core/engine.ts';
 import { attachArrowKeys } from '#drawing/arrow-keys.ts';
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
@@ -117,20 +119,12 @@ async function play(tile: Tile) {
     {#each showsLaws ? laws : [] as segment, i (i)}
       <line class="halo" {...segment} /><line class="law" {...segment} />
     {/each}
-    {#if policy}
-      <text class="small" x={toPercent(GRID.left)} y={height - 6}>
-        <tspan class="wide">
-          Thick: it gets over the stop. Broken: still stuck.{' '}
-        </tspan>{policy !== 'three-retries'
-          ? 'Dot: stuck with 3 retries.'
-          : controller
-            ? 'Press a tile to watch it.'
-            : ''}
-      </text>
+    {#if controller && policy}
+      <text class="small" y={height - 6}>Press a tile to watch it.</text>
     {/if}
   {/snippet}
   {#snippet overlay()}
-    {#if controller && policy}
+    {#if controller}
       {#each [['wide', 'label'], ['narrow', 'shortLabel']] as const as [layout, key] (layout)}
         <header class={layout}>
           <Switch
@@ -143,6 +137,8 @@ async function play(tile: Tile) {
           />
         </header>
       {/each}
+    {/if}
+    {#if controller && policy}
       <div role="group" aria-label="Tiles" data-arrows {@attach attachArrowKeys(MAP_LOADS.length)}>
         {#each tiles as { load, stop, row, column } (`${row} ${column}`)}
           <button
@@ -162,6 +158,16 @@ async function play(tile: Tile) {
         <label><input type="checkbox" bind:checked={lawsChoice} /> Rules of thumb</label>
       {/if}
     {/if}
+  {/snippet}
+  {#snippet legend()}
+    <Legend colours={[['fresh', 'recovers']]}>
+      <LegendItem meaning="stuck">
+        <rect class="stuck" x="-7" y="-6" width="14" height="12" rx="2" />
+      </LegendItem>
+      <LegendItem meaning="recovers, but not with 3 retries">
+        <rect class="top" x="-7" y="-7" width="14" height="14" rx="3" /><circle r="3" />
+      </LegendItem>
+    </Legend>
   {/snippet}
 </Stage>
 

@@ -8,6 +8,7 @@ import { formatSeconds } from '../engine/presets.ts';
 import { MAP_VIEWS, mapScenario, type tileEngine } from '../scenarios/map.ts';
 import CohortColumns from './CohortColumns.svelte';
 import ServerLane from './ServerLane.svelte';
+import TryLegend from './TryLegend.svelte';
 
 const { frame, controller, height }: StageProps<typeof tileEngine> & { height: number } = $props();
 const { traces, config, now: frameTime } = $derived(frame.state);
@@ -47,6 +48,7 @@ const mapFrame = $derived(MAP_VIEWS.findIndex(({ policy }) => policy === config.
       </button>
     {/if}
   {/snippet}
+  {#snippet legend()}<TryLegend hasCohorts />{/snippet}
 </Stage>
 
 <style>

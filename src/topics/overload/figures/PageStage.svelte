@@ -2,6 +2,7 @@
 import { withCustomConfig } from '#core/engine.ts';
 import { formatInteger } from '#core/format.ts';
 import Axis from '#drawing/Axis.svelte';
+import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -57,7 +58,7 @@ async function setCalls(calls: number) {
     <text class="heading" y="16">
       One page, {config.calls === 1 ? 'one call' : `${config.calls} calls`}
     </text>
-    <text class="detail" x="100%" y="16" text-anchor="end">
+    <text x="100%" y="16" text-anchor="end">
       {pageCount > 0 && getTime() === state.now ? 'took' : 'waiting'}
       {formatLatency(getTime())}
     </text>
@@ -138,6 +139,15 @@ async function setCalls(calls: number) {
         />
       </PictureSettings>
     {/if}
+  {/snippet}
+  {#snippet legend()}
+    <Legend
+      colours={[
+        ['card', 'call in flight'],
+        ['fresh', 'below the p99'],
+        ['danger', 'p99 or slower'],
+      ]}
+    />
   {/snippet}
 </Stage>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
 
-/** Sliders and switches at the bottom of a stage's overlay. Hidden until the reader's first press. */
+/** Sliders and switches at the bottom of a stage's overlay. */
 const { children }: { children: Snippet } = $props();
 </script>
 
@@ -20,9 +20,6 @@ fieldset {
   border: 0;
   font-size: 15px;
   white-space: nowrap;
-}
-:global(html[data-js]:not([data-controls]) .inviting) fieldset {
-  visibility: hidden;
 }
 @media print {
   fieldset {

@@ -13,6 +13,7 @@ import { formatLatency } from '../engine/latency.ts';
 import { getContents } from '../engine/measure.ts';
 import type { RaceConfig, raceEngine } from '../scenarios/tail.ts';
 import PictureSettings from './PictureSettings.svelte';
+import TryLegend from './TryLegend.svelte';
 import TryTile from './TryTile.svelte';
 
 /** Two servers, each with its queue and a timeline of its work, below the first caller's wait. */
@@ -123,6 +124,7 @@ async function setCause(cause: RaceConfig['cause']) {
       </PictureSettings>
     {/if}
   {/snippet}
+  {#snippet legend()}<TryLegend />{/snippet}
 </Stage>
 
 <style>

@@ -77,7 +77,7 @@ const getId = ({ request, number }: Attempt): string => `${name} ${request.index
     />
   {/each}
   <rect class="well" y={GROOVE.y} width="100%" height={GROOVE.height} rx="5" />
-  <text class="soft" class:covered={queued.length > 0} x="12" y={GROOVE.y + 26}>the line</text>
+  {#if queued.length === 0}<text class="soft" x="12" y={GROOVE.y + 26}>the line</text>{/if}
   {#each tiles as { attempt, x, y: top, layout } (attempt)}
     {@const isRunning = attempt.startedAt <= now}
     <g class="from-{layout}">
@@ -110,9 +110,6 @@ const getId = ({ request, number }: Attempt): string => `${name} ${request.index
   fill: none;
   stroke: var(--eye);
   stroke-opacity: 0.35;
-}
-.covered {
-  visibility: hidden;
 }
 .more {
   font-weight: 700;

@@ -1,6 +1,5 @@
 <script lang="ts">
 import { withCustomConfig } from '#core/engine.ts';
-import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
@@ -10,6 +9,7 @@ import { formatSeconds } from '../engine/presets.ts';
 import { MAX_STOP_MS, type StopsConfig, type stopsEngine, TRY_COUNTS } from '../scenarios/stop.ts';
 import CohortColumns from './CohortColumns.svelte';
 import ServerLane from './ServerLane.svelte';
+import TryLegend from './TryLegend.svelte';
 
 const { frame, scenario, controller }: StageProps<typeof stopsEngine> = $props();
 const { traces, config, now: frameTime } = $derived(frame.state);
@@ -27,25 +27,23 @@ async function rerun(change: Partial<StopsConfig>) {
 }
 </script>
 
-<Stage height={2 * LANE_HEIGHT_PX - 16} hasLaneNames>
+<Stage height={2 * LANE_HEIGHT_PX - 16} hasLaneNames settings={controller && tryCount}>
   {#snippet picture()}
     {#each traces as trace, lane (lane)}
       {@const y = lane * LANE_HEIGHT_PX}
       <text class="heading" y={y + 17}>Stops for {formatSeconds(stops[lane]!)}</text>
-      <text class="detail" class:wide={controller} x="100%" y={y + 17} text-anchor="end">
+      <text class:wide={controller} x="100%" y={y + 17} text-anchor="end">
         {countRecentAnswers(trace, now)} answers<tspan class="wide">{' '}in the last second</tspan>
       </text>
       <ServerLane {trace} {now} name="lane {lane}" {y} />
-      <g class="detail">
-        <CohortColumns
-          cohorts={countCohorts(trace, 1000, now)}
-          count={trace.settings.until / 1000}
-          overdueCount={Math.floor(now / 1000 - 0.999)}
-          y={y + 80}
-          height={34}
-        />
-        <text class="small" y={y + 130}>who was answered, second by second</text>
-      </g>
+      <CohortColumns
+        cohorts={countCohorts(trace, 1000, now)}
+        count={trace.settings.until / 1000}
+        overdueCount={Math.floor(now / 1000 - 0.999)}
+        y={y + 80}
+        height={34}
+      />
+      <text class="small" y={y + 130}>who was answered, second by second</text>
     {/each}
   {/snippet}
   {#snippet overlay()}
@@ -66,26 +64,17 @@ async function rerun(change: Partial<StopsConfig>) {
       {/each}
     {/if}
   {/snippet}
-  {#snippet panel()}
-    {#if controller}
-      <div class="settings">
-        <Switch
-          label="Tries for each caller"
-          options={TRY_COUNTS.map((tries) => [tries, String(tries)] as const)}
-          value={config.tries}
-          onchange={(tries) => rerun({ tries })}
-        />
-      </div>
-    {/if}
-    <Legend
-      colours={[
-        ['active', 'a worker, busy for somebody who waits'],
-        ['danger', 'a try whose caller has given up; its number says which try it was'],
-        ['fresh', 'callers of that second who were answered'],
-      ]}
-    />
-  {/snippet}
+  {#snippet legend()}<TryLegend hasCohorts />{/snippet}
 </Stage>
+
+{#snippet tryCount()}
+  <Switch
+    label="Tries for each caller"
+    options={TRY_COUNTS.map((tries) => [tries, String(tries)] as const)}
+    value={config.tries}
+    onchange={(tries) => rerun({ tries })}
+  />
+{/snippet}
 
 <style>
 .heading {
@@ -98,12 +87,6 @@ input {
   height: 44px;
   margin: 0;
   accent-color: var(--accent);
-}
-:global(.inviting) input {
-  visibility: hidden;
-}
-.settings {
-  margin-bottom: 12px;
 }
 @container (max-width: 659px) {
   .wide {

@@ -10,6 +10,7 @@ import { MODEL_TIMEOUT, toModel } from '../engine/service.ts';
 import type { yoursEngine } from '../scenarios/yours.ts';
 import CohortColumns from './CohortColumns.svelte';
 import ServerLane from './ServerLane.svelte';
+import TryLegend from './TryLegend.svelte';
 
 const { frame, scenario, controller }: StageProps<typeof yoursEngine> = $props();
 const { traces, config, now: frameTime } = $derived(frame.state);
@@ -43,18 +44,16 @@ const hasMenu = $derived(controller !== undefined && config.remedies.length > 0)
     {#each traces as trace, lane (lane)}
       {@const y = lane * LANE_HEIGHT_PX}
       <ServerLane {trace} {now} name="lane {lane}" {y} />
-      <g class="detail">
-        <CohortColumns
-          cohorts={countCohorts(trace, MODEL_TIMEOUT, now)}
-          count={trace.settings.until / MODEL_TIMEOUT}
-          overdueCount={Math.floor(now / MODEL_TIMEOUT - 0.999)}
-          y={y + 80}
-          height={34}
-        />
-        <text class="small" y={y + 130}>
-          who was answered, every {formatDuration(config.service.timeout)}
-        </text>
-      </g>
+      <CohortColumns
+        cohorts={countCohorts(trace, MODEL_TIMEOUT, now)}
+        count={trace.settings.until / MODEL_TIMEOUT}
+        overdueCount={Math.floor(now / MODEL_TIMEOUT - 0.999)}
+        y={y + 80}
+        height={34}
+      />
+      <text class="small" y={y + 130}>
+        who was answered, every {formatDuration(config.service.timeout)}
+      </text>
     {/each}
   {/snippet}
   {#snippet overlay()}
@@ -71,6 +70,7 @@ const hasMenu = $derived(controller !== undefined && config.remedies.length > 0)
       </select>
     {/if}
   {/snippet}
+  {#snippet legend()}<TryLegend hasCohorts />{/snippet}
 </Stage>
 
 <style>

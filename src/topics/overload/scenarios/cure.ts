@@ -107,6 +107,7 @@ const cures = defineScenario(curesEngine, {
   config: null,
   course: createScriptedCourse(STORY.map((cure) => ({ type: 'cure', cure }) as const)),
   maxFrames: MAX_PICKS + 2,
+  phases: { backoff: 'backoff', deadline: 'deadline', LIFO: 'newest-first', CoDel: 'codel' },
   labels: Object.fromEntries(
     ['none', ...STORY].map((cure) => [cure, ({ state }) => state.rows.at(-1)!.cure === cure]),
   ),

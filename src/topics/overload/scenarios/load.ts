@@ -11,6 +11,7 @@ const thereAndBack = defineScenario(loadEngine, {
   config: 20,
   course: createScriptedCourse(LATER_LOADS.map((load) => ({ type: 'load', load }) as const)),
   maxFrames: MAX_STEPS + 1,
+  phases: { 'load rises': 0, 'load falls': 'tipped' },
   labels: {
     calm: ({ index }) => index === 0,
     full: ({ state }) => state.points.at(-1)!.load === 100,

@@ -110,6 +110,12 @@ export const mapScenario = defineScenario(mapEngine, {
   config: null,
   course: mapCourse,
   maxFrames: MAP_VIEWS.length,
+  phases: {
+    '3 retries': 'three-retries',
+    '1 retry': 'one-retry',
+    none: 'no-retries',
+    budget: 'budget',
+  },
   labels: Object.fromEntries(
     MAP_VIEWS.map(({ label }, view) => [label, ({ state }) => state.view === view]),
   ),

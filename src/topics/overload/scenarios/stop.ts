@@ -50,6 +50,7 @@ const twoStops = defineScenario(stopsEngine, {
   }),
   course: lanesCourse,
   maxFrames: 4000,
+  phases: { normal: 0, stall: 'stopped', 'retry storm': 'tipping' },
   labels: {
     calm: atTime(STOP_AT - 1000),
     stopped: atTime(STOP_AT),
@@ -141,6 +142,7 @@ const oneCaller = defineScenario(callerEngine, {
   config: null,
   course: lanesCourse,
   maxFrames: 400,
+  phases: { 'first try': 'joins', retry: 'gives-up', 'timed out': 'leaves' },
   labels: {
     joins: matchFollowed('send', 1),
     'gives-up': matchFollowed('abandon', 1),

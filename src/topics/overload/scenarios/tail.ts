@@ -36,6 +36,7 @@ const onePage = defineScenario(fanOutEngine, {
   seed: 14,
   course: fanOutCourse,
   maxFrames: 2 * MAX_CALLS,
+  phases: { 'calls return': 0, pages: 'one-page' },
   labels: {
     sent: ({ index }) => index === 0,
     'all-but-one': ({ state }) => state.returnedCount === state.config.calls - 1,
@@ -129,6 +130,7 @@ const race = defineScenario(linearRaceEngine, {
   }),
   course: lanesCourse,
   maxFrames: 20,
+  phases: { hedge: 'second-try', 'next caller': 3, wasted: 6 },
   labels: {
     sent: ({ index }) => index === 0,
     'second-try': atTime(HEDGE_AFTER_MS),
@@ -178,6 +180,7 @@ const calmFleet = defineScenario(fleetEngine, {
   seed: 198,
   course: fleetCourse,
   maxFrames: 100,
+  phases: { 'one step per second': 0 },
   labels: { start: ({ index }) => index === 0, end: ({ state }) => !fleetCourse(state) },
   opening: {
     from: 'start',

@@ -73,6 +73,7 @@ const yourService = defineScenario(yoursEngine, {
   }),
   course: lanesCourse,
   maxFrames: 60_000,
+  phases: { normal: 0, 'stall and after': 'stopped' },
   labels: {
     calm: atTime(MODEL_STOP_AT - MODEL_TIMEOUT),
     stopped: atTime(MODEL_STOP_AT),
