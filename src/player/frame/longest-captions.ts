@@ -4,7 +4,7 @@ import type { AnyFrame } from '#core/timeline.ts';
 /** Number of captions that are kept, since the one with the most letters may not be the highest. */
 const CANDIDATE_COUNT = 3;
 /** Number of frames above which only evenly spaced ones are read. */
-const MAX_FRAMES = 400;
+const MAX_FRAMES = 800;
 
 /** Lists the longest texts below the picture in a run. A violated invariant has a line of its own. */
 export function listLongestCaptions(
