@@ -50,7 +50,7 @@ const getGaze = (p: number) =>
   height={HEIGHT}
   overlay={controller && presses}
   panelWidth={420}
-  panelHeight={{ wide: 344, narrow: 556 }}
+  panelHeight={{ wide: 344, narrow: 568 }}
 >
   {#snippet picture()}
     {#if !analysis}<text

@@ -19,7 +19,7 @@ const terms = $derived(Array.from({ length: frame.state.config.terms }, (_, i) =
   <Stage height={242}>
     {#snippet picture()}
       {#each sides as { id, title, column, status, rows } (id)}
-        <g class="side {id}">
+        <g class={id}>
           <text class="title" y="16">{title}</text>
           <text
             class="status"

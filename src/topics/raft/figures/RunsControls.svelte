@@ -107,6 +107,9 @@ const failure = $derived.by(() => {
   background: var(--accent-wash);
   box-shadow: inset 0 0 0 2px var(--accent);
 }
+code {
+  font-size: 13px;
+}
 @container (max-width: 600px) {
   .hint {
     display: none;

@@ -62,7 +62,7 @@ const lineCount = $derived.by(() => {
               role="img"
               aria-label={valueName(value)}
             >
-              <Value colour={getValueColour(value)} size={16} />
+              <Value colour={getValueColour(value)} size={14} text="" />
             </svg>
           {/if}
           <span>{suffix}</span>
