@@ -8,6 +8,14 @@ import { getShareLink, goToEnd, pressControl } from '../paxos/support.ts';
 const locateNatMenu = (figure: FigureView, side: string) =>
   figure.root.getByLabel(`In front of ${side}`, { exact: true });
 
+test('a firewall’s table shows the entry that an outbound packet adds', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/nat/two-doors/');
+  const entries = figure.root.locator('.panel .address');
+  await expect(entries).toHaveCount(0);
+  await figure.press('A sends');
+  await expect(entries).toHaveCount(1);
+});
+
 test.describe('the network', () => {
   test('another kind in front of a side begins the run again, and it ends otherwise', async ({
     page,
@@ -91,7 +99,7 @@ test.describe('the network', () => {
 
   test('a rule is changed by itself, and the link has it', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/nat/hard-and-easy/');
-    await figure.root.getByRole('button', { name: 'Rules…' }).click();
+    await figure.openSettings();
     const side = figure.root.getByRole('group', { name: 'In front of B' });
     await side.getByRole('combobox', { name: 'Lets in' }).selectOption('by address');
     await expect(figure.root.getByRole('combobox', { name: 'In front of B' })).toHaveValue(
@@ -103,6 +111,7 @@ test.describe('the network', () => {
 
   test('a slider sets the first sender', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/nat/linux-first/');
+    await figure.openSettings();
     await figure.root.getByRole('slider', { name: 'Who sends first' }).fill('2');
     await expect(figure.root.locator('.lead')).toContainText('B sends 100 ms before A');
     await goToEnd(figure);
@@ -136,6 +145,7 @@ test('a cell that is left with the relay is opened with one, whatever the circum
   page,
 }) => {
   const figure = await FigureView.open(page, '/embed/nat/matrix/');
+  await figure.openSettings();
   await figure.root.getByRole('combobox', { name: 'Circumstances' }).selectOption('IPv6');
   await goToEnd(figure);
   await pressControl(figure, 'cell-1-9');
@@ -149,6 +159,7 @@ test('a cell that is left with the relay is opened with one, whatever the circum
 
 test('ports are guessed cell by cell, and the page answers meanwhile', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/matrix/all/?f=all');
+  await figure.openSettings();
   const cells = await figure.getFrame();
   await expectNoLongTask(page, async () => {
     await figure.press('Guess ports too');
@@ -172,6 +183,7 @@ test('any field of a message can be looked at, and a flipped bit breaks its seal
 
 test('a message of the reader’s own is read byte by byte', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/answer/');
+  await figure.openSettings();
   const field = figure.root.getByLabel('A message of your own');
   await field.fill('my cat');
   await field.press('Enter');
@@ -207,12 +219,17 @@ test('without UDP the talk goes back to the relay', async ({ page }) => {
   await expect(figure.tabs).toHaveCount(2);
   await goToEnd(figure);
   await expect(figure.picture).toContainText('A: no UDP');
-  await expect(figure.root).not.toContainText('A 14 of B’s 14');
+  const [sent, delivered] = await figure.root
+    .getByRole('row', { name: 'from B' })
+    .getByRole('cell')
+    .allTextContents();
+  expect(Number(delivered)).toBeLessThan(Number(sent));
 });
 
 test('ICE without a TURN server is a run beside the one with it', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/ice-relay/end/');
   await expect(figure.caption).toContainText('A selects relay → learned');
+  await figure.openSettings();
   await figure.press('TURN server');
   await expect(figure.tabs).toHaveText(['Main line', 'Without a TURN server']);
   await goToEnd(figure);
@@ -221,11 +238,13 @@ test('ICE without a TURN server is a run beside the one with it', async ({ page 
 
 test('what stands in front of a host is found out, whatever it is', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/discover-cone/verdict/');
-  await expect(figure.root).toContainText('the mapping is endpoint-independent');
+  const finding = (name: RegExp) =>
+    figure.root.locator('.findings').getByRole('row', { name }).getByRole('cell');
+  await expect(finding(/^Mapping/)).toHaveText('endpoint-independent');
   // NAT testers disagree on this router, and the kernel gave both results.
   await figure.root.getByLabel('The router is').selectOption('Linux, open INPUT');
-  await expect(figure.root).toContainText('calls the same router symmetric', { timeout: 20_000 });
-  await expect(figure.root).toContainText('the mapping is endpoint-independent');
+  await expect(finding(/RFC 3489/)).toHaveText('symmetric', { timeout: 20_000 });
+  await expect(finding(/^Mapping/)).toHaveText('endpoint-independent');
 });
 
 test('a pasted test is read, and what would fix the connection is played', async ({ page }) => {

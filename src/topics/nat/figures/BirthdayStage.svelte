@@ -1,6 +1,9 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
+import Switch from '#drawing/Switch.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { type birthdayEngine, countFlows } from '../engine/birthday/engine.ts';
 import { createBirthdayView, type PortMark } from './birthday/view.ts';
@@ -17,8 +20,7 @@ const flows = $derived(countFlows(frames[frame.index]!.state));
 /** CSS pixels down. */
 const ROW_HEIGHT = 28;
 const TOP = 6;
-const FLOWS_Y = 138;
-const CHART = { top: 158, height: 110 };
+const CHART = { top: 130, height: 110 };
 const SOCKET_CHOICES = [64, 256, 1024];
 /** Draws all marks as one path, in row units, which keeps the prerendered HTML small. */
 const toStrokePath = (marks: readonly PortMark[], from: number, length: number) =>
@@ -37,7 +39,7 @@ const curve = $derived(
 );
 </script>
 
-<Stage height={290} hasLaneNames>
+<Stage height={278} hasLaneNames>
   {#snippet picture()}
     {#each view.rowLabels as port, row (row)}
       <text class="small mono" x="-12" y={TOP + row * ROW_HEIGHT + 16} text-anchor="end">
@@ -62,8 +64,6 @@ const curve = $derived(
         cy={TOP + view.hit.row * ROW_HEIGHT + 12}
         r="11"
       />{/if}
-    <text class="lane" x="-12" y={FLOWS_Y} text-anchor="end">routers</text>
-    <text class="label" y={FLOWS_Y}>A’s holds {flows.a} rows, B’s {flows.b}</text>
     <text class="lane" x="-12" y={CHART.top + CHART.height - 2} text-anchor="end">
       {view.runs}
       {view.runs === 1 ? 'run' : 'runs'}
@@ -104,32 +104,42 @@ const curve = $derived(
       height={getBarHeight(view.failedRuns)}
     />
     <text class="small" x="100%" y={CHART.top + CHART.height + 16} text-anchor="end">never</text>
+    <text class="small" x="50%" y={CHART.top + CHART.height + 34} text-anchor="middle">
+      guesses until the first hit
+    </text>
   {/snippet}
   {#snippet panel()}
-    <p>
-      Above are all ports, in four lines: yellow ones let A in, grey ones were guessed. The bars
-      count how many guesses it took; the line is what the formula expects: {view.expectedHitRate}{view.measuredHitRate
-        ? `, and ${view.measuredHitRate} hit`
-        : ''}.
-    </p>
+    <table>
+      <tbody>
+        <tr><th scope="row">Rows in A’s router</th><td>{flows.a}</td></tr>
+        <tr><th scope="row">Rows in B’s router</th><td>{flows.b}</td></tr>
+        <tr><th scope="row">Runs with a hit, by the formula</th><td>{view.expectedHitRate}</td></tr>
+        <tr>
+          <th scope="row">Runs with a hit, measured</th><td>{view.measuredHitRate || '–'}</td>
+        </tr>
+      </tbody>
+    </table>
     {#if controller}
-      <p class="settings">
-        B opens
-        {#each SOCKET_CHOICES as sockets (sockets)}
-          <button
-            type="button"
-            aria-pressed={config.sockets === sockets}
-            onclick={() => {
-              controller.act({ type: 'set', sockets, probes: config.probes });
-              controller.playToEnd('through');
-            }}
-          >
-            {sockets}
-          </button>
-        {/each}
-        ports.
-      </p>
+      <div class="by-hand">
+        <Switch
+          label="B’s sockets"
+          options={SOCKET_CHOICES.map((sockets) => [sockets, `${sockets}`] as const)}
+          value={config.sockets}
+          onchange={(sockets) => {
+            controller.act({ type: 'set', sockets, probes: config.probes });
+            controller.playToEnd('through');
+          }}
+        />
+      </div>
     {/if}
+  {/snippet}
+  {#snippet legend()}
+    <Legend colours={[['calm', 'runs']]}>
+      <LegendItem meaning="formula"><path class="curve" d="M-8 0H8" /></LegendItem>
+      <LegendItem meaning="port open to A" width={8}><path class="open" d="M0 -7V7" /></LegendItem>
+      <LegendItem meaning="guessed port" width={8}><path class="missed" d="M0 -7V7" /></LegendItem>
+      <LegendItem meaning="hit"><circle class="hit" r="6" /></LegendItem>
+    </Legend>
   {/snippet}
 </Stage>
 
@@ -164,9 +174,12 @@ const curve = $derived(
 .never {
   fill: var(--danger);
 }
-.settings {
-  display: flex;
-  gap: 8px;
-  align-items: center;
+td {
+  font-weight: 700;
+  text-align: right;
+  white-space: nowrap;
+}
+.by-hand {
+  margin-top: 4px;
 }
 </style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
@@ -34,7 +35,12 @@ function openHexMessage(text: string) {
 }
 </script>
 
-<Stage height={rows * ROW_HEIGHT + 4} overlay={controller && presses}>
+<Stage
+  height={rows * ROW_HEIGHT + 4}
+  overlay={controller && presses}
+  panelWidth={340}
+  settings={controller && settings}
+>
   {#snippet picture()}
     {#each view.bytes as byte (byte.offset)}
       <rect
@@ -94,19 +100,28 @@ function openHexMessage(text: string) {
         {name}
         {isValid ? 'holds' : 'does not hold'}
       </p>{/each}
-    {#if controller}
-      <label>
-        A message of your own, in hexadecimal
-        <input
-          type="text"
-          placeholder="01 01 00 3c 21 12 a4 42 …"
-          onchange={(event) => openHexMessage(event.currentTarget.value)}
-        />
-      </label>
-      {#if failure}<p class="bad" role="alert">{failure}</p>{/if}
-    {/if}
+  {/snippet}
+  {#snippet legend()}
+    <Legend
+      colours={[
+        ['active', 'current bytes'],
+        ['calm', 'XOR mask'],
+      ]}
+    />
   {/snippet}
 </Stage>
+
+{#snippet settings()}
+  <label>
+    A message of your own, in hexadecimal
+    <input
+      type="text"
+      placeholder="01 01 00 3c 21 12 a4 42 …"
+      onchange={(event) => openHexMessage(event.currentTarget.value)}
+    />
+  </label>
+  {#if failure}<p class="bad" role="alert">{failure}</p>{/if}
+{/snippet}
 
 {#snippet presses()}
   <div>

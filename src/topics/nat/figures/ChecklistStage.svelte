@@ -1,4 +1,5 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
@@ -42,6 +43,7 @@ function restartWith(config: IcePairConfig) {
   height={TOP + LIST_HEIGHT + 4}
   slideHeight={TOP + maxRows * ROW_HEIGHT + 4}
   overlay={controller && presses}
+  settings={controller && settings}
 >
   {#snippet picture()}
     {#each lists as { side, role, rows, emptyText }, i (side)}
@@ -97,50 +99,55 @@ function restartWith(config: IcePairConfig) {
       {/each}
     {/each}
   {/snippet}
-  {#snippet panel()}
-    <p>
-      Each side pairs its addresses with the other’s: its <b>own</b>, the one that the server has
-      <b>seen</b>, one <b>learned</b> from a packet, and a <b>relay</b>’s.
-    </p>
-    {#if controller}
-      <div class="settings">
-        {#each ['a', 'b'] as const as side (side)}
-          <label>
-            {side.toUpperCase()} is behind
-            <select
-              aria-label="In front of {side.toUpperCase()}"
-              value={config[side]}
-              onchange={(e) =>
-                restartWith(
-                  CONFIG_CHANGES.kind(config, {
-                    side,
-                    kind: e.currentTarget.value as DeviceKindId,
-                  }),
-                )}
-            >
-              {#each DEVICE_KINDS as { id, title } (id)}<option value={id}>{title}</option>{/each}
-            </select>
-          </label>
-        {/each}
-        <button
-          type="button"
-          aria-pressed={hasRoleConflict(config)}
-          onclick={() =>
-            restartWith(CONFIG_CHANGES.roles(config, { conflict: !hasRoleConflict(config) }))}
-        >
-          Both controlling
-        </button>
-        <button
-          type="button"
-          aria-pressed={config.turn}
-          onclick={() => restartWith(CONFIG_CHANGES.turn(config, { on: !config.turn }))}
-        >
-          TURN server
-        </button>
-      </div>
-    {/if}
+  {#snippet legend()}
+    <Legend>
+      <li><b>own</b> host address</li>
+      <li><b>seen</b> by the STUN server</li>
+      <li><b>learned</b> from a packet</li>
+      <li><b>relay</b> TURN address</li>
+    </Legend>
   {/snippet}
 </Stage>
+
+{#snippet settings()}
+  <div class="row">
+    {#each ['a', 'b'] as const as side (side)}
+      <label>
+        {side.toUpperCase()} is behind
+        <select
+          aria-label="In front of {side.toUpperCase()}"
+          value={config[side]}
+          onchange={(e) =>
+            restartWith(
+              CONFIG_CHANGES.kind(config, {
+                side,
+                kind: e.currentTarget.value as DeviceKindId,
+              }),
+            )}
+        >
+          {#each DEVICE_KINDS as { id, title } (id)}<option value={id}>{title}</option>{/each}
+        </select>
+      </label>
+    {/each}
+    <button
+      type="button"
+      class="toggle"
+      aria-pressed={hasRoleConflict(config)}
+      onclick={() =>
+        restartWith(CONFIG_CHANGES.roles(config, { conflict: !hasRoleConflict(config) }))}
+    >
+      Both controlling
+    </button>
+    <button
+      type="button"
+      class="toggle"
+      aria-pressed={config.turn}
+      onclick={() => restartWith(CONFIG_CHANGES.turn(config, { on: !config.turn }))}
+    >
+      TURN server
+    </button>
+  </div>
+{/snippet}
 
 {#snippet presses()}
   <div>
@@ -206,7 +213,7 @@ function restartWith(config: IcePairConfig) {
   display: none;
   font-size: 12px;
 }
-.settings {
+.row {
   display: flex;
   flex-wrap: wrap;
   gap: 8px 14px;

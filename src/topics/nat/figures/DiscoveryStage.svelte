@@ -25,6 +25,11 @@ const verdict = $derived(
   client.phase === 'done' ? formatVerdict(inferBehavior(client.tests)) : null,
 );
 const classic = $derived(verdict && discoverClassic(config.kind, frame.state.seed).verdict);
+const findings = $derived([
+  ['Mapping (RFC 5780)', verdict?.[0]],
+  ['Filtering (RFC 5780)', verdict?.[1]],
+  ['Type (RFC 3489)', classic],
+]);
 
 /** CSS pixels down; across, shares of the width. */
 const HEIGHT = 236;
@@ -62,7 +67,7 @@ function choose(kind: DeviceKindId) {
 }
 </script>
 
-<Stage height={HEIGHT}>
+<Stage height={HEIGHT} panelPlace="below">
   {#snippet picture()}
     {#each SERVERS as y, i (i)}
       <line class="wire" x1={toPercent(WALL + 0.03)} y1={WIRE_Y} x2="92%" y2={y} />
@@ -120,35 +125,42 @@ function choose(kind: DeviceKindId) {
     {/if}
   {/snippet}
   {#snippet panel()}
-    <label>
-      The router is
-      <select
-        value={config.kind}
-        disabled={!controller}
-        onchange={(event) => choose(event.currentTarget.value as DeviceKindId)}
-      >
-        {#each DEVICE_KINDS as { id, title } (id)}<option value={id}>{title}</option>{/each}
-      </select>
-    </label>
-    <table>
-      <thead>
-        <tr><th scope="col">asked</th><th scope="col">seen at</th><th scope="col">so</th></tr>
-      </thead>
-      <tbody>
-        {#each createTestRows(frame) as { id, name, request, state, response, conclusion } (id)}
-          <tr class={state}>
-            <td title={name}>{request}</td><td>{response}</td><td>{conclusion}</td>
+    <div class="columns">
+      <table class="tests">
+        <thead>
+          <tr>
+            <th scope="col">Request</th><th scope="col">Seen at</th><th scope="col">Conclusion</th>
           </tr>
-        {/each}
-      </tbody>
-    </table>
-    {#if verdict}
-      <p>
-        By RFC 5780 the mapping is <strong>{verdict[0]}</strong>, and the filter
-        <strong>{verdict[1]}</strong>. {explainWrongVerdict(frame.state) ?? ''}
-      </p>
-      <p>The older test, of RFC 3489, calls the same router <strong>{classic}</strong>.</p>
-    {/if}
+        </thead>
+        <tbody>
+          {#each createTestRows(frame) as { id, name, request, state, response, conclusion } (id)}
+            <tr class={state}>
+              <td title={name}>{request}</td><td>{response}</td><td>{conclusion}</td>
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+      <div>
+        <label class="by-hand">
+          The router is
+          <select
+            value={config.kind}
+            disabled={!controller}
+            onchange={(event) => choose(event.currentTarget.value as DeviceKindId)}
+          >
+            {#each DEVICE_KINDS as { id, title } (id)}<option value={id}>{title}</option>{/each}
+          </select>
+        </label>
+        <table class="findings">
+          <tbody>
+            {#each findings as [name, finding] (name)}
+              <tr><th scope="row">{name}</th><td>{finding ?? '?'}</td></tr>
+            {/each}
+          </tbody>
+        </table>
+      </div>
+    </div>
+    {#if verdict && explainWrongVerdict(frame.state)}<p>{explainWrongVerdict(frame.state)}</p>{/if}
   {/snippet}
 </Stage>
 
@@ -156,8 +168,36 @@ function choose(kind: DeviceKindId) {
 .port {
   font: 650 16px var(--mono);
 }
-td:nth-child(2) {
-  font: 600 14px var(--mono);
+.columns {
+  display: grid;
+  gap: 8px 28px;
+}
+@container (min-width: 760px) {
+  .columns {
+    grid-template-columns: minmax(0, 1fr) 330px;
+  }
+}
+.tests td {
+  height: 26px;
+}
+.tests td:first-child {
+  width: 226px;
+}
+.tests td:nth-child(2) {
+  width: 160px;
+  font: 600 13px var(--mono);
+}
+.findings {
+  margin-top: 6px;
+}
+.findings th {
+  width: 134px;
+  white-space: nowrap;
+}
+.findings td {
+  padding-right: 0;
+  font-size: 13px;
+  font-weight: 700;
 }
 .waiting,
 .skipped {
@@ -170,9 +210,11 @@ td:nth-child(2) {
   color: var(--danger-ink);
 }
 @container (max-width: 559px) {
-  td:last-child,
-  th:last-child {
+  .tests tr > :last-child {
     display: none;
+  }
+  .tests td {
+    height: 45px;
   }
   .port {
     font-size: 12px;

@@ -24,15 +24,15 @@ import { suggestAction } from '../scenarios/door.ts';
 const { frame, scenario, controller }: StageProps<typeof doorsEngine> = $props();
 const now = $derived(frame.state);
 const { lastPacket } = $derived(now);
-/** Suggested action as JSON; empty in challenges. */
-const suggestedAction = $derived(scenario.opening ? JSON.stringify(suggestAction(now)) : '');
+/** Suggested action as JSON; empty in challenges, and while the story's button invites. */
+const suggestedAction = $derived(
+  scenario.opening && frame.index > 0 ? JSON.stringify(suggestAction(now)) : '',
+);
 const MOVES: readonly DoorsAction[] = [
   { type: 'send', by: 'a' },
   { type: 'send', by: 'b' },
   { type: 'wait' },
 ];
-/** The door whose table is open. */
-let inspectedSide = $state<Side | null>(null);
 
 /** CSS pixels down; across, shares of the width. */
 const WIRE_Y = 88;
@@ -56,7 +56,7 @@ const packetPosition = $derived.by(() => {
 });
 </script>
 
-<Stage height={272} overlay={controller && presses}>
+<Stage height={218} panelWidth={330} isPanelBrief>
   {#snippet picture()}
     <line class="wire" x1="8%" x2="92%" y1={WIRE_Y} y2={WIRE_Y} />
     {#each SIDES as side (side)}
@@ -149,51 +149,41 @@ const packetPosition = $derived.by(() => {
     {/if}
   {/snippet}
   {#snippet panel()}
-    {#if inspectedSide}
-      {@const row = findFilterRule(now, inspectedSide)}
-      <p aria-live="polite">
-        <strong>The table of {formatSide(inspectedSide)}’s router</strong>
-        {#if row}lets in <code>{row.remote}</code>, which is {formatSide(
-            getOtherSide(inspectedSide),
-          )}, for {Math.ceil(getRemainingOpenMs(now, inspectedSide) / 1000)} seconds more. {formatSide(
-            inspectedSide,
-          )}’s own packet wrote that row.{:else}has no row. Whoever comes from outside is a
-          stranger.{/if}
-      </p>
-    {:else}
-      <p class="aside">Press a door to read the table that is behind it.</p>
+    <table>
+      <thead>
+        <tr>
+          <th scope="col">Table of</th><th scope="col">Accepts packets from</th><th scope="col">
+            Expires
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {#each SIDES as side (side)}
+          {@const row = findFilterRule(now, side)}
+          <tr>
+            <th scope="row">{formatSide(side)}’s router</th>
+            <td class:address={row}>{row?.remote ?? 'no entry'}</td>
+            <td>{row ? `${Math.ceil(getRemainingOpenMs(now, side) / 1000)} s` : ''}</td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+    {#if controller}
+      <div class="moves by-hand">
+        {#each MOVES as move (JSON.stringify(move))}
+          <button
+            type="button"
+            class="button"
+            class:main={suggestedAction === JSON.stringify(move)}
+            onclick={() => controller.act(move)}
+          >
+            {scenario.engine.describe(now, move)}
+          </button>
+        {/each}
+      </div>
     {/if}
   {/snippet}
 </Stage>
-
-{#snippet presses()}
-  <div>
-    {#each SIDES as side (side)}
-      <button
-        type="button"
-        data-name="door-{side}"
-        aria-pressed={inspectedSide === side}
-        aria-label="The table behind {formatSide(side)}’s door"
-        style="left: calc({toPercent(WALLS[side])} - 52px); top: 4px; width: 104px; height: 170px"
-        onclick={() => (inspectedSide = inspectedSide === side ? null : side)}
-      ></button>
-    {/each}
-  </div>
-  <menu class="tools">
-    {#each MOVES as move (JSON.stringify(move))}
-      <li>
-        <button
-          type="button"
-          class="button"
-          class:main={suggestedAction === JSON.stringify(move)}
-          onclick={() => controller?.act(move)}
-        >
-          {scenario.engine.describe(now, move)}
-        </button>
-      </li>
-    {/each}
-  </menu>
-{/snippet}
 
 <style>
 .peer {
@@ -213,15 +203,24 @@ const packetPosition = $derived.by(() => {
 .left {
   fill: var(--fresh);
 }
-menu {
-  position: absolute;
-  right: 0;
-  bottom: 0;
+tr > * {
+  height: 26px;
+  white-space: nowrap;
+}
+td:nth-child(2) {
+  width: 100%;
+}
+.address {
+  font: 600 13px var(--mono);
+}
+.moves {
   display: flex;
-  gap: 8px;
-  margin: 0;
-  padding: 0;
-  list-style: none;
+  gap: 6px;
+  margin: 6px 0 4px;
+}
+.button {
+  flex: 1;
+  padding: 0 6px;
 }
 @container (max-width: 559px) {
   .machine {
@@ -232,14 +231,6 @@ menu {
   }
   .in {
     translate: calc(var(--way) * 40px);
-  }
-  menu {
-    left: 0;
-  }
-  li,
-  li button {
-    flex: 1;
-    width: 100%;
   }
 }
 @container (max-width: 339px) {

@@ -1,4 +1,6 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
@@ -7,6 +9,7 @@ import { formatPath } from '../engine/matrix/captions.ts';
 import type { matrixEngine } from '../engine/matrix/engine.ts';
 import { cellKey, type MatrixCell } from '../engine/matrix/types.ts';
 import MatrixPanel from './matrix/MatrixPanel.svelte';
+import MatrixSettings from './matrix/MatrixSettings.svelte';
 import Mix from './matrix/Mix.svelte';
 
 /** Connectivity matrix of device kinds; a cell can be predicted, simulated and inspected. */
@@ -20,7 +23,7 @@ const pick = (a: DeviceKindId, b: DeviceKindId) => {
 };
 
 /** CSS pixels down; across, shares of the width. */
-const TOP = 62;
+const TOP = 22;
 const ROW_HEIGHT = 27;
 const cell = $derived(1 / kinds.length);
 
@@ -43,35 +46,22 @@ const LEGEND = [
   ['relayed', 'relay'],
   ['birthday', 'guessed'],
 ] as const;
-const legend = $derived(table.lastGuessedKey === null ? LEGEND.slice(0, -1) : LEGEND);
+const pathKinds = $derived(table.lastGuessedKey === null ? LEGEND.slice(0, -1) : LEGEND);
 const tone = (played: MatrixCell | undefined) => played?.outcome.path ?? 'open';
 const isPicked = (a: DeviceKindId, b: DeviceKindId) => picked?.a === a && picked.b === b;
 const letter = ({ outcome: { path, learned } }: MatrixCell) =>
   path ? `${LETTER[path]}${learned && path !== 'birthday' ? '*' : ''}` : '';
 </script>
 
-<Stage height={TOP + kinds.length * ROW_HEIGHT + 2} overlay={controller && presses} hasLaneNames>
+<Stage
+  height={TOP + kinds.length * ROW_HEIGHT + 2}
+  overlay={controller && presses}
+  hasLaneNames
+  panelPlace="below"
+  settings={controller && settings}
+>
   {#snippet picture()}
-    <g class="wide detail">
-      {#each legend as [pathKind, word], i (pathKind)}
-        <rect class="cell {pathKind}" x={toPercent(i * 0.12)} y="2" width="14" height="14" rx="3" />
-        <text class="small" x={toPercent(i * 0.12)} dx="20" y="14">{word}</text>
-      {/each}
-      <text class="small footnote" x="48%" y="14">* by answering to where a probe came from</text>
-    </g>
-    {#each legend as [pathKind, word], i (pathKind)}
-      <text
-        class="small narrow letter-key"
-        style:--row={i}
-        x="-12"
-        y={9 + i * 12}
-        text-anchor="end"
-      >
-        {word}
-        {LETTER[pathKind]}
-      </text>
-    {/each}
-    <text class="small" x="-12" y={TOP - 2} text-anchor="end">A ↓ B →</text>
+    <text class="small" x="-12" y={TOP - 8} text-anchor="end">A ↓ B →</text>
     {#each kinds as kind, i (kind)}
       <text class="head wide" x={toPercent((i + 0.5) * cell)} y={TOP - 8} text-anchor="middle">
         {SHORT_TITLES[kind]}
@@ -117,11 +107,28 @@ const letter = ({ outcome: { path, learned } }: MatrixCell) =>
       {/each}
     {/each}
   {/snippet}
+  {#snippet legend()}
+    <Legend>
+      {#each pathKinds as [pathKind, word] (pathKind)}
+        <LegendItem meaning={word}>
+          <rect class="cell {pathKind}" x="-8" y="-8" width="16" height="16" rx="3" />
+          <text class="route-label narrow {pathKind}" y="4.5" text-anchor="middle">
+            {LETTER[pathKind]}
+          </text>
+        </LegendItem>
+      {/each}
+      <li>* by answering to where a probe came from</li>
+    </Legend>
+  {/snippet}
   {#snippet panel()}
-    {#if controller}<MatrixPanel {table} {controller} {caption} {picked} onpick={pick} />{/if}
-    <Mix {table} isInteractive={controller !== undefined} />
+    <div class="columns">
+      {#if controller}<MatrixPanel {table} {controller} {caption} {picked} onpick={pick} />{/if}
+      <Mix {table} isInteractive={controller !== undefined} />
+    </div>
   {/snippet}
 </Stage>
+
+{#snippet settings()}<MatrixSettings {table} controller={controller!} />{/snippet}
 
 {#snippet presses()}
   <div>
@@ -150,6 +157,7 @@ const letter = ({ outcome: { path, learned } }: MatrixCell) =>
   font-size: 12.5px;
 }
 .route-label {
+  fill: var(--ink);
   font-size: 12.5px;
   font-weight: 550;
 }
@@ -186,7 +194,7 @@ const letter = ({ outcome: { path, learned } }: MatrixCell) =>
 .narrow {
   display: none;
 }
-@container (max-width: 799px) {
+@container (width < 800px) {
   .wide {
     display: none;
   }
@@ -194,29 +202,23 @@ const letter = ({ outcome: { path, learned } }: MatrixCell) =>
     display: inline;
   }
 }
+.columns {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(min(100%, 400px), 1fr));
+  gap: 8px 28px;
+}
+/* Room for the upright column names. A slide slants them. */
 @container (width < 800px) {
-  :global([data-min-font] .sheet):has(.column) {
-    margin-top: 12px;
+  :global(.sheet):has(.column) {
+    margin-top: 54px;
   }
 }
-/* A slide has room for slanted column names, and for the footnote above them. */
 @container (560px <= width < 800px) {
-  :global([data-min-font]) {
-    .column {
-      transform: translate(-12px, -2px) rotate(-25deg);
-    }
-    .letter-key {
-      translate: 0 calc(var(--row) * 2px - 8px);
-    }
-    .detail {
-      display: inline;
-    }
-    .detail > :not(.footnote) {
-      display: none;
-    }
-    .footnote {
-      translate: -46% -13px;
-    }
+  :global([data-min-font] .sheet):has(.column) {
+    margin-top: 30px;
+  }
+  :global([data-min-font]) .column {
+    transform: translate(-12px, -2px) rotate(-25deg);
   }
 }
 </style>

@@ -19,9 +19,10 @@ import { CONFIG_CHANGES } from '../engine/traversal/settings.ts';
 import type { TraversalConfig } from '../engine/traversal/types.ts';
 import { SIDES } from './network/lanes.ts';
 import RouterTable from './network/RouterTable.svelte';
+import RulesPanel from './network/RulesPanel.svelte';
 import { RemedySearch } from './network/remedy-search.svelte.ts';
 import { createScene, HEIGHT, type Scene, WIRE_Y } from './network/scene.ts';
-import { createNetworkView } from './network/view.ts';
+import { countMaxRows, createNetworkView } from './network/view.ts';
 
 /** Two peers, their routers drawn as walls, and the packets in flight. */
 interface Props extends StageProps<typeof traversalEngine> {
@@ -43,6 +44,12 @@ const {
 const current = $derived(frames[frame.index]!.state);
 const view = $derived(createNetworkView(frames, frame.index));
 const scene = $derived(createScene(view));
+const capacities = $derived(
+  new Map(Object.keys(frames[0]!.state.net.tables).map((id) => [id, countMaxRows(frames, id)])),
+);
+const getWallX = (id: string): number => scene.walls.find((wall) => wall.id === id)?.x ?? 0.5;
+/** Devices in the order of the picture, from left to right. */
+const devices = $derived(view.devices.toSorted((a, b) => getWallX(a.id) - getWallX(b.id)));
 const now = interpolate(() => view.now);
 /** Half a machine, in CSS pixels. */
 const EDGE = 28;
@@ -74,7 +81,6 @@ const nearest = $derived(
 const settable = $derived(
   editorPanel ? [] : SIDES.filter((side) => listEditableAxes(current.config, side).length > 0),
 );
-let isRulesPanelOpen = $state(false);
 
 /** The packet whose menu is open, and the frame it was opened in. */
 let picked = $state.raw<{ readonly packet: number; readonly index: number } | null>(null);
@@ -108,7 +114,12 @@ function restartWith(config: TraversalConfig) {
 }
 </script>
 
-<Stage height={HEIGHT} overlay={controller && presses}>
+<Stage
+  height={HEIGHT}
+  overlay={controller && presses}
+  panelPlace="below"
+  settings={controller && settings}
+>
   {#snippet picture()}
     {#each scene.wires as [x1, y1, x2, y2] (`${x1} ${y1} ${x2} ${y2}`)}
       <line class="wire" x1={toPercent(x1)} {y1} x2={toPercent(x2)} {y2} />
@@ -193,7 +204,7 @@ function restartWith(config: TraversalConfig) {
           </g>
           {@const end = opensTo === 'right'}
           <g
-            class="detail"
+            class="door-label"
             class:lower={y > WIRE_Y}
             class:open
             class:chosen={id === selectedDevice}
@@ -252,10 +263,11 @@ function restartWith(config: TraversalConfig) {
       {/if}
     {/if}
     <div class="tables">
-      {#each view.devices as device (device.id)}
+      {#each devices as device (device.id)}
         {@const { side } = device}
         <RouterTable
           {device}
+          capacity={capacities.get(device.id) ?? 0}
           changed={side !== null && describeOverrides(current.config, side).length > 0}
           onchoose={controller && side && !editorPanel
             ? (kind) => restartWith(CONFIG_CHANGES.kind(current.config, { side, kind }))
@@ -264,43 +276,29 @@ function restartWith(config: TraversalConfig) {
         />
       {/each}
     </div>
-    {#if controller}
-      <div class="settings" role="group" aria-label="Who is first, and what the kinds are made of">
-        <div class="lead">
-          <Slider
-            label="Who sends first"
-            min={0}
-            max={LEADS.length - 1}
-            value={nearest}
-            format={(i) => describeLead(i === nearest ? lead : LEADS[i]!)}
-            onchange={(i) => {
-              const ms = LEADS[i]!;
-              if (ms !== lead) restartWith(CONFIG_CHANGES.lead(current.config, { ms }));
-            }}
-          />
-        </div>
-        {#if settable.length > 0}
-          <button
-            type="button"
-            aria-expanded={isRulesPanelOpen}
-            onclick={() => (isRulesPanelOpen = !isRulesPanelOpen)}
-          >
-            Rules…
-          </button>
-        {/if}
-      </div>
-      {#if isRulesPanelOpen}
-        {#await import('./network/RulesPanel.svelte') then { default: RulesPanel }}
-          <RulesPanel
-            config={current.config}
-            sides={settable}
-            onset={(setting) => restartWith(withAxis(current.config, setting))}
-          />
-        {/await}
-      {/if}
-    {/if}
   {/snippet}
 </Stage>
+
+{#snippet settings()}
+  <div class="lead">
+    <Slider
+      label="Who sends first"
+      min={0}
+      max={LEADS.length - 1}
+      value={nearest}
+      format={(i) => describeLead(i === nearest ? lead : LEADS[i]!)}
+      onchange={(i) => {
+        const ms = LEADS[i]!;
+        if (ms !== lead) restartWith(CONFIG_CHANGES.lead(current.config, { ms }));
+      }}
+    />
+  </div>
+  <RulesPanel
+    config={current.config}
+    sides={settable}
+    onset={(setting) => restartWith(withAxis(current.config, setting))}
+  />
+{/snippet}
 
 {#snippet presses()}
   {@render editorOverlay?.(scene)}
@@ -355,13 +353,13 @@ function restartWith(config: TraversalConfig) {
   fill: var(--ink);
 }
 /* A wire may run behind it. */
-.detail text {
+.door-label text {
   paint-order: stroke;
   stroke: var(--board);
   stroke-width: 5px;
   stroke-linejoin: round;
 }
-.detail.chosen text {
+.door-label.chosen text {
   stroke: var(--card);
 }
 .annotation {
@@ -399,18 +397,12 @@ function restartWith(config: TraversalConfig) {
 }
 .tables {
   display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(min(100%, 320px), 1fr));
-  gap: 14px 40px;
+  grid-template-columns: repeat(auto-fit, minmax(min(100%, 300px), 1fr));
+  gap: 8px 28px;
 }
-.settings,
-.settings :global(label) {
-  display: flex;
+.lead :global(label) {
   flex-wrap: wrap;
-  align-items: center;
-  gap: 6px 14px;
-}
-.settings {
-  margin-top: 12px;
+  row-gap: 0;
 }
 .lead :global(b) {
   min-width: 13em;
@@ -463,7 +455,7 @@ function restartWith(config: TraversalConfig) {
   .port {
     letter-spacing: -1px;
   }
-  .detail text {
+  .door-label text {
     stroke-width: 2px;
   }
 }

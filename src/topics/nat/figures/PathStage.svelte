@@ -1,6 +1,8 @@
 <script lang="ts">
 import { scaleLinear } from 'd3-scale';
 import Axis from '#drawing/Axis.svelte';
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { createXScale } from '#drawing/scale.ts';
 import type { StageProps } from '#player/stage.ts';
@@ -90,12 +92,24 @@ const y = $derived(scaleLinear([0, slowest], [CHART.bottom, CHART.top]).nice(2))
     <Axis scale={x} y={CHART.bottom} format={(milliseconds) => `${milliseconds / 1000} s`} />
   {/snippet}
   {#snippet panel()}
-    <p>
-      B has heard {view.deliveredCounts.a} of A’s {view.sentCounts.a} messages, and A {view
-        .deliveredCounts.b} of B’s {view.sentCounts.b}. A red dot is a probe that died.
-    </p>
+    <table>
+      <thead>
+        <tr>
+          <th scope="col">Messages</th><th scope="col">Sent</th><th scope="col">Delivered</th>
+        </tr>
+      </thead>
+      <tbody>
+        {#each SIDES as side (side)}
+          <tr>
+            <th scope="row">from {side.toUpperCase()}</th>
+            <td>{view.sentCounts[side]}</td>
+            <td>{view.deliveredCounts[side]}</td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
     {#if controller}
-      <p class="presses">
+      <p class="presses by-hand">
         {#each SIDES as side (side)}
           {@const allowed = isUdpAllowed(here, side)}
           <button
@@ -113,12 +127,28 @@ const y = $derived(scaleLinear([0, slowest], [CHART.bottom, CHART.top]).nice(2))
       </p>
     {/if}
   {/snippet}
+  {#snippet legend()}
+    <Legend>
+      <LegendItem meaning="message through the relay">
+        <circle class="dot relay" r="5" />
+      </LegendItem>
+      <LegendItem meaning={here.config.hasPeerRelay ? 'message through C' : 'direct message'}>
+        <circle class="dot direct" r="5" />
+      </LegendItem>
+      <LegendItem meaning="latest message"><circle class="dot current" r="7" /></LegendItem>
+      <LegendItem meaning="dropped probe"><circle class="died" r="3" /></LegendItem>
+    </Legend>
+  {/snippet}
 </Stage>
 
 <style>
 .presses {
   display: flex;
   gap: 8px;
+}
+button {
+  flex: 1;
+  padding: 0 4px;
 }
 .dot {
   stroke: var(--ink);

@@ -68,11 +68,6 @@ function drop(x: number, y: number) {
   if (nearest && y > top && y < bottom) oninsert(nearest);
   else held = null;
 }
-
-function play() {
-  props.controller?.goToFrame(0);
-  props.controller?.playToEnd('through');
-}
 </script>
 
 <NetworkStage {...props} {selectedDevice} {editorOverlay} {editorPanel} />
@@ -107,11 +102,4 @@ function play() {
     {hold}
     {drop}
   />
-  <button type="button" class="button" onclick={play}>Play it</button>
 {/snippet}
-
-<style>
-.button {
-  margin: 0 10px 14px 0;
-}
-</style>

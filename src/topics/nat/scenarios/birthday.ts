@@ -52,6 +52,7 @@ export const birthdayScenarios: readonly AnyScenario[] = [
   defineScenario(birthdayEngine, {
     ...scenarioDefaults,
     id: 'birthday',
+    phases: { 'one run': 'start', '500 runs': 'hit' },
     title: 'Port guessing: 256 sockets, 2,048 guesses',
     summary: 'One side opens many ports, the other guesses: half the time fewer than 175 do.',
     config: DEFAULT_CONFIG,

@@ -79,6 +79,7 @@ export const checklistScenarios: readonly AnyScenario[] = [
     summary:
       'Two port-restricted cones: the pair of what STUN saw wins, and the relay stays unused.',
     config: {},
+    phases: { 'connectivity checks': 'first-check', nomination: 'nominated' },
     poster: 'nominated',
   }),
   createIceScenario({

@@ -78,6 +78,7 @@ export const discoveryScenarios: readonly AnyScenario[] = [
     isVariant: true,
     title: 'STUN tests of a symmetric NAT',
     summary: 'Every server sees another port.',
+    phases: { 'mapping tests': 'start', 'filtering tests': 25 },
     labels: { ...LABELS, ...DROP_LABELS },
   }),
   defineScenario(discoveryEngine, {

@@ -30,6 +30,7 @@ export const doorScenarios: readonly AnyScenario[] = [
     config: { thief: false },
     course: (state, { actionCount }) => (actionCount < SCRIPT.length ? suggestAction(state) : null),
     maxFrames: 200,
+    phases: { 'hole punching': 0, 'entries expire': 'enters' },
     labels: {
       dies: ({ events: [event] }) => event?.kind === 'sent' && event.fate === 'dead',
       enters: ({ events: [event] }) => event?.kind === 'sent' && event.fate === 'arrived',

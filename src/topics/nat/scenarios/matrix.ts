@@ -25,6 +25,7 @@ export const matrixScenarios: readonly AnyScenario[] = [
     ...scenarioDefaults,
     config: { kinds: DEVICE_KIND_IDS, variant: 'plain' },
     id: 'matrix',
+    phases: { 'no NAT': 'start', cones: 3, Linux: 7 },
     title: 'NAT types, every kind against every kind',
     summary: 'A hundred pairs, each of them played packet by packet.',
     opening: {

@@ -84,6 +84,7 @@ export const pathScenarios: readonly AnyScenario[] = [
     title: 'A peer relay: a relay of one’s own',
     summary: 'Two hard NATs, and a third machine beside B with one open port.',
     config: { ...DEFAULT_CONFIG, a: 'symmetric', b: 'symmetric', hasPeerRelay: true },
+    phases: { DERP: 'start', 'peer relay': 'through-c' },
     labels: {
       ...startLabels,
       'through-c': ({ events }) =>

@@ -43,6 +43,7 @@ export function createPeerScenario({
   ...rest
 }: ScenarioOptions): AnyScenario {
   return defineScenario(traversalEngine, {
+    phases: { STUN: 'start', 'hole punching': 'a-sends' },
     ...rest,
     // Peers signal only their reflexive candidate, so that a round is one packet.
     config: { ...DEFAULT_PAIR, rules: {}, offersHost: false, ...pair, until },

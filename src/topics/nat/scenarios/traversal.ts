@@ -255,6 +255,7 @@ const advancedScenarios: readonly AnyScenario[] = [
       rounds: 1,
       relay: true,
     },
+    phases: { 'mapping, STUN': 'start', probes: 'b-sends' },
     labels: {
       granted: ({ events }) => events.some(({ kind }) => kind === 'grant'),
       dies,

@@ -38,7 +38,7 @@ function startDrag(event: PointerEvent, piece: DeviceOption) {
 }
 </script>
 
-<div class="tray" role="group" aria-label="Put a device between A and B">
+<div class="tray by-hand" role="group" aria-label="Put a device between A and B">
   <span>{held ? 'Where?' : 'Add'}</span>
   {#each options as { piece, fits } (piece.id)}
     <button
@@ -63,7 +63,7 @@ function startDrag(event: PointerEvent, piece: DeviceOption) {
   flex-wrap: wrap;
   align-items: center;
   gap: 8px;
-  margin-bottom: 12px;
+  margin-bottom: 6px;
   user-select: none;
 }
 span {

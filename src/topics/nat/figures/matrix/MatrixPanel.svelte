@@ -5,15 +5,12 @@ import { describeCell } from '../../engine/matrix/captions.ts';
 import type { matrixEngine } from '../../engine/matrix/engine.ts';
 import {
   cellKey,
-  findNextCellToGuess,
-  isFull,
   type MatrixCell,
   type MatrixState,
   PREDICTIONS,
 } from '../../engine/matrix/types.ts';
-import { getMatrixVariant, MATRIX_VARIANTS } from '../../engine/matrix/variants.ts';
 
-/** Controls of the matrix: variant, selected cell, and the reader's prediction. */
+/** The selected cell of the matrix, and the reader's prediction for it. */
 interface Props {
   table: MatrixState;
   controller: StageController<typeof matrixEngine>;
@@ -25,30 +22,11 @@ interface Props {
 const { table, controller, caption, picked, onpick }: Props = $props();
 const { kinds, variant } = $derived(table.config);
 const chosen = $derived(picked && table.cells[cellKey(picked.a, picked.b)]);
-/** Whether the guessing button is rendered; it is from the start, so that the layout is stable. */
-const guessable = $derived(getMatrixVariant(variant).guessingRefusal === null);
 
 /** Selects one side's kind; an unselected other side gets the same. */
 function choose(side: 'a' | 'b', kind: DeviceKindId) {
   const pair = { a: picked?.a ?? kind, b: picked?.b ?? kind, [side]: kind };
   onpick(pair.a, pair.b);
-}
-
-function restartWith(id: typeof variant) {
-  controller.act({ type: 'circumstances', id });
-  controller.playToEnd('through');
-}
-
-/** Retries cells one at a time, yielding in between, so that navigation can interrupt. */
-async function guessPorts() {
-  for (
-    let done = table.lastGuessedKey;
-    table.lastGuessedKey === done && findNextCellToGuess(table) !== null;
-  ) {
-    controller.act({ type: 'guessing' });
-    done = table.lastGuessedKey;
-    await new Promise((resolve) => setTimeout(resolve));
-  }
 }
 
 async function openPackets(cell: MatrixCell) {
@@ -64,26 +42,9 @@ async function openPackets(cell: MatrixCell) {
 }
 </script>
 
-<div class="row" role="group" aria-label="Circumstances">
-  <label>
-    Circumstances
-    <select value={variant} onchange={(e) => restartWith(e.currentTarget.value as typeof variant)}>
-      {#each MATRIX_VARIANTS as { id, title } (id)}<option value={id}>{title}</option>{/each}
-    </select>
-  </label>
-  {#if guessable}
-    <button
-      type="button"
-      disabled={!isFull(table) || findNextCellToGuess(table) === null}
-      onclick={guessPorts}
-    >
-      Guess ports too
-    </button>
-  {/if}
-</div>
-<div class="row" role="group" aria-label="One cell">
+<div class="row by-hand" role="group" aria-label="One cell">
   {#each ['a', 'b'] as const as side (side)}
-    <label class="side">
+    <label class="kind">
       {side.toUpperCase()}
       <select
         value={picked?.[side] ?? ''}
@@ -95,24 +56,27 @@ async function openPackets(cell: MatrixCell) {
     </label>
   {/each}
   {#if picked && !chosen}
-    <span>What do you expect?</span>
-    {#each PREDICTIONS as guess (guess)}
-      <button type="button" onclick={() => controller.act({ type: 'cell', ...picked, guess })}>
-        {guess}
-      </button>
-    {/each}
+    <p class="guesses">
+      What do you expect?
+      {#each PREDICTIONS as guess (guess)}
+        <button type="button" onclick={() => controller.act({ type: 'cell', ...picked, guess })}>
+          {guess}
+        </button>
+      {/each}
+    </p>
   {:else if chosen}
     <button type="button" onclick={() => openPackets(chosen)}>
       {chosen.outcome.path === 'birthday' ? 'See how ports are guessed' : 'See its packets'}
     </button>
     {#if !caption.includes(describeCell(chosen))}<p>{describeCell(chosen)}</p>{/if}
   {:else}
-    <span>Press a cell: guess what becomes of it, or see why. In each, A sends first.</span>
+    <p>Press a cell: guess what becomes of it, or see why. In each, A sends first.</p>
   {/if}
 </div>
 
 <style>
 .row,
+.guesses,
 label {
   display: flex;
   flex-wrap: wrap;
@@ -120,17 +84,16 @@ label {
   gap: 6px 10px;
 }
 .row {
-  margin-bottom: 8px;
+  align-content: start;
 }
 p {
   flex: 1 1 100%;
   margin: 0;
 }
-.side {
-  flex: 1 1 140px;
-  max-width: 210px;
+.kind {
+  flex: 1 1 130px;
 }
-.side select {
+.kind select {
   flex: 1 1 0;
   min-width: 0;
 }

@@ -18,23 +18,17 @@ const { table, isInteractive }: Props = $props();
 /** Percentage of peers behind a symmetric NAT. */
 let hardPercent = $state(20);
 const mix = $derived(computePathShares(table.cells, hardPercent / 100));
-const peers = $derived(
-  `Of 100 peers ${hardPercent} ${hardPercent === 1 ? 'is' : 'are'} behind a symmetric NAT, ${100 - hardPercent} behind a port-restricted cone.`,
-);
 const summary = $derived(
-  mix
-    ? `${describePathShares(mix)}.`
-    : 'What becomes of them is not known before these two are played.',
+  mix ? `${describePathShares(mix)}.` : 'Not known until both rows are played.',
 );
 const PATH_LABELS = { direct: 'direct', punched: 'punched', birthday: 'guessed', relayed: 'relay' };
 </script>
 
-<div class="mix">
+<div>
   <div class="peers">
-    <span>{peers}</span>
     {#if isInteractive}
       <Slider
-        label="Symmetric NATs"
+        label="Peers behind symmetric NATs"
         min={0}
         max={100}
         value={hardPercent}
@@ -43,6 +37,8 @@ const PATH_LABELS = { direct: 'direct', punched: 'punched', birthday: 'guessed',
         isLive
         onchange={(percent) => (hardPercent = percent)}
       />
+    {:else}
+      Peers behind symmetric NATs: {hardPercent} %
     {/if}
   </div>
   <div class="bar" aria-hidden="true">
@@ -53,36 +49,31 @@ const PATH_LABELS = { direct: 'direct', punched: 'punched', birthday: 'guessed',
         </span>{/if}
     {/each}
   </div>
-  <p>
-    <strong>{summary}</strong> Tailscale reports that
-    <a href="https://tailscale.com/blog/nat-traversal-improvements-pt-1">more than 90 %</a>
-    of its connections are direct, and of 4.4 million measured attempts at punching
-    <a href="https://arxiv.org/abs/2510.27500">70 %</a> got through. Those peers are behind many more
-    kinds than two.
-  </p>
+  <p>The others are behind port-restricted cones. <strong>{summary}</strong></p>
 </div>
 
 <style>
-.mix {
-  margin-top: 14px;
-  padding-top: 10px;
-  border-top: 1px solid var(--rule);
-}
 .peers {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: 2px 16px;
+  margin-top: -4px;
+}
+p {
+  min-height: 2lh;
+  margin-bottom: 0;
+}
+@container (width < 400px) {
+  p {
+    min-height: 3lh;
+  }
 }
 .bar {
   display: flex;
   gap: 2px;
-  height: 26px;
+  height: 22px;
   border-radius: 4px;
   background: var(--well);
   overflow: hidden;
   font-size: 14px;
-  line-height: 26px;
+  line-height: 22px;
   text-align: center;
   white-space: nowrap;
 }
@@ -98,6 +89,7 @@ const PATH_LABELS = { direct: 'direct', punched: 'punched', birthday: 'guessed',
 }
 .relayed {
   background: var(--card);
+  box-shadow: inset 0 0 0 1px var(--danger);
   color: var(--danger-ink);
 }
 </style>

@@ -28,21 +28,20 @@ const formatConnectTime = ({ outcome }: RemedyResult): string =>
   outcome.firstDataAtMs === null ? '' : `in ${(outcome.firstDataAtMs / 1000).toFixed(2)} s`;
 </script>
 
-{#snippet picture(works: boolean)}
+{#snippet picture()}
   <svg width="116" height="26" viewBox="0 0 116 26" aria-hidden="true">
     <path class="wire" d="M24 13H92" />
     <path class="wall" d="M41 1v6M41 19v6M75 1v6M75 19v6" />
-    {#if !works}<path class="shut" d="M75 8v10" />{/if}
     <g transform="translate(11 13)"><Machine isHeadOnly width={22} gaze={[1, 0]} /></g>
     <g transform="translate(105 13)"><Machine isHeadOnly width={22} gaze={[-1, 0]} /></g>
-    <g transform="translate({works ? 84 : 62} 13)">
-      <Packet text="" width={18} height={12} state={works ? 'moving' : 'lost'} />
+    <g transform="translate(84 13)">
+      <Packet text="" width={18} height={12} state="moving" />
     </g>
   </svg>
 {/snippet}
 
 {#snippet lines(tried: readonly RemedyResult[], works: boolean)}
-  <ul>
+  <ul class:failed={!works}>
     {#each tried as each (`${each.remedy} ${each.side} ${each.and?.remedy} ${each.and?.side}`)}
       <li>
         <button
@@ -51,7 +50,7 @@ const formatConnectTime = ({ outcome }: RemedyResult): string =>
           aria-pressed={selected === each}
           onclick={() => onselect(each)}
         >
-          {@render picture(works)}
+          {#if works}{@render picture()}{/if}
           <span>
             <strong>{each.words}</strong>
             {describeTarget(each)}
@@ -94,30 +93,35 @@ const formatConnectTime = ({ outcome }: RemedyResult): string =>
     <p><strong>None of these gets them through.</strong> They keep the relay.</p>
   {/if}
   {#if advice.fails.length > 0}
-    <details open={advice.works.length === 0}>
-      <summary>
-        {advice.fails.length} that {advice.fails.length === 1 ? 'does' : 'do'} not help
-      </summary>
-      {@render lines(advice.fails, false)}
-    </details>
+    <h3>{advice.fails.length} that {advice.fails.length === 1 ? 'does' : 'do'} not help</h3>
+    {@render lines(advice.fails, false)}
   {/if}
 </div>
 
 <style>
 h3 {
-  margin-bottom: 8px;
+  margin: 6px 0 2px;
 }
 ul {
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(min(100%, 440px), 1fr));
+  gap: 0 24px;
   margin: 0;
   padding: 0;
   list-style: none;
 }
-li + li {
+.failed {
+  grid-template-columns: repeat(auto-fill, minmax(min(100%, 300px), 1fr));
+}
+.failed .has-content {
+  display: block;
+}
+li {
   border-top: 1px solid var(--rule);
 }
 .choices {
   display: inline-flex;
-  margin: 0 0 12px;
+  margin: 0;
   border-radius: 6px;
   background: var(--well);
 }
@@ -165,8 +169,7 @@ dd {
   margin: 0;
 }
 .wire,
-.wall,
-.shut {
+.wall {
   stroke: var(--edge);
   stroke-width: 1.5;
   stroke-dasharray: 2 4;
@@ -174,11 +177,6 @@ dd {
 .wall {
   stroke: var(--wall);
   stroke-width: 4;
-  stroke-dasharray: none;
-}
-.shut {
-  stroke: var(--danger);
-  stroke-width: 3;
   stroke-dasharray: none;
 }
 .fixes {
@@ -191,11 +189,5 @@ dd {
   b {
     grid-column: 2;
   }
-}
-summary {
-  min-height: 44px;
-  line-height: 44px;
-  font-weight: 700;
-  cursor: pointer;
 }
 </style>

@@ -1,24 +1,27 @@
 <script lang="ts">
 import { DEVICE_KINDS, type DeviceKindId } from '../../engine/kinds.ts';
-import type { DeviceView } from './view.ts';
+import type { DeviceView, RowView } from './view.ts';
 
 /** NAT table of one device: a row for each filter rule, with its remaining time. */
 interface Props {
   device: DeviceView;
+  /** Number of rows for which there is room. */
+  capacity: number;
   /** Whether its rules are no longer those of its kind. */
   changed: boolean;
   onchoose?: ((kind: DeviceKindId) => void) | undefined;
   onexpire?: ((row: number) => void) | undefined;
 }
-const { device, changed, onchoose, onexpire }: Props = $props();
+const { device, capacity, changed, onchoose, onexpire }: Props = $props();
 const CHANGED = 'changed';
+const SHORT_NAMES: Partial<Record<RowView['badge'], string>> = { S: 'STUN', R: 'relay' };
 const rows = $derived(
   device.mappings.flatMap((mapping) => mapping.rows.map((row) => ({ mapping, row }))),
 );
 const portOf = (address: string) => address.slice(address.lastIndexOf(':'));
 </script>
 
-<section>
+<section style:--rows={Math.max(1, capacity)}>
   <header>
     <h3>{device.name}</h3>
     {#if onchoose && device.kind}
@@ -38,11 +41,9 @@ const portOf = (address: string) => address.slice(address.lastIndexOf(':'));
     <table>
       <thead>
         <tr>
-          <th scope="col">{device.firewall ? 'for' : 'outside'}</th><th scope="col">lets in</th><th
-            scope="col"
-          >
-            shuts in
-          </th>
+          <th scope="col">{device.firewall ? 'Host' : 'Port'}</th>
+          <th scope="col">Accepts packets from</th>
+          <th scope="col">Expires</th>
         </tr>
       </thead>
       <tbody>
@@ -56,7 +57,10 @@ const portOf = (address: string) => address.slice(address.lastIndexOf(':'));
               {@render address(device.firewall ? mapping.inside : portOf(mapping.outside))}
             </td>
             <td>
-              {#if row.remoteName}<span class="remote-name">{row.remoteName}</span>{/if}
+              {#if row.remoteName}
+                <span class="remote-name">{row.remoteName}</span>
+                <span class="remote-name short">{SHORT_NAMES[row.badge] ?? row.badge}</span>
+              {/if}
               {#if onexpire && !mapping.isExplicit}
                 <button
                   type="button"
@@ -73,7 +77,7 @@ const portOf = (address: string) => address.slice(address.lastIndexOf(':'));
             <td>{row.timeLeft}</td>
           </tr>
         {:else}
-          <tr><td></td><td colspan="2">nobody</td></tr>
+          <tr><td class="empty" colspan="3">no entries</td></tr>
         {/each}
       </tbody>
     </table>
@@ -88,21 +92,41 @@ const portOf = (address: string) => address.slice(address.lastIndexOf(':'));
 
 <style>
 section {
-  min-height: 148px;
+  --row-height: 27px;
+  container-type: inline-size;
+  min-height: calc(var(--control-height) + (var(--rows) + 1) * var(--row-height));
 }
 header {
   display: flex;
   align-items: center;
   justify-content: space-between;
   gap: 10px;
-  min-height: 44px;
+  min-height: var(--control-height);
+}
+tr > * {
+  height: var(--row-height);
+  padding-block: 0;
 }
 td {
-  font: 600 14px var(--mono);
+  font: 600 13px var(--mono);
 }
-.remote-name {
-  margin-right: 6px;
-  font: 400 15px var(--sans);
+.remote-name,
+.empty {
+  font: 400 14px var(--sans);
+}
+.empty {
+  color: var(--soft);
+}
+.short {
+  display: none;
+}
+@container (width < 440px) {
+  .remote-name {
+    display: none;
+  }
+  .short {
+    display: inline;
+  }
 }
 .active td {
   background: var(--active-wash);
@@ -110,14 +134,12 @@ td {
 }
 td:nth-child(3),
 th:last-child {
+  padding-right: 0;
   text-align: right;
-}
-td:last-child,
-th:last-child {
   white-space: nowrap;
 }
 td button {
-  min-height: 28px;
+  min-height: 24px;
   padding: 0;
   border: 0;
   background: none;

@@ -38,8 +38,7 @@ const { config, sides, onset }: Props = $props();
   display: grid;
   grid-template-columns: repeat(auto-fit, minmax(min(100%, 330px), 1fr));
   gap: 10px 28px;
-  max-width: 760px;
-  margin: 10px auto 0;
+  margin-top: 4px;
   font-size: 14px;
 }
 fieldset {
@@ -60,10 +59,5 @@ label {
   align-items: center;
   gap: 10px;
   color: var(--soft);
-}
-@media print {
-  .axes {
-    display: none;
-  }
 }
 </style>

@@ -101,6 +101,22 @@ export function createNetworkView(frames: readonly TraversalFrame[], index: numb
   };
 }
 
+const listUdpMappings = ({ tables }: NetState, device: string): readonly Mapping[] =>
+  tables[device]?.mappings.filter(({ protocol }) => protocol === 'udp') ?? [];
+
+/** Returns the largest number of rows that a device's table shows during a run. */
+export const countMaxRows = (frames: readonly TraversalFrame[], device: string): number =>
+  Math.max(
+    ...frames.map(({ state }) =>
+      listUdpMappings(state.net, device)
+        .slice(-MAX_MAPPINGS)
+        .reduce(
+          (sum, { isExplicit, filterRules }) => sum + (isExplicit ? 1 : filterRules.length),
+          0,
+        ),
+    ),
+  );
+
 const FOR_RELAY: readonly string[] = ['syn', 'syn-ack', 'relayed'];
 
 function serverView(frames: readonly TraversalFrame[], index: number): NetworkView['server'] {
@@ -149,8 +165,7 @@ function deviceView(
   const { net } = state;
   const device = net.topology.devices[id]!;
   const side = getLaneSide(lanes, id);
-  const { mappings } = net.tables[id]!;
-  const udp = mappings.filter(({ protocol }) => protocol === 'udp');
+  const udp = listUdpMappings(net, id);
   const visible = udp.slice(-MAX_MAPPINGS);
   const drop = findRecentDrop(frames, index, id);
   const home = side !== null && id === `nat-${side}` && device.rules.translation !== 'nat64';
