@@ -61,7 +61,8 @@ test('several lines get a verdict, which goes when a text is edited', async ({ p
   await expectAccessible(page, 'a custom merge');
   await figure.press('Edit the texts');
   await field(figure, 'Both had').pressSequentially('tea');
-  await expect(figure.root.locator('.caption .count')).toContainText('0 of 0');
+  await figure.expectFrame(0);
+  await expect(figure.slider).toHaveCount(0);
   await expect(field(figure, 'Both had')).toHaveValue('tea');
   await expect(field(figure, 'Ada made it')).toHaveValue(ada);
 });

@@ -39,6 +39,11 @@ async function typeBackwards({ page }: FigureView, field: Locator, word: string)
 const UNDO_PAUSE_MS = 850;
 
 test.describe('the editors', () => {
+  test('have their text in the prerendered page', async ({ request }) => {
+    const html = await (await request.get('/embed/crdt/hut-weekend/merged/')).text();
+    expect(html).toMatch(/<textarea[^>]*data-editor="Ada"[^>]*>Hut weekend/);
+  });
+
   test('two words typed backwards are kept by Fugue and shuffled by a causal tree', async ({
     page,
   }) => {
@@ -353,6 +358,7 @@ test.describe('a recording', () => {
 test.describe('what a reader writes in both texts', () => {
   test('is merged in three ways', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/crdt/one-tea/apart/');
+    await figure.openSettings();
     await expect(figure.button('Merge these')).toBeDisabled();
     await figure.root.getByRole('textbox', { name: 'Ada' }).fill('iced tea');
     await figure.root.getByRole('textbox', { name: 'Ben' }).fill('the');

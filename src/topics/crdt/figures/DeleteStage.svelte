@@ -55,9 +55,11 @@ const pick = (copy: number, key: string) =>
 </script>
 
 <Stage
-  height={HEADER_HEIGHT + TREE_HEIGHT + 52}
+  height={treeBottom + 52}
   slideHeight={treeBottom + 52}
   overlay={controller && presses}
+  panelWidth={420}
+  settings={controller && settings}
 >
   {#snippet picture()}
     {#each trees as { copy, tree, layout, rule } (copy)}
@@ -88,24 +90,9 @@ const pick = (copy: number, key: string) =>
           {label}
         </li>{/each}
     </ul>
-    <p><strong>{view.status}</strong></p>
-    <div class="choices" role="group" aria-label="Deleting a letter">
-      <span>Deleting a letter:</span>
-      {#each view.rules as { rule, name, isSelected: current } (rule)}
-        <button
-          type="button"
-          class="has-content"
-          data-name="rule-{rule}"
-          aria-pressed={current}
-          disabled={!controller}
-          onclick={() => !current && controller?.act({ type: 'rule', rule })}
-        >
-          <span>{name}</span>
-        </button>
-      {/each}
-    </div>
+    <p class="status"><strong>{view.status}</strong></p>
     {#if controller}
-      <div class="copies">
+      <div class="copies by-hand">
         {#each view.replicas as { author, undelivered }, copy (author.index)}
           <section>
             <h3>{author.name}</h3>
@@ -132,15 +119,30 @@ const pick = (copy: number, key: string) =>
                 {text}<span class="visually-hidden">. {description}</span>
               </button>
             {/each}
-            {#if getPickedKey(copy) === null}<span class="soft">
-                or press a letter of the tree
-              </span>{/if}
           </section>
         {/each}
+        <span class="soft">Press a letter of a tree to edit there.</span>
       </div>
     {/if}
   {/snippet}
 </Stage>
+
+{#snippet settings()}
+  <div class="choices" role="group" aria-label="Deleting a letter">
+    <span>Deleting a letter:</span>
+    {#each view.rules as { rule, name, isSelected: current } (rule)}
+      <button
+        type="button"
+        class="toggle"
+        data-name="rule-{rule}"
+        aria-pressed={current}
+        onclick={() => !current && controller?.act({ type: 'rule', rule })}
+      >
+        {name}
+      </button>
+    {/each}
+  </div>
+{/snippet}
 
 {#snippet presses()}
   {#each trees as { copy, tree, layout } (copy)}
@@ -164,10 +166,7 @@ const pick = (copy: number, key: string) =>
   color: var(--danger-ink);
 }
 .promises {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 2px 24px;
-  margin: 0 0 6px;
+  margin: 0;
   padding: 0;
   list-style: none;
 }
@@ -178,19 +177,22 @@ section {
   align-items: center;
   gap: 6px;
 }
-[aria-pressed='true'] {
-  border-color: var(--accent);
-  background: var(--accent-wash);
-}
 .copies {
   display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(min(100%, 280px), 1fr));
-  gap: 10px 30px;
-  margin-top: 12px;
+  gap: 4px;
 }
 h3 {
-  flex-basis: 100%;
+  width: 28px;
   margin: 0;
+}
+section button {
+  padding: 0 6px;
+  font-size: 13px;
+}
+@container (width < 380px) {
+  .status {
+    min-height: 2lh;
+  }
 }
 .soft {
   color: var(--soft);

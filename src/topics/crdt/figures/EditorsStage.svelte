@@ -25,16 +25,16 @@ $effect(() => {
   if (sharing?.isDetached) sharing.leave();
 });
 
-const HEIGHT = 336;
+const HEIGHT = 300;
 const HEADER_HEIGHT = 40;
-const MAX_LINES = 8;
+const MAX_LINES = 7;
 </script>
 
-<Stage height={HEIGHT} overlay={controller && desk} {panel}>
+<Stage height={HEIGHT} overlay={controller && desk} panel={controller && panel}>
   {#snippet picture()}
     <!-- Static fallback, which the editors cover. -->
     {#each current.config.authors as name, i (name)}
-      <text class="strong" x="{i * 51}%" y="24">{name}</text>
+      {#if !controller}<text class="strong" x="{i * 51}%" y="24">{name}</text>{/if}
       <ListCard
         name={i}
         lines={listLines(current, algorithm, i, MAX_LINES)}
@@ -49,15 +49,13 @@ const MAX_LINES = 8;
 </Stage>
 
 {#snippet panel()}
-  {#if controller}<Invite {sharing} {share} names={current.config.authors} />{/if}
+  <OtherAlgorithms state={current} {algorithm} onchoose={(other) => (algorithm = other)} />
+  <Invite {sharing} {share} names={current.config.authors} />
 {/snippet}
 
 {#snippet desk()}
   <section class="over">
-    <div class="desk">
-      <EditorPair state={current} {algorithm} controller={controller!} {sharing} />
-    </div>
-    <OtherAlgorithms state={current} {algorithm} onchoose={(other) => (algorithm = other)} />
+    <EditorPair state={current} {algorithm} controller={controller!} {sharing} />
   </section>
 {/snippet}
 
@@ -65,23 +63,6 @@ const MAX_LINES = 8;
 .over {
   position: absolute;
   inset: 0;
-  padding-bottom: 8px;
-  display: grid;
-  grid-template-columns: 1fr 250px;
-  gap: 20px;
   background: var(--board);
-}
-.desk {
-  min-height: 0;
-}
-/* Hide the results while the figure's opening question is displayed. */
-:global(.inviting) .over > :global(.others) {
-  visibility: hidden;
-}
-@container (max-width: 700px) {
-  .over {
-    grid-template: 1fr 62px / 1fr;
-    gap: 8px;
-  }
 }
 </style>

@@ -39,7 +39,7 @@ const rows = $derived(
 );
 </script>
 
-<Stage height={HEIGHT}>
+<Stage height={HEIGHT} panelWidth={340}>
   {#snippet picture()}
     <SharedElement name="tunnel" x={connected ? '-50%' : '25%'} y={GROUND_Y}>
       <path class="inside" d="M-70 0V-168A70 80 0 0 1 70 -168V0z" />
@@ -107,16 +107,14 @@ const rows = $derived(
     {/if}
   {/snippet}
   {#snippet panel()}
-    {#if isSynced}
-      <h3>All five algorithms</h3>
-      <table>
-        <tbody>
-          {#each rows as { title, list } (title)}<tr>
-              <th scope="row">{title}</th><td>{list.join(', ')}</td>
-            </tr>{/each}
-        </tbody>
-      </table>
-    {/if}
+    <h3>{current.config.authors[current.focusedAuthor]}’s list in five algorithms</h3>
+    <table>
+      <tbody>
+        {#each rows as { title, list } (title)}<tr>
+            <th scope="row">{title}</th><td>{list.join(', ')}</td>
+          </tr>{/each}
+      </tbody>
+    </table>
   {/snippet}
 </Stage>
 
@@ -141,5 +139,12 @@ const rows = $derived(
 .name {
   text-anchor: middle;
   font-weight: 700;
+}
+th {
+  width: 84px;
+}
+/* Room for two lines. */
+td {
+  height: 46px;
 }
 </style>

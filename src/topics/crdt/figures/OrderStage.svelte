@@ -1,4 +1,6 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import type { sessionEngine } from '../engine/session/engine.ts';
@@ -14,24 +16,20 @@ const session = $derived(props.frames[props.frame.index]!.state);
 const algorithms = $derived(session.networks.map(({ algorithm }) => algorithm));
 const height = $derived(getHeight(algorithms.length));
 const orders = $derived(listOrderRows(session));
-const authors = $derived(orders.find(({ isCurrent }) => isCurrent)!.authors);
+const ARC = 'M-8 5C-8 -6 8 -6 8 5';
 </script>
 
-<Stage {height} slideHeight={height} hasLaneNames>
+<Stage {height} slideHeight={height} hasLaneNames panelWidth={500}>
   {#snippet picture()}
     <TextLines run={props.frames} index={props.frame.index} />
   {/snippet}
   {#snippet panel()}
-    <p>
-      An arc joins two letters that were typed side by side and are now apart. It is dashed if the
-      tear was forced, and red if it was needless.
-    </p>
-    <h3>What if the ids were others?</h3>
+    <h3>The text with each order of ids</h3>
     <div class="scroll">
       <table>
         <thead>
           <tr>
-            <th scope="col">ids, lowest first</th>{#each algorithms as { title } (title)}<th
+            <th scope="col">Lowest id first</th>{#each algorithms as { title } (title)}<th
                 scope="col"
               >
                 {title}
@@ -45,13 +43,14 @@ const authors = $derived(orders.find(({ isCurrent }) => isCurrent)!.authors);
                 {#if controller && !isCurrent}
                   <button
                     type="button"
+                    class="has-content"
                     data-name="order-{order.join('')}"
                     aria-label="Give the ids in the order {names
                       .map(({ name }) => name)
                       .join(', ')}"
                     onclick={() => controller.act({ type: 'order', order })}
                   >
-                    {names.map(({ name }) => name).join(' < ')}
+                    <span>{names.map(({ name }) => name).join(' < ')}</span>
                   </button>
                 {:else}{names.map(({ name }) => name).join(' < ')}{/if}
               </th>
@@ -63,9 +62,13 @@ const authors = $derived(orders.find(({ isCurrent }) => isCurrent)!.authors);
         </tbody>
       </table>
     </div>
-    <p class="soft">
-      {authors.length} authors typed this, each without seeing what the others did at the same time.
-    </p>
+  {/snippet}
+  {#snippet legend()}
+    <Legend>
+      <li>Typed side by side, now apart:</li>
+      <LegendItem meaning="needless tear"><path class="arc" d={ARC} /></LegendItem>
+      <LegendItem meaning="forced tear"><path class="arc unavoidable" d={ARC} /></LegendItem>
+    </Legend>
   {/snippet}
 </Stage>
 
@@ -73,14 +76,57 @@ const authors = $derived(orders.find(({ isCurrent }) => isCurrent)!.authors);
 .scroll {
   overflow-x: auto;
 }
+tbody tr > * {
+  height: 32px;
+  padding-block: 0;
+}
+tbody th {
+  width: 164px;
+  padding-left: 4px;
+  color: var(--ink);
+}
 td {
-  font: 650 15px var(--mono);
-  white-space: pre;
+  font: 650 14px var(--mono);
+}
+button {
+  min-height: 28px;
+  padding: 0;
+  border: 0;
+  color: var(--accent);
+  font: inherit;
+  text-align: left;
+  text-decoration: underline;
 }
 .current {
   background: var(--accent-wash);
 }
-.soft {
-  color: var(--soft);
+.arc {
+  fill: none;
+  stroke: var(--danger);
+  stroke-width: 2.5;
+}
+.unavoidable {
+  stroke: var(--edge);
+  stroke-width: 1.5;
+  stroke-dasharray: 4 3;
+}
+@media (pointer: coarse) {
+  button {
+    min-height: 44px;
+  }
+}
+@container (width < 440px) {
+  thead th {
+    height: 40px;
+    vertical-align: bottom;
+    padding-right: 4px;
+    font-size: 12px;
+  }
+  tbody tr > * {
+    height: 46px;
+  }
+  tbody th {
+    width: 98px;
+  }
 }
 </style>

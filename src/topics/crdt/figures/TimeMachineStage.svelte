@@ -93,7 +93,7 @@ const panes = $derived([
     </RunTree>
   {/if}
   {#each paneCaptions[which]! as line, i (i)}<text
-      class="description detail"
+      class="description"
       y={TOP + CONTENT_HEIGHT + 16 + i * 18}
     >
       {line}
@@ -117,7 +117,7 @@ const panes = $derived([
   </g>
 {/snippet}
 
-<Stage height={HEIGHT} overlay={controller && tabs}>
+<Stage height={HEIGHT} overlay={controller && tabs} settings={controller && settings}>
   {#snippet picture()}
     {#if !controller}{@render slideLayout()}{/if}
     <g class="wide">
@@ -134,11 +134,11 @@ const panes = $derived([
           overflow="visible"
         >
           <text class="title" y="27">{title}</text>
-          <text class="label detail" y="48">{method}</text>
+          <text class="label" y="48">{method}</text>
           {@render pane(i, id, 'lane')}
-          <line class="rule detail" x2="100%" y1="286" y2="286" />
+          <line class="rule" x2="100%" y1="286" y2="286" />
           <text class="small" y="305">keeps afterwards</text>
-          <text class="keeps detail" y="325">{storage}</text>
+          <text class="keeps" y="325">{storage}</text>
         </svg>
       {/each}
     </g>
@@ -151,10 +151,9 @@ const panes = $derived([
       </svg>
     </g>
   {/snippet}
-  {#snippet panel()}
-    {#if controller}<CustomEditsForm state={frames[0]!.state} onmerge={merge} />{/if}
-  {/snippet}
 </Stage>
+
+{#snippet settings()}<CustomEditsForm state={frames[0]!.state} onmerge={merge} />{/snippet}
 
 {#snippet tabs()}
   <section class="tabs" aria-label="Three ways to merge">

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
-import Facts from '#drawing/Facts.svelte';
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { getDocument, getSnapshot, type traceEngine } from '../engine/trace/engine.ts';
@@ -36,28 +37,27 @@ const total = $derived(
 );
 const facts = $derived([
   {
-    name: 'edits',
+    name: 'Edits',
     value: `${formatInteger(snapshot.editCount)} of ${formatInteger(recording.editCount)}`,
   },
-  { name: 'letters', value: formatInteger(length) },
-  { name: 'tombstones', value: formatInteger(total - length) },
+  { name: 'Letters', value: formatInteger(length) },
+  { name: 'Tombstones', value: formatInteger(total - length) },
   {
-    name: 'bytes for a letter, besides it',
+    name: 'Extra bytes per letter',
     value: getMetadataBytesPerCharacter(snapshots, current.snapshotIndex).toFixed(2),
   },
 ]);
 const id = $props.id();
 </script>
 
-<Stage height={PAGE_HEIGHT + CHART_HEIGHT + 26} overlay={page}>
+<Stage height={PAGE_HEIGHT + CHART_HEIGHT + 8} overlay={page}>
   {#snippet picture()}
     <symbol {id} viewBox="0 0 100 {CHART_HEIGHT}" preserveAspectRatio="none">
       <path class="curve kept" d={totalCurve.d} />
       <path class="curve" d={visibleCurve.d} />
       <path class="now" d="M{visibleCurve.currentPoint.x} 0V{CHART_HEIGHT}" />
     </symbol>
-    <use href="#{id}" y={PAGE_HEIGHT + 18} width="100%" height={CHART_HEIGHT} />
-    <text class="small" y={PAGE_HEIGHT + 14}>letters, and with tombstones (dashed)</text>
+    <use href="#{id}" y={PAGE_HEIGHT + 2} width="100%" height={CHART_HEIGHT} />
   {/snippet}
   {#snippet panel()}
     <p>
@@ -68,7 +68,21 @@ const id = $props.id();
           ? `Author ${snapshot.agent + 1} of ${recording.agentCount} writes.`
           : ''}
     </p>
-    <Facts {facts} />
+    <table>
+      <tbody>
+        {#each facts as { name, value } (name)}<tr>
+            <th scope="row">{name}</th><td>{value}</td>
+          </tr>{/each}
+      </tbody>
+    </table>
+  {/snippet}
+  {#snippet legend()}
+    <Legend>
+      <LegendItem meaning="letters"><path class="curve" d="M-9 0H9" /></LegendItem>
+      <LegendItem meaning="letters and tombstones">
+        <path class="curve kept" d="M-9 0H9" />
+      </LegendItem>
+    </Legend>
   {/snippet}
 </Stage>
 
@@ -97,6 +111,10 @@ const id = $props.id();
 }
 p {
   overflow-wrap: anywhere;
+}
+td {
+  font-weight: 700;
+  text-align: right;
 }
 .window {
   height: 9lh;

@@ -1,4 +1,7 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
+import Letter from '#drawing/Letter.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { getText } from '../engine/algorithm.ts';
@@ -53,9 +56,10 @@ const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(cu
 </script>
 
 <Stage
-  height={HEADER_HEIGHT + TREE_HEIGHT + 18}
+  height={treeBottom + 18}
   slideHeight={treeBottom + 18}
   overlay={controller && presses}
+  panelWidth={350}
 >
   {#snippet picture()}
     {#each trees as { algorithm, view, tree, layout } (algorithm)}
@@ -87,7 +91,7 @@ const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(cu
     {#if controller && current.config.authors.length === 2}
       <div class="desk"><EditorPair state={current} algorithm={0} {controller} /></div>
     {/if}
-    <p>Read down for the text. This is {current.config.authors[current.focusedAuthor]}’s copy.</p>
+    <h3>{current.config.authors[current.focusedAuthor]}’s copy, which the trees show</h3>
     <table>
       <tbody>
         {#each algorithms as { title }, i (i)}
@@ -110,6 +114,14 @@ const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(cu
         {/each}
       </tbody>
     </table>
+  {/snippet}
+  {#snippet legend()}
+    <Legend>
+      <LegendItem meaning="start: read down from here"><circle class="start" r="5" /></LegendItem>
+      <LegendItem meaning="this step">
+        <Letter text="" author={0} height={15} state="active" />
+      </LegendItem>
+    </Legend>
   {/snippet}
 </Stage>
 
@@ -134,8 +146,12 @@ const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(cu
 .count {
   font-weight: 700;
 }
+.start {
+  fill: var(--edge);
+}
 .desk {
-  height: 190px;
+  height: 114px;
+  margin-bottom: 6px;
 }
 .steps {
   min-height: 150px;
@@ -149,15 +165,32 @@ const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(cu
   color: var(--soft);
 }
 td {
-  font: 650 16px var(--mono);
-  white-space: pre-wrap;
+  height: 29px;
+  padding-block: 0;
+  font: 650 14px var(--mono);
   overflow-wrap: anywhere;
 }
+th {
+  width: 84px;
+}
 .show {
+  width: 96px;
+  padding: 0;
   font: inherit;
   text-align: right;
 }
-@container (max-width: 759px) {
+button {
+  padding: 0;
+  border: 0;
+  color: var(--accent);
+  text-decoration: underline;
+}
+@media (pointer: fine) {
+  button {
+    min-height: 26px;
+  }
+}
+@container (max-width: 599px) {
   .description {
     display: none;
   }

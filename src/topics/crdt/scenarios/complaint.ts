@@ -26,6 +26,7 @@ const cardScenarios = CARDS.map(({ id, title, report, ada, ben }, i): AnyScenari
       apart: ({ index }) => index === 0,
       merged: ({ state }) => state.phase === 'verdict',
     },
+    phases: { edits: 'apart', merge: 1 },
     opening: {
       from: 'apart',
       prompt: complaintEngine.caption(complaintEngine.init(config, 1), []),

@@ -86,6 +86,7 @@ const tombstone = defineScenario(deletingEngine, {
   id: 'delete-tombstone',
   title: 'Delete: leave a tombstone',
   summary: 'Ada deletes a letter while Ben types behind it: the ghost keeps its place.',
+  phases: { 'concurrent edits': 'start', merge: 'deleted' },
   labels: LABELS,
   questions: QUESTIONS,
   poster: 'letter-arrives',

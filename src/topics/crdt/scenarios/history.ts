@@ -47,6 +47,7 @@ const oneTea = defineScenario(mergingEngine, {
     ],
   ),
   id: 'one-tea',
+  phases: { 'concurrent edits': 'start', merge: 'arrived' },
   title: 'Two people, one tea',
   summary: 'Ben writes at place 3, and on Ada’s side that place has moved.',
   opening: {

@@ -31,6 +31,7 @@ const backward = defineScenario(sessionEngine, {
   id: 'backward',
   title: 'Both type backwards',
   summary: 'Bread and cakes, the last letter first: a causal tree shuffles them, Fugue does not.',
+  phases: { typing: 'start', 'merge at Ada': 'typed', 'merge at Ben': 27 },
   labels: {
     start: isFirstFrame,
     'first-word': whenFirstAuthorHas(5),
@@ -62,6 +63,7 @@ const forward = defineScenario(sessionEngine, {
   id: 'forward',
   title: 'Both type forwards',
   summary: 'The same words typed as they are read: both trees keep them whole.',
+  phases: { typing: 'start', 'merge at Ada': 'typed', 'at Ben': 18 },
   labels: {
     start: isFirstFrame,
     typed: hasTypedBothWords,

@@ -152,6 +152,7 @@ const twoDevices = defineScenario(sessionEngine, {
   id: 'phone-ben-laptop',
   title: 'One author on two devices',
   summary: 'Ada types b on her laptop and a before it on her phone; YATA lets Ben’s x between.',
+  phases: { typing: 'start', merge: 6, 'swap ids': 'merged' },
   labels: {
     start: isFirstFrame,
     'both-letters': whenFirstAuthorHas(2),
@@ -184,6 +185,7 @@ const forcedTear = defineScenario(sessionEngine, {
   id: 'forced-tear',
   title: 'A tear that cannot be avoided',
   summary: 'Dan types old between The and cat, and Ben’s dog belongs between them too.',
+  phases: { typing: 'start', merge: 'typed' },
   labels: {
     start: isFirstFrame,
     typed: ({ state }: SessionFrame) =>

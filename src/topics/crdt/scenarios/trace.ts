@@ -50,6 +50,7 @@ export const sampleTrace = defineScenario(traceEngine, {
   summary:
     'Three thousand keystrokes by two friends, with typos, afterthoughts and spells offline.',
   load: async () => (await import('../engine/trace/sample-recording.ts')).recordSample(),
+  phases: { 'editing trace': 'start' },
   labels,
   poster: 'half',
   former: { scenario: formerTrace },

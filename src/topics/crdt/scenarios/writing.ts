@@ -52,6 +52,7 @@ const weekend = defineScenario(sessionEngine, {
   title: 'Two people plan a weekend',
   summary:
     'Both write below the same line, one of them offline: first what to bring, then its heading.',
+  phases: { online: 'start', 'offline edits': 3, merge: 'apart' },
   labels: {
     start: isFirstFrame,
     apart: ({ state }: SessionFrame) => state.undoStack.length === 5,
@@ -82,6 +83,7 @@ const tunnel = defineScenario(sessionEngine, {
   id: 'tunnel',
   title: 'A shopping list, and a tunnel',
   summary: 'Two people write at the top of one list while they cannot reach each other.',
+  phases: { 'offline edits': 'start', merge: 'apart' },
   labels: {
     start: isFirstFrame,
     apart: ({ state }: SessionFrame) => state.undoStack.length === 6,

@@ -219,7 +219,7 @@ function toggleOnline() {
 <style>
 .desk {
   display: grid;
-  grid-template: 36px 1fr / 1fr 1fr;
+  grid-template: 36px minmax(0, 1fr) / repeat(2, minmax(0, 1fr));
   gap: 4px 16px;
   height: 100%;
 }
@@ -232,10 +232,11 @@ function toggleOnline() {
 .name {
   display: flex;
   align-items: center;
-  gap: 8px;
+  gap: 6px;
   font-weight: 700;
 }
 .name > i {
+  flex: none;
   width: 13px;
   height: 13px;
   border-radius: var(--corner);
@@ -273,9 +274,9 @@ button:disabled {
 .switch {
   display: flex;
   align-items: center;
-  gap: 8px;
+  gap: 5px;
   margin-left: auto;
-  padding: 0 4px;
+  padding: 0;
 }
 .switch i {
   position: relative;

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { tick } from 'svelte';
+import { tick, untrack } from 'svelte';
 import type { TextInput } from '../../engine/session/input.ts';
 import type { Author } from '../tree/authors.ts';
 import type { Line } from './lines.ts';
@@ -30,6 +30,8 @@ interface Props {
 }
 const props: Props = $props();
 const { author } = $derived(props);
+/** Text of the prerendered page. `syncValue` sets all later ones. */
+const initialText = untrack(() => props.text);
 let field: HTMLTextAreaElement;
 /** Snapshot from before the current input or IME composition. */
 let before: FieldSnapshot | null = null;
@@ -118,6 +120,7 @@ const onselect = () => !composing && props.onselect(field.selectionStart, field.
     bind:this={field}
     class="by-{author.index}"
     aria-label="{author.name}’s text"
+    value={initialText}
     data-editor={author.name}
     readonly={props.readonly}
     spellcheck="false"

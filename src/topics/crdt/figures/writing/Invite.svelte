@@ -45,7 +45,7 @@ onMount(() => void joinFromUrl());
 <svelte:window
   onpagehide={() => sharing?.author != null && sharing.online && sharing.setOnline(false)}
 />
-<div class="invite">
+<div class="invite by-hand">
   {#if isInIframe}
     <p>
       On <a href="/embed/crdt/blank/" target="_blank">a page of its own</a> this text can be written in
@@ -73,9 +73,11 @@ onMount(() => void joinFromUrl());
   display: flex;
   flex-wrap: wrap;
   align-items: center;
-  gap: 8px 10px;
+  gap: 4px 8px;
+  margin-top: 8px;
 }
 .invite p {
-  margin: 0 6px 0 0;
+  flex-basis: 100%;
+  margin: 0;
 }
 </style>

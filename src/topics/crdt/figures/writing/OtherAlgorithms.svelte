@@ -37,6 +37,7 @@ const texts = $derived(
   {#each texts as { title, status, differingLines, lines }, i (title)}
     <button
       type="button"
+      class="has-content"
       aria-pressed={i === chosen}
       data-name="algorithm-{i}"
       onclick={() => onchoose(i)}
@@ -58,38 +59,34 @@ const texts = $derived(
 <style>
 .others {
   display: grid;
-  grid-auto-rows: minmax(0, 1fr);
-  gap: 6px;
-  height: 100%;
+  gap: 3px;
 }
 button {
   display: grid;
-  grid-template: 1fr 1fr / 64px 1fr;
-  column-gap: 12px;
-  min-height: 0;
-  padding: 4px 10px 4px 4px;
+  grid-template-columns: 48px 1fr auto;
+  align-items: center;
+  gap: 8px;
+  padding: 0 8px 0 2px;
   border: 1px solid var(--rule);
   border-radius: 4px;
   background: none;
-  color: var(--ink);
-  font: 15px/1.2 var(--sans);
+  font: 14px/1.2 var(--sans);
   text-align: left;
-  cursor: pointer;
 }
 button[aria-pressed='true'] {
   outline: 2px solid var(--accent);
 }
 .bars {
-  grid-row: 1 / 3;
   display: flex;
   flex-direction: column;
   justify-content: center;
-  gap: 2px;
-  padding: 4px;
+  gap: 1px;
+  height: 34px;
+  padding: 0 3px;
   background: var(--paper);
 }
 .bars i {
-  height: 4px;
+  height: 3px;
   border-radius: var(--corner);
   background: var(--own);
 }
@@ -102,7 +99,6 @@ button[aria-pressed='true'] {
   --corner: 0px;
 }
 .title {
-  align-self: end;
   font-weight: 700;
 }
 .description {
@@ -112,33 +108,5 @@ button[aria-pressed='true'] {
 .moved {
   font-weight: 650;
   color: var(--ink);
-}
-@container (max-width: 700px) {
-  .others {
-    grid: minmax(0, 1fr) / auto-flow minmax(0, 1fr);
-    gap: 4px;
-  }
-  button {
-    display: flex;
-    flex-direction: column;
-    padding: 2px;
-    text-align: center;
-  }
-  .bars {
-    flex: 1;
-    min-height: 0;
-    padding: 3px;
-  }
-  .bars i {
-    height: 3px;
-  }
-  .title {
-    align-self: stretch;
-    font-size: 12px;
-  }
-  .description {
-    position: absolute;
-    clip-path: inset(50%);
-  }
 }
 </style>
