@@ -15,7 +15,7 @@ test('a tile opens its order, and one press brings all tiles back', async ({ pag
   await expect(figure.caption).toContainText('In the end nobody is on call');
   await figure.press('All orders');
   await figure.expectFrame(20);
-  await expect(figure.button('Watch one go wrong')).toBeVisible();
+  await expect(figure.button('Watch one go wrong')).toBeEnabled();
 });
 
 test('what the other width has is not seen while tiles step back', async ({ page }) => {
@@ -23,7 +23,7 @@ test('what the other width has is not seen while tiles step back', async ({ page
   await FigureView.open(page, TRIED);
   const seen = await page.evaluate(async () => {
     const buttons = [...document.querySelectorAll('button')];
-    buttons.find((button) => button.textContent === 'Watch one go wrong')!.click();
+    buttons.find((button) => button.textContent.trim() === 'Watch one go wrong')!.click();
     await new Promise((done) => setTimeout(done));
     return [...document.querySelectorAll<HTMLElement>('.gone [data-shared-id]')].map(
       ({ dataset }) => dataset.sharedId!.split(' ')[0],
@@ -100,9 +100,14 @@ test('the level bar shows the level, and changes it without the panel', async ({
   await expect(figure.caption).toContainText('repeatable read. In 18 of 20 orders nobody');
 });
 
-test('on a phone the invitation shows the SQL', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+test('the editors show all of their SQL, on a phone too', async ({ page }) => {
   await page.goto('/articles/isolation-levels/');
-  await expect(page.locator('#yours .editor:visible')).toHaveCount(2);
-  await expect(page.locator('#overlap .editor:visible')).toHaveCount(1);
+  const editors = page.locator(':is(#yours, #overlap) .editor:visible');
+  for (const width of [1280, 390]) {
+    await page.setViewportSize({ width, height: 844 });
+    const overflows = await editors.evaluateAll((all) =>
+      all.map((box) => box.scrollHeight - box.clientHeight),
+    );
+    expect(overflows, `at ${width} px`).toEqual([0, 0, 0, 0]);
+  }
 });

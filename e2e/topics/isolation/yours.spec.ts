@@ -64,7 +64,7 @@ test('the nearest anomalous schedule is played, and the text is restored', async
   const figure = await FigureView.open(page, PAGE);
   await figure.press('Play it');
   await figure.expectMode('playing');
-  await figure.skipStory();
+  await figure.root.press('End');
   await expect(figure.caption).toContainText('explains that');
   await figure.press('All orders');
   await expect(consoleOf(figure, 1)).toHaveValue(/^begin;\nselect id from bookings/);
@@ -74,6 +74,7 @@ test('a rule of one’s own is what counts', async ({ page }) => {
   const figure = await FigureView.open(page, PAGE);
   await paste(consoleOf(figure, 1), WALLET);
   await expect(figure.caption).toContainText('goes from 100 to −100');
+  await figure.openSettings();
   const rule = figure.root.getByRole('textbox', { name: 'This must hold' });
   await rule.fill('balance >= -100');
   await expect(figure.caption).toContainText('None goes wrong');
@@ -97,7 +98,11 @@ test('a line that is beyond us is named, and nothing typed is lost', async ({ pa
 
 test('a rule of one’s own, and a level of its own for the second console', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/isolation/on-call/tried/');
-  await figure.root.getByRole('button', { name: 'Serializable' }).last().click();
+  await figure.openSettings();
+  await figure.root
+    .getByRole('group', { name: 'Isolation level' })
+    .getByRole('button', { name: 'Serializable' })
+    .click();
   await expect(figure.caption).toContainText('None goes wrong.');
   await figure.root.getByRole('combobox', { name: 'Console 2' }).selectOption('read-committed');
   await expect(figure.caption).toContainText('In 18 of 20 orders');

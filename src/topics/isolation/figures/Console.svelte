@@ -2,6 +2,7 @@
 import Letter from '#drawing/Letter.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
 import type { LineView } from './consoles-view.ts';
+import EnterKey from './EnterKey.svelte';
 import { type ConsoleBox, getMarkerPath, type Layout } from './layout.ts';
 
 /** Card with one transaction's name, status and lines. */
@@ -80,10 +81,7 @@ function wrapLine(text: string): readonly string[] {
           {result}
         </text>{/if}
       {#if i === nextLineIndex}
-        <svg x="96%" y={y + lineHeight / 2} overflow="visible" class="detail key">
-          <rect x="-21" y="-8" width="21" height="16" rx="3" />
-          <path d="M-6 -4V1H-15M-12 -2L-15 1L-12 4" />
-        </svg>
+        <svg x="96%" y={y + lineHeight / 2} overflow="visible" class="key"><EnterKey /></svg>
       {/if}
     {/each}
   </svg>
@@ -140,15 +138,6 @@ function wrapLine(text: string): readonly string[] {
 }
 .mark:is(.now, .waits) {
   fill: var(--on-active);
-}
-.key {
-  fill: var(--board);
-  stroke: var(--edge);
-  stroke-width: 1.4;
-}
-.key path {
-  fill: none;
-  stroke: var(--ink);
 }
 @container (max-width: 329px) {
   .key {

@@ -5,9 +5,10 @@ import type { isolationEngine } from '../engine/engine.ts';
 import { parseTransaction } from '../engine/language/parse.ts';
 import { formatLine } from '../engine/language/sql.ts';
 import Consoles from './Consoles.svelte';
+import ConsolesLegend from './ConsolesLegend.svelte';
 import { createConsolesView } from './consoles-view.ts';
 import Layouts from './Layouts.svelte';
-import { layOutConsoles, measureNarrowLayout } from './layout.ts';
+import { layOutConsoles, measureNarrowLayout, measureWideLayout } from './layout.ts';
 import SendButtons from './SendButtons.svelte';
 
 /** Stage for one interleaving of two or more transactions. */
@@ -23,16 +24,14 @@ const views = $derived(
 );
 const view = $derived(views[frame.index]!);
 const lineCounts = $derived(state.lines.map(({ length }) => length));
-/**
- * Stage height in CSS pixels. The narrow layout needs two rows of two versions below the consoles,
- * then the arrows.
- */
+const narrowHeight = $derived(Math.max(...views.map(measureNarrowLayout)));
+/** Stage height in CSS pixels. A game needs two rows of two versions below the consoles. */
 const height = $derived(
   inGame
     ? 160 + Math.max(...layOutConsoles(lineCounts, 'narrow', 0, 0).map((box) => box.y + box.height))
-    : 322,
+    : Math.max(narrowHeight, ...views.map(measureWideLayout)),
 );
-const slideHeight = $derived(Math.min(height, Math.max(...views.map(measureNarrowLayout))));
+const slideHeight = $derived(Math.min(height, narrowHeight));
 const sendLabels = $derived(
   state.txns.map((_, txn) =>
     scenario.engine.refusalReason(state, { txn }) ? null : scenario.engine.describe(state, { txn }),
@@ -40,7 +39,14 @@ const sendLabels = $derived(
 );
 </script>
 
-<Stage {height} {slideHeight} overlay={controller && buttons} panel={inGame ? undefined : tools}>
+<Stage
+  {height}
+  {slideHeight}
+  overlay={controller && buttons}
+  panel={inGame ? undefined : sql}
+  panelPlace="below"
+  legend={inGame ? undefined : legend}
+>
   {#snippet picture()}
     <Layouts>
       {#snippet children(layout)}<Consoles
@@ -53,17 +59,20 @@ const sendLabels = $derived(
   {/snippet}
 </Stage>
 
-{#snippet tools()}
-  {#if controller}<p>Press a console to send its next line, in any order you like.</p>{/if}
-  <details>
-    <summary>The same in SQL</summary>
+{#snippet legend()}<ConsolesLegend canSend={controller !== undefined} />{/snippet}
+
+{#snippet sql()}
+  <div class="sql">
     {#each state.lines as lines, txn (txn)}
-      <pre>{parseTransaction(lines)
-          .flatMap((line) => formatLine(line, state.system))
-          .map((line) => `${line};`)
-          .join('\n')}</pre>
+      <section>
+        <h3>{view.consoles[txn]!.name}</h3>
+        <pre>{parseTransaction(lines)
+            .flatMap((line) => formatLine(line, state.system))
+            .map((line) => `${line};`)
+            .join('\n')}</pre>
+      </section>
     {/each}
-  </details>
+  </div>
 {/snippet}
 
 {#snippet buttons()}
@@ -81,8 +90,27 @@ const sendLabels = $derived(
 {/snippet}
 
 <style>
-pre {
-  font: 13px/1.5 var(--mono);
+.sql {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px 24px;
+}
+section {
+  display: flex;
+  flex: 1 1 300px;
+  gap: 10px;
+}
+h3 {
+  flex: none;
+  min-width: 2em;
+  margin: 0;
+}
+.sql pre {
+  margin: 0;
+  padding: 0;
+  border: 0;
+  background: none;
+  font: 13px/19px var(--mono);
   white-space: pre-wrap;
 }
 </style>

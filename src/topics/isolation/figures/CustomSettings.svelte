@@ -96,7 +96,7 @@ async function copy() {
       </select>
     </label>
   {/if}
-  <button type="button" class="button main" onclick={copy}>
+  <button type="button" class="copy" onclick={copy}>
     {isCopied ? 'Copied' : 'Copy both transactions'}
   </button>
 </div>
@@ -146,19 +146,17 @@ async function copy() {
     </label>
   </div>
 {/if}
-<details>
-  <summary>How this was read</summary>
-  <div class="read">
-    {#each customCase.txns as lines, txn (txn)}<pre>{customCase.script
-          ? customCase.script.program[txn]!.map(formatCompiledLine).join('\n')
-          : lines.join('\n')}</pre>{/each}
-    <ul>
-      {#if !customCase.script}<li>All rows stand in one table with a key and a number, v.</li>{/if}
-      {#each notes as note (note)}<li>{note}</li>{/each}
-      <li>Nothing that you type or paste leaves this page.</li>
-    </ul>
-  </div>
-</details>
+<h3>How this was read</h3>
+<div class="read">
+  {#each customCase.txns as lines, txn (txn)}<pre>{customCase.script
+        ? customCase.script.program[txn]!.map(formatCompiledLine).join('\n')
+        : lines.join('\n')}</pre>{/each}
+  <ul>
+    {#if !customCase.script}<li>All rows stand in one table with a key and a number, v.</li>{/if}
+    {#each notes as note (note)}<li>{note}</li>{/each}
+    <li>Nothing that you type or paste leaves this page.</li>
+  </ul>
+</div>
 
 <style>
 .row,
@@ -176,7 +174,7 @@ label {
 .levels {
   gap: 4px;
 }
-.main {
+.copy {
   margin-left: auto;
 }
 label {
@@ -197,10 +195,8 @@ input {
   color: var(--ink);
   font: 600 15px var(--mono);
 }
-summary {
-  width: fit-content;
-  font-weight: 650;
-  cursor: pointer;
+h3 {
+  margin: 8px 0 0;
 }
 .read {
   display: flex;
@@ -210,7 +206,8 @@ summary {
 }
 pre {
   margin: 6px 0;
-  font: 14px / 1.5 var(--mono);
+  font: 13px / 1.5 var(--mono);
+  white-space: pre-wrap;
 }
 ul {
   flex: 1 1 380px;

@@ -12,12 +12,14 @@ import {
   getValidationError,
   toConfig,
 } from '../engine/exploration/engine.ts';
+import { findSystem } from '../engine/systems/levels.ts';
 import { formatTransactions } from '../paste/sql/format.ts';
 import CustomSettings from './CustomSettings.svelte';
 import FixList, { type SelectedFix } from './FixList.svelte';
 import OrdersStage from './OrdersStage.svelte';
 import { type CustomInput, type InputError, isSql, parseInput } from './parse-input.ts';
 import Tile from './Tile.svelte';
+import TilesLegend from './TilesLegend.svelte';
 import { COMPACT_GRID_HEIGHT_PX, layOutCompactGrid } from './tile-layout.ts';
 
 /** Stage with two editors for custom transactions, the tiles of their interleavings, and fixes. */
@@ -54,8 +56,6 @@ let lastFix = $state.raw<{
   readonly fixedCase: CustomCase;
 } | null>(null);
 const appliedFix = $derived(lastFix?.fixedCase === customCase ? lastFix : null);
-/** Whether the editors are displayed instead of the result, on narrow screens. */
-let editing = $state(false);
 
 async function showExploration(next: Exploration, keptInput: CustomInput | null = null) {
   const message = getValidationError(next);
@@ -140,19 +140,19 @@ function playReplay() {
 
 /** Whether the case's text needs smaller type to fit an editor. */
 const isLong = $derived(customCase.texts.some((text) => text.split('\n').length > 7));
+const system = $derived(findSystem(exploration.system)!);
+const levelTitles = $derived(
+  [...new Set([exploration.level, exploration.second ?? exploration.level])].map((level) =>
+    system.levels.find(({ id }) => id === level)?.title.toLowerCase(),
+  ),
+);
 
 const grid = $derived(layOutCompactGrid(result.tiles));
 </script>
 
 {#if replay}<OrdersStage {frame} {frames} {scenario} {controller} />{:else}
   <!-- The height is declared like a stage's, since it is reported to embedding pages. -->
-  <div
-    class="sheet yours"
-    class:editing
-    class:long={isLong}
-    class:dense={grid.isDense}
-    style:height="340px"
-  >
+  <div class="sheet yours" class:dense={grid.isDense} class:long={isLong} style:height="360px">
     <div class="texts">
       {#each input.texts as text, txn (txn)}
         <div class="console by-{txn}">
@@ -170,8 +170,15 @@ const grid = $derived(layOutCompactGrid(result.tiles));
         </div>
       {/each}
     </div>
-    <div class="answer" class:stale={isStale}>
-      <Stage height={COMPACT_GRID_HEIGHT_PX} overlay={controller && buttons}>
+    {#if error}<p class="trouble" role="alert">{error.message}</p>{/if}
+    <div class:stale={isStale}>
+      <Stage
+        height={COMPACT_GRID_HEIGHT_PX}
+        overlay={controller && buttons}
+        {panel}
+        panelWidth={330}
+        settings={controller && settings}
+      >
         {#snippet picture()}
           {#each result.tiles as tile, i (tile.order)}
             {@const { x, y, ...size } = grid.getBox(i)}
@@ -185,46 +192,36 @@ const grid = $derived(layOutCompactGrid(result.tiles));
             </svg>
           {/each}
         {/snippet}
-        {#snippet panel()}
-          {#if controller}<CustomSettings
-              {exploration}
-              {input}
-              {notes}
-              onInput={updateInput}
-              onChange={showExploration}
-            />{/if}
-        {/snippet}
+        {#snippet legend()}<TilesLegend names={['console 1', 'console 2']} />{/snippet}
       </Stage>
-      <p class="which" class:idle={!error && selectedIndex === null}>
-        {#if error}<span class="trouble" role="alert">{error.message}</span>
-        {:else if focusedTile}
-          {describeTile(exploration, focusedTile)}
-          {#if controller}<button type="button" class="play" onclick={playReplay}>
-              Play it
-            </button>{/if}
-        {:else}Each tile is one order. Round marks are console 1, square ones console 2.{/if}
-      </p>
-      {#if !error}<FixList
-          {isComplete}
-          isSafe={originalTally.wrong.state + originalTally.wrong.reads === 0}
-          hasOnlyReadAnomalies={originalTally.wrong.state === 0}
-          config={toConfig(appliedFix?.from ?? exploration)}
-          selectedTitle={appliedFix?.title ?? null}
-          onSelect={controller && toggleFix}
-        />{/if}
     </div>
-    {#if controller}
-      <div class="phone">
-        <button type="button" class="button" onclick={() => (editing = !editing)}>
-          {editing ? 'Show the answer' : 'Edit the two transactions'}
-        </button>
-        {#if focusedTile && !editing}<button type="button" class="button" onclick={playReplay}>
-            Play it
-          </button>{/if}
-      </div>
-    {/if}
   </div>
 {/if}
+
+{#snippet panel()}
+  <div class="result" class:stale={isStale}>
+    <h3>{system.title}, {levelTitles.join(' and ')}</h3>
+    <p>
+      {#if focusedTile}
+        {describeTile(exploration, focusedTile)}
+        {#if controller}<button type="button" class="play" onclick={playReplay}>
+            Play it
+          </button>{/if}
+      {:else}Each tile is one order of the lines.{/if}
+    </p>
+    {#if !error}<FixList
+        isSafe={originalTally.wrong.state + originalTally.wrong.reads === 0}
+        hasOnlyReadAnomalies={originalTally.wrong.state === 0}
+        config={toConfig(appliedFix?.from ?? exploration)}
+        selectedTitle={appliedFix?.title ?? null}
+        onSelect={controller && toggleFix}
+      />{/if}
+  </div>
+{/snippet}
+
+{#snippet settings()}
+  <CustomSettings {exploration} {input} {notes} onInput={updateInput} onChange={showExploration} />
+{/snippet}
 
 {#snippet buttons()}
   <div>
@@ -244,25 +241,23 @@ const grid = $derived(layOutCompactGrid(result.tiles));
 
 <style>
 .yours {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr) minmax(0, 1.25fr);
-  gap: 0 28px;
-  --code: 14px / 20px;
+  display: flex;
+  flex-direction: column;
+  gap: 8px;
+  --code: 14px / 24px;
 }
-@container (min-width: 700px) {
-  .long {
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    --code: 13px / 18px;
-  }
+.long {
+  --code: 13px / 19px;
 }
-/* A slide shows the transactions beside the result. */
+/* A slide shows the transactions side by side. */
 :global(.figure):has(.yours) {
   --min-slide-width: 740px;
 }
 .texts {
   display: grid;
-  grid-template-rows: repeat(2, minmax(0, 1fr));
-  gap: 8px;
+  flex: 1;
+  grid-template: minmax(0, 1fr) / repeat(2, minmax(0, 1fr));
+  gap: 6px 8px;
   min-height: 0;
 }
 .console {
@@ -277,30 +272,36 @@ const grid = $derived(layOutCompactGrid(result.tiles));
 .by-1 {
   --own: var(--b);
 }
-.answer {
+.console :global(.editor :is(li, textarea)) {
+  padding-inline: 28px 4px;
+  letter-spacing: -0.04em;
+}
+.console :global(.editor li::before) {
+  width: 20px;
+}
+.result {
+  height: 256px;
   display: flex;
   flex-direction: column;
-  min-height: 0;
 }
-.stale > :global(*:not(:has([role='alert']))) {
+.result > :is(h3, p) {
+  margin: 0 6px 4px;
+}
+.stale {
   opacity: 0.35;
 }
 .dense :global(.press) {
   transform: scale(0.5);
 }
-.which {
-  flex: none;
-  margin: 2px 0 4px;
-  min-height: 20px;
-  font-size: 14px;
-  line-height: 20px;
-  color: var(--soft);
-}
 .trouble {
+  margin: 0;
+  font-size: 14px;
+  line-height: 1.3;
   font-weight: 600;
   color: var(--danger-ink);
 }
 .play {
+  min-height: 24px;
   padding: 0;
   border: 0;
   background: none;
@@ -310,63 +311,19 @@ const grid = $derived(layOutCompactGrid(result.tiles));
   text-decoration: underline;
   cursor: pointer;
 }
-.phone {
-  display: none;
-}
-:global(.inviting) .phone {
-  visibility: hidden;
-}
-@container (max-width: 699px) {
+@container (max-width: 559px) {
   .yours {
-    grid-template-columns: minmax(0, 1fr);
-    grid-template-rows: minmax(0, 1fr) 44px;
-    gap: 6px;
+    height: auto !important;
+    --code: 12px / 15px;
   }
-  .phone {
-    display: flex;
-    gap: 8px;
+  .texts {
+    grid-template: none / minmax(0, 1fr);
   }
-  .phone :first-child {
-    flex: 1;
-  }
-  .idle {
-    display: none;
+  .console :global(.editor) {
+    max-height: 200px;
   }
   .yours :global(.press) {
     transform: scale(0.75);
-  }
-  :global(html[data-js]) .yours:not(.editing) .texts,
-  .editing .answer {
-    display: none;
-  }
-  /* An invitation has no result yet, so it shows the transactions; of long ones, the first. */
-  :global(html[data-js] .inviting) .yours:not(.editing) .texts {
-    display: grid;
-    grid-row: 1 / -1;
-  }
-  :global(html[data-js] .inviting) :is(.answer, .phone, .long .by-1) {
-    display: none;
-  }
-  :global(html[data-js] .inviting) .long .by-0 {
-    grid-row: 1 / -1;
-  }
-}
-/* A slide cannot scroll, so the transactions and the fixes are set tightly. */
-@container (min-width: 700px) {
-  :global([data-min-font]) .yours {
-    --code: 13px / 17px;
-    height: 356px !important;
-    column-gap: 12px;
-  }
-  :global([data-min-font]) .yours:not(.dense) :global(.press) {
-    transform: scale(0.7);
-  }
-  :global([data-min-font]) .console :global(.editor li) {
-    padding-inline: 36px 4px;
-    letter-spacing: -0.07em;
-  }
-  :global([data-min-font]) .answer:has(:global(.cure)) .idle {
-    display: none;
   }
 }
 </style>

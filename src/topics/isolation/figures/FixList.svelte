@@ -24,14 +24,11 @@ interface Props {
   isSafe: boolean;
   /** Whether the final rows are serializable in every interleaving. */
   hasOnlyReadAnomalies: boolean;
-  /** Whether all tiles are revealed; until then only the heading is drawn. */
-  isComplete: boolean;
   /** Title of the applied fix; `null` if none. */
   selectedTitle: string | null;
   onSelect?: ((fix: SelectedFix) => void) | undefined;
 }
-const { config, isSafe, hasOnlyReadAnomalies, isComplete, selectedTitle, onSelect }: Props =
-  $props();
+const { config, isSafe, hasOnlyReadAnomalies, selectedTitle, onSelect }: Props = $props();
 
 interface FixRow extends SelectedFix {
   /** New or changed SQL, to copy. */
@@ -74,7 +71,7 @@ let computed = $state.raw<{ readonly source: Config; readonly rows: readonly Fix
 );
 const rows = $derived(computed?.source === config ? computed.rows : null);
 $effect(() => {
-  if (!isComplete || computed?.source === config) return;
+  if (computed?.source === config) return;
   const source = config;
   let isStale = false;
   const hasAnomaly = ({ wrong }: Tally) =>
@@ -99,9 +96,9 @@ $effect(() => {
   {#if !isSafe}<p class="head">
       <strong>
         What mends it?
-      </strong>{#if isComplete && rows && rows.length > 1}{` Any one of these ${rows.length}.`}{/if}
+      </strong>{#if rows && rows.length > 1}{` Any one of these ${rows.length}.`}{/if}
     </p>{/if}
-  {#if isComplete && rows}
+  {#if rows}
     {#each rows as { title, sql, tradeoff, config: fixedConfig, setupSql, tally } (title)}
       <button
         type="button"
@@ -119,7 +116,7 @@ $effect(() => {
         </span>
       </button>
     {:else}<p>{isSafe ? 'Nothing goes wrong.' : 'Nothing that is tried here.'}</p>{/each}
-  {:else if isComplete}<p>Each change is tried in every order …</p>{/if}
+  {:else}<p>Each change is tried in every order …</p>{/if}
 </div>
 
 <style>
@@ -129,27 +126,27 @@ $effect(() => {
   overflow-y: auto;
   /* A shadow marks further fixes below; the first layer covers it at the end of the list. */
   background:
-    linear-gradient(var(--board) 0 0) bottom / 100% 16px no-repeat local,
+    linear-gradient(var(--card) 0 0) bottom / 100% 16px no-repeat local,
     linear-gradient(transparent, color-mix(in oklab, var(--edge) 45%, transparent)) bottom / 100%
       16px no-repeat;
 }
 p {
   margin: 0;
-  padding: 4px 10px;
+  padding: 2px 6px 4px;
   font-size: 14px;
   color: var(--soft);
 }
 .head strong {
-  font: 800 17px var(--display);
   color: var(--ink);
 }
 .cure {
   display: block;
   width: 100%;
   min-height: 44px;
-  padding: 4px 10px;
+  padding: 3px 4px;
   border: 2px solid transparent;
-  border-top: 1px solid var(--rule);
+  border-top-color: var(--rule);
+  border-radius: 0;
   background: none;
   color: var(--ink);
   font: inherit;
@@ -168,7 +165,7 @@ p {
 }
 .cure strong {
   display: block;
-  font-size: 15px;
+  font-size: 14px;
 }
 .cure code {
   display: block;
@@ -180,10 +177,5 @@ p {
   font-size: 13.5px;
   color: var(--soft);
   overflow-wrap: anywhere;
-}
-:global([data-min-font]) .cure {
-  min-height: 0;
-  padding: 2px 0 0 10px;
-  line-height: 1.15;
 }
 </style>

@@ -1,5 +1,7 @@
 <script lang="ts">
-import { formatInteger, formatList } from '#core/format.ts';
+import { formatInteger } from '#core/format.ts';
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { ANOMALIES, type Anomaly } from '../engine/formal/anomalies.ts';
@@ -36,13 +38,11 @@ const BOX_HEIGHT_PX = { wide: 42, narrow: 23 };
 </script>
 
 {#snippet map(layout: 'wide' | 'narrow')}
-  {#if layout === 'wide'}
-    {#each HIERARCHY_EDGES as [from, to] (from + to)}
-      {@const [a, b] = [MODEL_BOXES[from]!.wide, MODEL_BOXES[to]!.wide]}
-      {@const x = a.width < b.width ? a.x + a.width / 2 : b.x + b.width / 2}
-      <line class="connector" x1="{x}%" x2="{x}%" y1={a.y + BOX_HEIGHT_PX.wide} y2={b.y} />
-    {/each}
-  {/if}
+  {#each HIERARCHY_EDGES as [from, to] (from + to)}
+    {@const [a, b] = [MODEL_BOXES[from]![layout], MODEL_BOXES[to]![layout]]}
+    {@const x = a.width < b.width ? a.x + a.width / 2 : b.x + b.width / 2}
+    <line class="connector" x1="{x}%" x2="{x}%" y1={a.y + BOX_HEIGHT_PX[layout]} y2={b.y} />
+  {/each}
   {#each MODELS as { id, title } (id)}
     {@const { x, y, width } = MODEL_BOXES[id]![layout]}
     <svg
@@ -89,7 +89,7 @@ const BOX_HEIGHT_PX = { wide: 42, narrow: 23 };
     class="accident narrow"
     class:can={isAllowed}
     x="{(i % 2) * 51}%"
-    y={114 + Math.floor(i / 2) * 27}
+    y={177 + Math.floor(i / 2) * 29}
     width="49%"
     height="23"
     overflow="visible"
@@ -100,25 +100,32 @@ const BOX_HEIGHT_PX = { wide: 42, narrow: 23 };
   </svg>
 {/snippet}
 
-<div class="sheet models" style:height="334px">
-  <Stage height={262}>
+<div class="sheet models" style:height="328px">
+  <Stage height={262} panelPlace="below">
     {#snippet picture()}
       {#each LAYOUTS as layout (layout)}<g class={layout}>{@render map(layout)}</g>{/each}
       {#each ANOMALIES as anomaly, i (anomaly.id)}{@render anomalyCard(anomaly, i)}{/each}
     {/snippet}
     {#snippet panel()}
-      <p>
-        Below a model stands what allows more. Of {formatInteger(total)} histories of four transactions,
-        {formatList(
-          MODELS.map(
-            ({ title }, i) => `${title.toLowerCase()} allows ${formatInteger(counts[i]!)}`,
-          ),
-        )}.
-      </p>
-      <p>
-        Read committed is below all six. The repeatable read of MariaDB and MySQL is none of them:
-        there a transaction can read something else than it has just written.
-      </p>
+      <h3>Histories that each model allows, of {formatInteger(total)} with four transactions</h3>
+      <dl>
+        {#each MODELS as { id, title }, i (id)}
+          <div class:current={id === model}>
+            <dt>{title}</dt>
+            <dd>{formatInteger(counts[i]!)}</dd>
+          </div>
+        {/each}
+      </dl>
+    {/snippet}
+    {#snippet legend()}
+      <Legend colours={[['active', 'selected model']]}>
+        <LegendItem meaning="the lower model allows more" width={8}>
+          <path class="connector" d="M0 -8V8" />
+        </LegendItem>
+        <LegendItem meaning="anomaly that can happen">
+          <g class="accident can"><rect x="-7" y="-7" width="14" height="14" rx="3" /></g>
+        </LegendItem>
+      </Legend>
     {/snippet}
   </Stage>
   <div class="rules" role="group" aria-label="Rules" data-kept>
@@ -189,6 +196,26 @@ const BOX_HEIGHT_PX = { wide: 42, narrow: 23 };
 .can .verdict {
   fill: var(--danger-ink);
 }
+h3,
+dl,
+dd {
+  margin: 0;
+}
+dl {
+  display: flex;
+  flex-wrap: wrap;
+  justify-content: space-between;
+}
+dl div {
+  padding: 0 4px;
+  font-size: 13px;
+}
+dd {
+  font-weight: 700;
+}
+.current {
+  background: var(--active-wash);
+}
 .rules {
   display: grid;
   grid-template-columns: repeat(4, minmax(0, 1fr));
@@ -219,8 +246,13 @@ button[aria-pressed='true'] {
   .narrow {
     display: inline;
   }
-  .models :global(.sheet) {
-    height: 196px !important;
+  .models {
+    height: auto !important;
+  }
+  dl div {
+    display: flex;
+    justify-content: space-between;
+    width: 100%;
   }
   .rules {
     grid-template-columns: repeat(2, minmax(0, 1fr));

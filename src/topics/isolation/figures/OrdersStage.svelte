@@ -15,16 +15,18 @@ import { getWording } from '../engine/exploration/wording.ts';
 import { findSystem, SYSTEMS } from '../engine/systems/levels.ts';
 import Console from './Console.svelte';
 import Consoles from './Consoles.svelte';
+import ConsolesLegend from './ConsolesLegend.svelte';
 import { createConsolesView } from './consoles-view.ts';
 import Layouts from './Layouts.svelte';
 import { type Layout, layOutConsoles } from './layout.ts';
 import SendButtons from './SendButtons.svelte';
 import Tile from './Tile.svelte';
+import TilesLegend from './TilesLegend.svelte';
 import { layOutTiles } from './tile-layout.ts';
 
 /** Stage with the consoles and one tile per interleaving. */
 interface Props extends StageProps<typeof explorationEngine> {
-  /** Whether the level buttons are above the picture instead of in the panel. */
+  /** Whether the database and the level are chosen above the picture instead of in the settings. */
   hasLevelBar?: boolean;
 }
 const { frame, frames, scenario, controller, hasLevelBar = false }: Props = $props();
@@ -112,7 +114,16 @@ function changeSettings({ system: id, level, again = false }: Partial<Omit<Explo
 }
 </script>
 
-{#snippet levelButtons()}
+{#snippet levelControls()}
+  <select
+    class:button={hasLevelBar}
+    aria-label="Database"
+    value={exploration.system}
+    disabled={!controller}
+    onchange={(e) => changeSettings({ system: e.currentTarget.value as Exploration['system'] })}
+  >
+    {#each SYSTEMS as { id, title } (id)}<option value={id}>{title}</option>{/each}
+  </select>
   <div class="levels" role="group" aria-label="Isolation level">
     {#each system.levels as { id, title } (id)}
       <button
@@ -130,12 +141,19 @@ function changeSettings({ system: id, level, again = false }: Partial<Omit<Explo
 {/snippet}
 
 {#if hasLevelBar}
-  <div class="level-bar" data-kept><strong>{system.title}</strong>{@render levelButtons()}</div>
+  <div class="level-bar" data-kept>{@render levelControls()}</div>
   <p class="level-name">
     {system.title}: <b>{system.levels.find(({ id }) => id === exploration.level)?.title}</b>
   </p>
 {/if}
-<Stage height={HEIGHT} overlay={controller && buttons}>
+<Stage
+  height={HEIGHT}
+  overlay={controller && buttons}
+  panel={controller && panel}
+  panelPlace="below"
+  settings={controller && !hasLevelBar ? settings : undefined}
+  action={controller && replay ? back : undefined}
+>
   {#snippet picture()}
     <Layouts>
       {#snippet children(layout)}
@@ -172,61 +190,54 @@ function changeSettings({ system: id, level, again = false }: Partial<Omit<Explo
             />
           </SharedElement>
         {/each}
-        {#if !replay && revealedCount > 0 && wording.tileLegend}
-          <text class="small" x="50%" y={HEIGHT - 4} text-anchor="middle">
-            {wording.tileLegend}
-          </text>
-        {/if}
       {/snippet}
     </Layouts>
   {/snippet}
-  {#snippet panel()}
-    {#if controller && isComplete}
-      <div class="where">
-        {#if replay}<button type="button" class="back" onclick={close}>All orders</button>
-        {:else if nearest}<button
-            type="button"
-            class="button main"
-            onclick={() => open(nearest.order)}
-          >
-            Watch one go wrong
-          </button>{/if}
-        <select
-          aria-label="Database"
-          value={exploration.system}
-          onchange={(e) =>
-            changeSettings({ system: e.currentTarget.value as Exploration['system'] })}
-        >
-          {#each SYSTEMS as { id, title } (id)}<option value={id}>{title}</option>{/each}
-        </select>
-        {#if !hasLevelBar}{@render levelButtons()}{/if}
-        {#if result.tally.aborts > 0 && !exploration.again && !replay}
-          <button type="button" class="button main" onclick={() => changeSettings({ again: true })}>
-            Start them again
-          </button>
-        {/if}
-      </div>
+  {#snippet legend()}
+    {#if replay}
+      <ConsolesLegend canSend={controller !== undefined} />
+    {:else}
+      <TilesLegend names={wording.names} numberMeaning={wording.tileLegend} />
     {/if}
-    {#if replay}<p>
-        Press a console to send its next line. Tiles that stay bright are the orders that can still
-        come of it.
-      </p>
-    {:else if selectedIndex !== null && focusedTile}<p>
-        <strong>{focusedTile.order}</strong>
-        {describeTile(exploration, focusedTile)}
-        {describeSerialEquivalent(focusedTile)}
-      </p>
-    {:else if revealedCount > 0}<p>
-        Each tile is one order, from left to right: a mark for each press of Enter, {wording
-          .names[0]}’s on top. A cross is an error, and a pale mark had to wait.
-      </p>{/if}
   {/snippet}
 </Stage>
 
+{#snippet panel()}
+  <div class="row by-hand">
+    <p>
+      {#if replay}
+        Tiles that stay bright are the orders that can still come of it.
+      {:else if selectedIndex !== null && focusedTile}
+        <strong>{focusedTile.order}</strong>
+        {describeTile(exploration, focusedTile)}
+        {describeSerialEquivalent(focusedTile)}
+      {:else}
+        Each tile is one order, with a mark for each line from left to right. Press a tile to play
+        it.
+      {/if}
+    </p>
+    <button
+      type="button"
+      disabled={!isComplete || !nearest || replay !== null}
+      onclick={() => open(nearest!.order)}
+    >
+      Watch one go wrong
+    </button>
+    {#if isComplete && result.tally.aborts > 0 && !exploration.again && !replay}
+      <button type="button" onclick={() => changeSettings({ again: true })}>
+        Start them again
+      </button>
+    {/if}
+  </div>
+{/snippet}
+
+{#snippet settings()}<div class="row">{@render levelControls()}</div>{/snippet}
+
+{#snippet back()}<button type="button" class="button main" onclick={close}>
+    All orders
+  </button>{/snippet}
+
 {#snippet buttons()}
-  {#if replay}<nav>
-      <button type="button" class="button" onclick={close}>All orders</button>
-    </nav>{/if}
   <Layouts html>
     {#snippet children(layout)}
       {#if replay}
@@ -260,40 +271,20 @@ function changeSettings({ system: id, level, again = false }: Partial<Omit<Explo
 {/snippet}
 
 <style>
-/* Phones have the panel too far down, but room beside the frame number. */
-nav {
-  display: none;
-  position: absolute;
-  right: 0;
-  top: calc(100% - 2px);
-  z-index: 1;
-}
-nav .button {
-  min-height: 34px;
-}
-@container (max-width: 523px) {
-  nav {
-    display: block;
-  }
-}
-@container (max-width: 559px) {
-  .back {
-    display: none;
-  }
-}
-.where,
+.row,
 .levels {
   display: flex;
   flex-wrap: wrap;
-  gap: 8px;
+  gap: 4px 8px;
   align-items: center;
 }
-.where {
-  margin-bottom: 10px;
+.row p {
+  flex: 1 1 320px;
+  margin: 0;
 }
 .level-bar {
   display: flex;
-  gap: 16px;
+  gap: 4px 16px;
   align-items: center;
   margin-bottom: 8px;
 }
@@ -318,7 +309,7 @@ nav .button {
     display: none;
   }
 }
-.level-bar button {
+.level-bar .button {
   height: 36px;
   min-height: 0;
   padding: 0 12px;
@@ -326,13 +317,14 @@ nav .button {
   line-height: 1.05;
 }
 @container (max-width: 759px) {
-  .level-bar strong {
-    display: none;
+  .level-bar {
+    flex-wrap: wrap;
   }
   .level-bar .levels {
+    flex-basis: 300px;
     gap: 4px;
   }
-  .level-bar button {
+  .level-bar button.button {
     flex: 1;
     padding: 0 3px;
     font-size: 13px;

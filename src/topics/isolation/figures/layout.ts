@@ -101,6 +101,16 @@ export function measureNarrowLayout(view: ConsolesView): number {
   return lastVersion + ROW_METRICS.narrow.versionHeight + gap + pitch * view.rwConflicts.length;
 }
 
+/** Returns the least height of a view in the wide layout, in CSS pixels. */
+export function measureWideLayout(view: ConsolesView): number {
+  const lineCounts = view.consoles.map(({ lines }) => lines.length);
+  const versions = layOutVersions(view, layOutConsoles(lineCounts, 'wide', 0, 0), 'wide');
+  const rowsBottom = Math.max(0, ...versions.values()) + ROW_METRICS.wide.versionHeight + 4;
+  // Every line of a console has room for two rows of text.
+  const consolesHeight = lineCounts.length < 3 ? 76 + 44 * Math.max(...lineCounts) : 240;
+  return Math.max(consolesHeight, rowsBottom + (view.rwConflicts.length + 0.5) * 30);
+}
+
 /**
  * Returns the SVG path of a transaction's marker, centred on the origin: circle, square, triangle
  * or diamond.

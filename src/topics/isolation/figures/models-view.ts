@@ -12,11 +12,11 @@ export const MODEL_BOXES: Readonly<
   Record<string, { readonly wide: ModelBox; readonly narrow: ModelBox }>
 > = {
   SER: { wide: { x: 4, width: 38, y: 0 }, narrow: { x: 12, width: 76, y: 0 } },
-  SI: { wide: { x: 4, width: 38, y: 54 }, narrow: { x: 12, width: 76, y: 27 } },
-  PC: { wide: { x: 0, width: 22, y: 108 }, narrow: { x: 0, width: 49, y: 54 } },
-  PSI: { wide: { x: 24, width: 22, y: 108 }, narrow: { x: 51, width: 49, y: 54 } },
-  CC: { wide: { x: 4, width: 38, y: 162 }, narrow: { x: 0, width: 49, y: 81 } },
-  RA: { wide: { x: 4, width: 38, y: 216 }, narrow: { x: 51, width: 49, y: 81 } },
+  SI: { wide: { x: 4, width: 38, y: 54 }, narrow: { x: 12, width: 76, y: 33 } },
+  PC: { wide: { x: 0, width: 22, y: 108 }, narrow: { x: 0, width: 49, y: 66 } },
+  PSI: { wide: { x: 24, width: 22, y: 108 }, narrow: { x: 51, width: 49, y: 66 } },
+  CC: { wide: { x: 4, width: 38, y: 162 }, narrow: { x: 12, width: 76, y: 99 } },
+  RA: { wide: { x: 4, width: 38, y: 216 }, narrow: { x: 12, width: 76, y: 132 } },
 };
 
 /** Edges of the Hasse diagram, as [stronger, weaker]. */
@@ -53,7 +53,6 @@ export const ANOMALY_LINES: Readonly<Record<string, readonly string[]>> = {
 export const SHORT_TITLES: Readonly<Record<string, string>> = {
   PC: 'Prefix',
   PSI: 'Parallel snapshot',
-  CC: 'Causal',
 };
 
 export const AXIOM_DESCRIPTIONS: Readonly<Record<Axiom, string>> = {

@@ -206,6 +206,7 @@ const defineExample = (
       start: ({ index }) => index === 0,
       tried: ({ state }) => state.revealedCount === exploreAll(state.exploration).tiles.length,
     },
+    phases: { interleavings: 'start' },
     opening: { from: 0, prompt, buttonLabel: 'Try every order' },
     figures: ['Yours'],
     isVariant: id !== 'yours',

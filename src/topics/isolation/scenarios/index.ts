@@ -43,6 +43,7 @@ const defineExploration = (options: {
       'first-wrong': ({ state }) => state.revealedCount === 2,
       tried: ({ state }) => isExplored(state),
     },
+    phases: { interleavings: 'start' },
     opening: { from: 0, prompt: options.prompt, buttonLabel: 'Try every order' },
     figures: ['Orders', 'Levels'],
     poster: 'tried',
@@ -62,6 +63,7 @@ const defineInterleaving = (options: {
   readonly txnCount?: number;
   /** Frame index of each label. */
   readonly labels: Readonly<Record<string, number>>;
+  readonly phases?: AnyScenario['phases'];
   readonly poster: string;
 }): AnyScenario => {
   const { start, txns } = CASES.find(({ id }) => id === options.case)!;
@@ -84,6 +86,7 @@ const defineInterleaving = (options: {
         ({ index }: { readonly index: number }) => index === at,
       ]),
     ),
+    ...(options.phases && { phases: options.phases }),
     figures: ['Consoles'],
     poster: options.poster,
   });
@@ -107,6 +110,7 @@ const doctorsLevels: AnyScenario = defineScenario(explorationEngine, {
   id: 'doctors-levels',
   title: 'Two doctors, level by level',
   summary: 'The same 20 orders at each level of PostgreSQL. Only serializable keeps one on call.',
+  phases: { 'interleavings at read committed': 0, levels: 'read-committed' },
   labels: Object.fromEntries(
     LEVEL_TOUR.map((level) => [
       level,
@@ -184,6 +188,7 @@ export const scenarios: readonly AnyScenario[] = [
     system: 'postgresql-15',
     level: 'repeatable-read',
     order: '121122',
+    phases: { 'both read': 'start', 'Ann writes': 'first-leaves', 'Bob writes': 'both-leave' },
     labels: { start: 0, both: 2, 'first-leaves': 3, committed: 4, 'both-leave': 5, end: 6 },
     poster: 'committed',
   }),
@@ -206,6 +211,7 @@ export const scenarios: readonly AnyScenario[] = [
     system: 'mariadb-10.11',
     level: 'repeatable-read',
     order: '122111',
+    phases: { '1 reads': 'start', '2 writes': 2, '1 writes': 'adds' },
     labels: { start: 0, read: 1, 'other-adds': 3, adds: 4, seventy: 5 },
     poster: 'seventy',
   }),
@@ -239,6 +245,7 @@ export const scenarios: readonly AnyScenario[] = [
     system: 'postgresql-15',
     level: 'repeatable-read',
     order: '12111222',
+    phases: { locks: 'start', 'Ann books': 3, 'Bob books': 'free' },
     labels: { start: 0, locked: 1, waits: 2, booked: 4, late: 5, free: 6, twice: 8 },
     poster: 'free',
   }),
@@ -262,6 +269,7 @@ export const scenarios: readonly AnyScenario[] = [
     system: 'postgresql-15',
     level: 'repeatable-read',
     order: '21322',
+    phases: { 'Bob reads': 'start', deposit: 'paid', report: 'report', 'Bob writes': 4 },
     labels: { start: 0, paid: 2, report: 3, end: 5 },
     poster: 'end',
   }),

@@ -20,6 +20,7 @@ export const sixModels: AnyScenario = defineScenario(modelsEngine, {
   id: 'six-models',
   title: 'The map of six models',
   summary: 'Switch off a rule about who sees whom, and another accident can happen.',
+  phases: { 'strong models': 'serialisable', 'weaker models': 'parallel' },
   labels: Object.fromEntries(
     [
       ['serialisable', 'SER'],
