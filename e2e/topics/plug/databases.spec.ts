@@ -1,4 +1,4 @@
-import { expect, FigureView, test } from '../../support/site.ts';
+import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 
 /** The switches and the slider of the database figures. */
 

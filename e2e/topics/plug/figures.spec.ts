@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, FigureView, test } from '../../support/site.ts';
+import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 
 async function play(page: Page, game: string, names: readonly string[]): Promise<void> {
   await page.goto(`/play/plug/${game}/`);

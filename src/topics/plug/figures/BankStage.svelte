@@ -1,4 +1,5 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
@@ -13,7 +14,7 @@ import {
   RECORDINGS,
 } from '../engine/bank-disks.ts';
 import BankCalls from './BankCalls.svelte';
-import SettingsBar from './SettingsBar.svelte';
+import ControlRow from './ControlRow.svelte';
 
 const { frame, controller }: StageProps<typeof bankEngine> = $props();
 const { recording, callCount } = $derived(frame.state);
@@ -60,7 +61,7 @@ function change(journal: string, level: string): void {
 }
 </script>
 
-<Stage height={GRID.top + GRID.height} hasLaneNames>
+<Stage height={GRID.top + GRID.height} hasLaneNames panelWidth={330}>
   {#snippet picture()}
     <BankCalls execution={analysis.execution} {callCount} />
     <text class="lane" x="-8" y={GRID.top + 15} text-anchor="end">
@@ -98,39 +99,41 @@ function change(journal: string, level: string): void {
       ></span>
     {/if}
   {/snippet}
+  {#snippet panel()}
+    <ControlRow>
+      <Switch
+        label="journal"
+        options={toOptions(RECORDINGS.map(({ journal }) => journal))}
+        value={recording.journal}
+        onchange={(journal) => change(journal, recording.synchronous)}
+      />
+      <Switch
+        label="synchronous"
+        options={toOptions(['NORMAL', 'FULL', 'EXTRA'].filter((each) => levels.includes(each)))}
+        value={recording.synchronous}
+        onchange={(level) => change(recording.journal, level)}
+      />
+    </ControlRow>
+    <p aria-live="polite">{note}</p>
+  {/snippet}
+  {#snippet legend()}
+    <Legend>
+      {#each BANK_VERDICTS as verdict (verdict)}
+        {@const count = countVerdict(disks, verdict)}
+        <li>
+          <i class={verdict} aria-hidden="true">{MARKS[verdict]}</i>{count}
+          {verdict}
+          {#if controller && count > 0}<button
+              class="by-hand"
+              type="button"
+              aria-label="Show a {verdict} disk"
+              onclick={() => selectNext(verdict)}
+            ></button>{/if}
+        </li>
+      {/each}
+    </Legend>
+  {/snippet}
 </Stage>
-<div class="key">
-  <div class="verdicts">
-    {#each BANK_VERDICTS as verdict (verdict)}
-      {@const count = countVerdict(disks, verdict)}
-      <span>
-        <i class={verdict} aria-hidden="true">{MARKS[verdict]}</i>{count}
-        {verdict}
-        {#if controller && count > 0}<button
-            class="by-hand"
-            type="button"
-            aria-label="Show a {verdict} disk"
-            onclick={() => selectNext(verdict)}
-          ></button>{/if}
-      </span>
-    {/each}
-  </div>
-  <p aria-live="polite">{note}</p>
-</div>
-<SettingsBar>
-  <Switch
-    label="journal"
-    options={toOptions(RECORDINGS.map(({ journal }) => journal))}
-    value={recording.journal}
-    onchange={(journal) => change(journal, recording.synchronous)}
-  />
-  <Switch
-    label="synchronous"
-    options={toOptions(['NORMAL', 'FULL', 'EXTRA'].filter((each) => levels.includes(each)))}
-    value={recording.synchronous}
-    onchange={(level) => change(recording.journal, level)}
-  />
-</SettingsBar>
 
 <style>
 .fine {
@@ -183,28 +186,14 @@ button {
   cursor: pointer;
 }
 button {
-  top: -7px;
+  top: -13px;
   width: 100%;
   height: 44px;
   border: 0;
   background: none;
 }
-.key,
-.verdicts,
-.verdicts span {
-  display: flex;
-  align-items: center;
-  gap: 0 8px;
-}
-.key {
-  height: 44px;
-  font-size: 15px;
-}
-.verdicts span {
+li {
   position: relative;
-  gap: 5px;
-  width: 6.2em;
-  height: 30px;
   font-weight: 700;
   white-space: nowrap;
 }
@@ -220,18 +209,7 @@ i {
   font-style: normal;
 }
 p {
-  margin: 0;
-  color: var(--soft);
-  line-height: 1.15;
-}
-:global(html[data-js]:not([data-controls]) .inviting) .key {
-  visibility: hidden;
-}
-@container (width < 560px) {
-  .key {
-    display: block;
-    height: 60px;
-    font-size: 13px;
-  }
+  min-height: 3lh;
+  margin-bottom: 0;
 }
 </style>

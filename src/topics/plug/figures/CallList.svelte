@@ -99,14 +99,6 @@ i {
 .length {
   border-bottom-width: 5px;
 }
-:global(html[data-js]:not([data-controls]) .inviting) {
-  .marks {
-    visibility: hidden;
-  }
-  .current {
-    background: none;
-  }
-}
 @container (width < 700px) {
   .calls {
     flex-flow: row wrap;

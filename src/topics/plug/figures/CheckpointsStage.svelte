@@ -1,11 +1,13 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { type checkpointsEngine, RECORD_BYTES, VOLUMES } from '../engine/checkpoints.ts';
-import SettingsBar from './SettingsBar.svelte';
+import ControlRow from './ControlRow.svelte';
 
 const { frame, controller }: StageProps<typeof checkpointsEngine> = $props();
 const index = $derived(frame.state);
@@ -16,14 +18,8 @@ const getX = (position: number) => toPercent(position / VOLUMES.length);
 const format = (i: number) => `${formatInteger(VOLUMES[i]!.interval)} updates`;
 </script>
 
-<Stage height={BASELINE + 44}>
+<Stage height={BASELINE + 44} panelWidth={250} isPanelBrief>
   {#snippet picture()}
-    <circle cx="8" cy="11" r="5" />
-    <text x="22" y="16">PostgreSQL, recorded</text>
-    <rect class="images" x="1" y="28" width="14" height="14" />
-    <text x="22" y="40">page images, computed</text>
-    <rect class="records" x="1" y="52" width="14" height="14" />
-    <text x="22" y="64">changes</text>
     {#each VOLUMES as { checkpointCount, bytes, recorded }, i (i)}
       {@const box = { x: getX(i + 0.1), width: getX(0.8) }}
       {@const height = getHeight(i <= index ? bytes : 0)}
@@ -53,18 +49,31 @@ const format = (i: number) => `${formatInteger(VOLUMES[i]!.interval)} updates`;
     <line class="rule" x2="100%" y1={BASELINE} y2={BASELINE} />
     <text class="middle soft" x="50%" y={BASELINE + 40}>checkpoints; log in MB</text>
   {/snippet}
+  {#snippet panel()}
+    <ControlRow>
+      <Slider
+        label="Checkpoint every"
+        min={0}
+        max={VOLUMES.length - 1}
+        value={index}
+        {format}
+        isLive
+        isStacked
+        onchange={(i) => controller?.goToFrame(i)}
+      />
+    </ControlRow>
+  {/snippet}
+  {#snippet legend()}
+    <Legend
+      colours={[
+        ['active', 'page images, computed'],
+        ['calm-line', 'changes'],
+      ]}
+    >
+      <LegendItem meaning="PostgreSQL, recorded" width={14}><circle r="5" /></LegendItem>
+    </Legend>
+  {/snippet}
 </Stage>
-<SettingsBar>
-  <Slider
-    label="Checkpoint every"
-    min={0}
-    max={VOLUMES.length - 1}
-    value={index}
-    {format}
-    isLive
-    onchange={(i) => controller?.goToFrame(i)}
-  />
-</SettingsBar>
 
 <style>
 .images {

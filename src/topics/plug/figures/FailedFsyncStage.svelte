@@ -1,9 +1,11 @@
 <script lang="ts">
+import LegendItem from '#drawing/LegendItem.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { type failedFsyncEngine, isReadFromDisk } from '../engine/failed-fsync.ts';
 import Page from './Page.svelte';
+import PagesLegend from './PagesLegend.svelte';
 
 const { frame }: StageProps<typeof failedFsyncEngine> = $props();
 const { cache, disk, isDirty, hasFailed, history } = $derived(frame.state);
@@ -66,6 +68,13 @@ const isRejected = $derived(history.at(-1)?.result === 'error');
         <Page page={disk[0]} size={PAGE.size} />
       {/if}
     </SharedElement>
+  {/snippet}
+  {#snippet legend()}
+    <PagesLegend>
+      <LegendItem meaning="dirty: to be written">
+        <rect class="dirty" x="-7" y="-7" width="14" height="14" rx="3" />
+      </LegendItem>
+    </PagesLegend>
   {/snippet}
 </Stage>
 

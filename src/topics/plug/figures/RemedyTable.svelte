@@ -1,7 +1,7 @@
 <script lang="ts">
 import { REMEDY_LABELS, type Remedy, type RemedyId } from '../engine/remedies.ts';
 
-/** Remedies with their results. The height is that of four rows, or three on a phone. */
+/** Remedies with their results. */
 interface Props {
   remedies: readonly Remedy[];
   selected: RemedyId | null;
@@ -11,14 +11,14 @@ interface Props {
 const { remedies, selected, onselect }: Props = $props();
 </script>
 
-<div class="remedies" role="group" aria-label="Remedies">
+<div role="group" aria-label="Remedies">
   {#if remedies.length > 0}
     <div class="head"><b>What would mend it?</b><span>damaged</span><span>“Saved”</span></div>
   {/if}
   {#each remedies as { id, analysis: { damagedCount, total, isDurable } } (id)}
     <svelte:element
       this={onselect ? 'button' : 'div'}
-      class="remedy"
+      class="remedy has-content"
       {...onselect && {
         type: 'button',
         'aria-pressed': id === selected,
@@ -33,18 +33,14 @@ const { remedies, selected, onselect }: Props = $props();
 </div>
 
 <style>
-.remedies {
-  min-height: 202px;
-  font-size: 15px;
-}
 .head,
 .remedy {
   display: grid;
-  grid-template-columns: minmax(0, 1fr) 5.2em 4.4em;
+  grid-template-columns: minmax(0, 1fr) 4.6em 4em;
   align-items: center;
   gap: 6px;
   width: 100%;
-  padding: 0 6px;
+  padding: 0 4px;
   line-height: 1.1;
   text-align: end;
 }
@@ -61,6 +57,7 @@ const { remedies, selected, onselect }: Props = $props();
   min-height: 44px;
   border: 0;
   border-top: 1px solid var(--rule);
+  border-radius: 0;
   background: none;
   color: var(--ink);
   font: 600 1em / 1.1 var(--sans);
@@ -69,7 +66,7 @@ const { remedies, selected, onselect }: Props = $props();
   cursor: pointer;
 }
 .remedy:is(button:hover, [aria-pressed='true']) {
-  background: var(--card);
+  background: var(--accent-wash);
 }
 .remedy[aria-pressed='true'] {
   box-shadow: inset 0 0 0 2px var(--ink);
@@ -80,14 +77,5 @@ const { remedies, selected, onselect }: Props = $props();
 }
 .count.bad {
   color: var(--danger-ink);
-}
-@container (width < 420px) {
-  .remedies {
-    min-height: 158px;
-    font-size: 13px;
-  }
-  .remedy:nth-child(5) {
-    display: none;
-  }
 }
 </style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import type { StageProps } from '#player/stage.ts';
@@ -10,6 +11,7 @@ import { describeContent } from '../engine/verdict.ts';
 import CallList from './CallList.svelte';
 import Desk from './Desk.svelte';
 import DiskTiles from './DiskTiles.svelte';
+import PagesLegend from './PagesLegend.svelte';
 import Shelves from './Shelves.svelte';
 import { createGrid, getTileBox } from './tiles.ts';
 
@@ -36,7 +38,7 @@ const selected = $derived(
 const witness = $derived(selected?.states.toSorted((a, b) => b.callCount - a.callCount)[0]);
 
 const note = $derived.by(() => {
-  if (!isListed) return 'A filled mark beside a call: that piece is on the disk.';
+  if (!isListed) return 'After the cut, point at a disk to see what had arrived.';
   if (!selected || !witness) return 'Point at a disk to see what had arrived.';
   const arrived = witness.persistence.flatMap((extent, op) =>
     extent === 'none' ? [] : [describeOp(analysis.execution, op, extent)],
@@ -61,7 +63,7 @@ const note = $derived.by(() => {
       otherProcessFrom={save.config.otherProcessFrom}
     />
   {/snippet}
-  <Stage height={HEIGHT}>
+  <Stage height={HEIGHT} panel={controller && panel} panelPlace="below" isPanelBrief>
     {#snippet picture()}
       <Shelves state={save} height={HEIGHT} />
       {#if isListed}<DiskTiles
@@ -93,55 +95,55 @@ const note = $derived.by(() => {
         {/each}
       </div>
     {/snippet}
+    {#snippet legend()}
+      <PagesLegend>
+        <LegendItem meaning="a call’s piece in memory" width={12}>
+          <rect x="-5" y="-5" width="10" height="10" rx="2" />
+        </LegendItem>
+        <LegendItem meaning="on the disk" width={12}>
+          <rect class="durable" x="-5" y="-5" width="10" height="10" rx="2" />
+        </LegendItem>
+      </PagesLegend>
+    {/snippet}
   </Stage>
 </Desk>
-<div class="bar" data-destructive={scenario.opening?.buttonLabel === 'Pull the plug' || undefined}>
-  {#if controller}
-    <p class="by-hand" aria-live={isListed ? 'polite' : 'off'}>{note}</p>
-    <span class="by-hand">
-      <Switch
-        label="File system"
-        isLabelHidden
-        options={FILE_SYSTEM_IDS.map((id) => [id, FILE_SYSTEMS[id].label] as const)}
-        value={save.fileSystem}
-        onchange={(id) => id !== save.fileSystem && controller.act({ type: 'file-system', id })}
-      />
-    </span>
-  {/if}
-</div>
+
+{#snippet panel()}
+  <div
+    class="row by-hand"
+    data-destructive={scenario.opening?.buttonLabel === 'Pull the plug' || undefined}
+  >
+    <Switch
+      label="File system"
+      options={FILE_SYSTEM_IDS.map((id) => [id, FILE_SYSTEMS[id].label] as const)}
+      value={save.fileSystem}
+      onchange={(id) => id !== save.fileSystem && controller?.act({ type: 'file-system', id })}
+    />
+    <p aria-live={isListed ? 'polite' : 'off'}>{note}</p>
+  </div>
+{/snippet}
 
 <style>
-.bar {
+.row {
   display: flex;
+  flex-wrap: wrap;
   align-items: center;
-  justify-content: space-between;
-  gap: 10px;
-  height: 52px;
-  margin-top: 2px;
-  font-size: 15px;
+  gap: 4px 24px;
 }
 p {
-  overflow: hidden;
-  max-height: 100%;
+  flex: 1 1 280px;
+  align-content: center;
+  min-height: 2lh;
   margin: 0;
-  color: var(--soft);
-  line-height: 1.15;
+  line-height: 1.2;
 }
-span {
-  flex: none;
+rect {
+  fill: none;
+  stroke: var(--edge);
+  stroke-width: 1.5;
 }
-:global(html[data-js]:not([data-controls]) .inviting) .bar {
-  visibility: hidden;
-}
-:global([data-min-font]) .bar {
-  display: none;
-}
-@container (width < 560px) {
-  .bar {
-    font-size: 13px;
-  }
-  p {
-    line-height: 1;
-  }
+.durable {
+  fill: var(--accent);
+  stroke: var(--accent);
 }
 </style>

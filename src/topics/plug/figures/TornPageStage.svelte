@@ -12,7 +12,8 @@ import {
   PROTECTION_NAMES,
   type tornPageEngine,
 } from '../engine/torn-page.ts';
-import SettingsBar from './SettingsBar.svelte';
+import ControlRow from './ControlRow.svelte';
+import PagesLegend from './PagesLegend.svelte';
 import SplitPage from './SplitPage.svelte';
 
 const { frame, controller }: StageProps<typeof tornPageEngine> = $props();
@@ -37,7 +38,7 @@ function change(changes: Partial<RedoSettings>): void {
 }
 </script>
 
-<Stage height={SHELF.diskTop + SHELF.height + 18}>
+<Stage height={SHELF.diskTop + SHELF.height + 18} panelWidth={350} isPanelBrief>
   {#snippet picture()}
     {@const y = SHELF.diskTop + SHELF.pageTop}
     <rect
@@ -92,21 +93,24 @@ function change(changes: Partial<RedoSettings>): void {
       </text>
     {/if}
   {/snippet}
+  {#snippet panel()}
+    <ControlRow>
+      <Switch
+        label="Protection"
+        options={PROTECTIONS.map((id) => [id, PROTECTION_NAMES[id]] as const)}
+        value={settings.protection}
+        onchange={(protection) => change({ protection })}
+      />
+      <Switch
+        label="Arrives"
+        options={HALVES.map((id) => [id, HALF_NAMES[id]] as const)}
+        value={settings.newHalf}
+        onchange={(newHalf) => change({ newHalf })}
+      />
+    </ControlRow>
+  {/snippet}
+  {#snippet legend()}<PagesLegend />{/snippet}
 </Stage>
-<SettingsBar>
-  <Switch
-    label="Protection"
-    options={PROTECTIONS.map((id) => [id, PROTECTION_NAMES[id]] as const)}
-    value={settings.protection}
-    onchange={(protection) => change({ protection })}
-  />
-  <Switch
-    label="Arrives"
-    options={HALVES.map((id) => [id, HALF_NAMES[id]] as const)}
-    value={settings.newHalf}
-    onchange={(newHalf) => change({ newHalf })}
-  />
-</SettingsBar>
 
 <style>
 .heading {

@@ -4,9 +4,11 @@ import Switch from '#drawing/Switch.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { type Call, formatCall } from '../engine/calls.ts';
 import { FILE_SYSTEM_IDS, FILE_SYSTEMS } from '../engine/file-systems.ts';
-import { findHarmfulCall } from '../engine/remedies.ts';
+import { findHarmfulCall, type RemedyId } from '../engine/remedies.ts';
 import { describeWorst, getRemedies, getShown, type yoursEngine } from '../engine/yours.ts';
+import ControlRow from './ControlRow.svelte';
 import DiskTiles from './DiskTiles.svelte';
+import PagesLegend from './PagesLegend.svelte';
 import RemedyTable from './RemedyTable.svelte';
 import { createGrid } from './tiles.ts';
 
@@ -15,7 +17,7 @@ const yours = $derived(frame.state);
 const { save, analysis } = $derived(getShown(yours));
 const cause = $derived(yours.isCut ? findHarmfulCall(save, analysis, yours.fileSystem) : -1);
 
-const HEIGHT = 124;
+const HEIGHT = 196;
 const grid = $derived(createGrid(analysis.outcomes.length, HEIGHT));
 /** Flat tiles before the cut; their number is independent of the result. */
 const FLAT_TILES = Array.from({ length: 10 }, (_, i) => ({
@@ -25,6 +27,11 @@ const FLAT_TILES = Array.from({ length: 10 }, (_, i) => ({
 }));
 
 const formatShort = (call: Call): string => formatCall(call).replaceAll(/[^(, ]*\//g, '');
+
+function toggleRemedy(id: RemedyId): void {
+  if (!yours.isCut) controller?.act({ type: 'cut' });
+  controller?.act({ type: 'remedy', id: id === yours.remedy ? null : id });
+}
 </script>
 
 <div class="yours">
@@ -39,34 +46,36 @@ const formatShort = (call: Call): string => formatCall(call).replaceAll(/[^(, ]*
         </li>
       {/each}
     </ol>
-    {#if controller}
-      <span class="by-hand later">
-        <Switch
-          label="File system"
-          isLabelHidden
-          options={FILE_SYSTEM_IDS.map((id) => [id, FILE_SYSTEMS[id].label] as const)}
-          value={yours.fileSystem}
-          onchange={(id) => id !== yours.fileSystem && controller.act({ type: 'file-system', id })}
-        />
-      </span>
-    {/if}
   </div>
   <div class="board">
     <p class="worst">{yours.isCut ? describeWorst(save, analysis) : 'What can a cut leave?'}</p>
-    <Stage height={HEIGHT}>
+    <Stage height={HEIGHT} panelWidth={340}>
       {#snippet picture()}
         {#if yours.isCut}<DiskTiles outcomes={analysis.outcomes} {grid} />{:else}<DiskTiles
             outcomes={FLAT_TILES}
             grid={createGrid(FLAT_TILES.length, HEIGHT)}
           />{/if}
       {/snippet}
+      {#snippet panel()}
+        {#if controller}
+          <ControlRow>
+            <Switch
+              label="File system"
+              options={FILE_SYSTEM_IDS.map((id) => [id, FILE_SYSTEMS[id].label] as const)}
+              value={yours.fileSystem}
+              onchange={(id) =>
+                id !== yours.fileSystem && controller.act({ type: 'file-system', id })}
+            />
+          </ControlRow>
+        {/if}
+        <RemedyTable
+          remedies={getRemedies(yours)}
+          selected={yours.remedy}
+          onselect={controller && toggleRemedy}
+        />
+      {/snippet}
+      {#snippet legend()}<PagesLegend />{/snippet}
     </Stage>
-    <RemedyTable
-      remedies={yours.isCut ? getRemedies(yours) : []}
-      selected={yours.remedy}
-      onselect={controller &&
-        ((id) => controller.act({ type: 'remedy', id: id === yours.remedy ? null : id }))}
-    />
   </div>
 </div>
 
@@ -74,13 +83,11 @@ const formatShort = (call: Call): string => formatCall(call).replaceAll(/[^(, ]*
 .yours {
   display: grid;
   grid-template-columns: minmax(0, 1fr);
-  gap: 4px 26px;
+  gap: 4px 16px;
 }
 .program {
   display: flex;
-  justify-content: space-between;
-  gap: 6px;
-  height: 64px;
+  max-height: 64px;
 }
 ol {
   overflow: auto;
@@ -106,22 +113,8 @@ li {
 .added::before {
   content: '+ ';
 }
-.later {
-  flex: none;
-  font-size: 13px;
-}
-:global(html[data-js]:not([data-controls]) .inviting) .later {
-  visibility: hidden;
-}
-:global([data-min-font]) .later {
-  display: none;
-}
 .board {
   container-type: inline-size;
-}
-/* Low tiles have room for their count only below small pages. */
-.board :global(svg svg g.pages) {
-  scale: 0.62;
 }
 .worst {
   margin: 0 0 8px;
@@ -129,30 +122,23 @@ li {
   font-weight: 750;
   line-height: 26px;
 }
-@container (width >= 700px) {
+@container (width >= 600px) {
   .yours {
-    grid-template-columns: 260px minmax(0, 1fr);
+    grid-template-columns: 200px minmax(0, 1fr);
   }
   .program {
-    flex-direction: column;
     height: 0;
     min-height: 100%;
   }
   ol {
-    padding: 10px 14px;
+    padding: 8px 10px;
     border: 1px solid var(--edge);
     border-radius: 6px;
     background: var(--card);
-    font: 15px / 1.7 var(--mono);
+    font: 14px / 1.7 var(--mono);
   }
   li {
     display: block;
-  }
-  .later {
-    font-size: 15px;
-  }
-  .worst {
-    font-size: 26px;
   }
 }
 </style>

@@ -15,6 +15,7 @@ export const bankScenarios: readonly AnyScenario[] = [
     config: null,
     course: bankCourse,
     maxFrames: 80,
+    phases: { 'commit 1': 0, 'commit 2': 'first-commit', 'other settings': 'default' },
     labels: {
       'first-commit': ({ events }) => events[0]?.kind === 'commit',
       default: ({ state }) => isFinished(state),

@@ -10,6 +10,7 @@ export const checkpointScenarios: readonly AnyScenario[] = [
     config: null,
     course: (index) => (VOLUMES[index + 1] ? { type: 'shorten' } : null),
     maxFrames: VOLUMES.length,
+    phases: { 'few checkpoints': 0, many: 5 },
     labels: { often: ({ state }) => state === VOLUMES.length - 1 },
     opening: {
       from: 0,

@@ -26,6 +26,7 @@ const defineFailedFsync = (
 export const failedFsyncScenarios: readonly AnyScenario[] = [
   defineFailedFsync({
     id: 'second-fsync',
+    phases: { write: 0, 'fsync fails': 'failed', retry: 'success', eviction: 6 },
     title: 'fsync again',
     summary: 'One write fails. fsync reports it once, and the second time it reports success.',
     course: createCacheCourse(['write', 'fsync', 'read', 'fsync', 'read']),

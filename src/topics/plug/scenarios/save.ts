@@ -48,6 +48,7 @@ const fsyncThenRename = toSave(['open-tmp', 'write-tmp', 'fsync-tmp', 'rename'])
 export const saveScenarios: readonly SaveScenario[] = [
   defineSave(PLAIN_SAVE, {
     id: 'pull-the-plug',
+    phases: { 'system calls': 0, 'power failure': 'saved' },
     title: 'Open, write, close',
     summary: 'A program saves a file as most programs do, says “Saved”, and the power goes.',
     opening: {
@@ -78,6 +79,7 @@ export const saveScenarios: readonly SaveScenario[] = [
   }),
   defineSave(renameThenFsync, {
     id: 'rename-then-fsync',
+    phases: { 'system calls': 0, 'power failure': 'saved' },
     title: 'Rename, then fsync',
     summary: 'The new text is written beside the old and renamed, and its fsync comes too late.',
     opening: {
@@ -165,6 +167,7 @@ export const strangerScenarios: readonly SaveScenario[] = (['xfs', 'ext4'] as co
       expectedViolations: fileSystem === 'xfs' ? DAMAGED : [],
       isVariant: fileSystem === 'ext4',
       figures: ['Stranger'],
+      phases: { 'your save': 0, 'other process': 'saved', 'power failure': 'synced' },
       poster: 'synced',
     }),
 );

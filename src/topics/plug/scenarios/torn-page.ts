@@ -29,6 +29,7 @@ const defineTornPage = (
 export const tornPageScenarios: readonly AnyScenario[] = [
   defineTornPage('none', {
     id: 'half-a-page',
+    phases: { commit: 0, 'torn write': 'committed', recovery: 3 },
     title: 'Without full-page writes',
     summary: 'Half a page reaches the disk, and recovery believes the half that is new.',
     next: { buttonLabel: 'Log the whole page', scenario: 'page-image', from: 0 },

@@ -14,6 +14,7 @@ export const yourSave = defineScenario(yoursEngine, {
   }),
   course: yoursCourse,
   maxFrames: 60,
+  phases: { 'before the power failure': 0 },
   labels: { disks: ({ state }) => state.isCut },
   opening: {
     from: 0,
