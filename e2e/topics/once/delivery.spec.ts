@@ -1,4 +1,4 @@
-import { expect, FigureView, test } from '../../support/site.ts';
+import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 
 test('a tile plays its order, and the switch replays it with another relay', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 700 });

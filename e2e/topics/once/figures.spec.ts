@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, FigureView, test } from '../../support/site.ts';
+import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 
 const locate = (page: Page, name: string) =>
   page.locator(`[data-name="${name}"]`).filter({ visible: true });

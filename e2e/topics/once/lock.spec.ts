@@ -1,4 +1,4 @@
-import { expect, FigureView, test } from '../../support/site.ts';
+import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 
 test('the switch changes the tiles, and a tile plays its order, on a phone too', async ({
   page,

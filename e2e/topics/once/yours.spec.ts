@@ -1,4 +1,4 @@
-import { expect, test } from '../../support/site.ts';
+import { expect, sharedPageTest as test } from '../../support/site.ts';
 
 const ANSWER_TIMEOUT = { timeout: 15_000 };
 
@@ -12,7 +12,7 @@ test('a pasted handler is questioned, judged and mended', async ({ page }) => {
   await expect(page.getByText('Hand the provider a key in line 2')).toBeVisible();
   await page.getByRole('button', { name: 'save', exact: true }).click();
   await expect(page.getByText('If the process dies between lines 2 and 3')).toBeVisible();
-  await expect(page.locator('.count')).toHaveText('18 of 18');
+  await expect(page.locator('.transport .count')).toHaveText('18 / 18');
   await page.getByRole('button', { name: 'Mend it' }).click();
   await expect(page.getByText('None of the 9 cuts goes wrong.').first()).toBeVisible();
 });
@@ -28,5 +28,5 @@ test('an incident leads to a mended handler in one press, on a phone', async ({ 
   await expect(
     page.getByText('charge with the key -> save the order once -> answer'),
   ).toBeVisible();
-  await expect(page.locator('.count')).toHaveText('18 of 18');
+  await expect(page.locator('.transport .count')).toHaveText('18 / 18');
 });

@@ -1,4 +1,7 @@
 <script lang="ts">
+import type { Snippet } from 'svelte';
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
 import {
   type BoardState,
@@ -22,13 +25,15 @@ interface Props {
   view: Pick<BoardState, 'subject'> & Partial<BoardState>;
   /** Editor of the lines; absent if they cannot be changed. */
   editor?: LineEditor | undefined;
-  /** Whether the caller shows the editor's prompt. */
-  hasOwnPrompt?: boolean;
+  /** Whether this is a game's board, which shows the editor's prompt itself and has no legend. */
+  inGame?: boolean;
   /** Plays the run of a pressed tile; absent if tiles cannot be pressed. */
   onwatch?: ((cuts: readonly Cut[]) => void) | undefined;
+  /** Controls below the picture. */
+  panel?: Snippet | undefined;
 }
-const { view, editor, hasOwnPrompt = false, onwatch }: Props = $props();
-const prompt = $derived(hasOwnPrompt ? null : editor?.prompt);
+const { view, editor, inGame = false, onwatch, panel }: Props = $props();
+const prompt = $derived(inGame ? null : editor?.prompt);
 const { subject, run = null, revealStep = null, showsPairs = false } = $derived(view);
 
 const outcomes = $derived(showsPairs ? listPairOutcomes(subject) : listOutcomes(subject));
@@ -40,7 +45,7 @@ const triedCut = $derived(
 const laneCount = $derived(
   run ? Math.max(2, run.cuts.length + 1, run.handler.attempts.length) : subject.faults.length,
 );
-const legend = $derived.by(() => {
+const countMeaning = $derived.by(() => {
   const { subject: noun, verb } = EFFECT_WORDS[getMainEffect(subject.program)];
   return `How often ${noun} was ${verb}`;
 });
@@ -66,7 +71,14 @@ function watchPair({
   {@const layout = layOut(subject.program.length, laneCount)}
   {@const getCell = ({ after, fault }: Cut) => layout.getCell(after, subject.faults.indexOf(fault))}
   <div class={layout.id}>
-    <Stage height={layout.height} hasLaneNames={layout.id === 'across'}>
+    <Stage
+      height={layout.height}
+      hasLaneNames={layout.id === 'across'}
+      {panel}
+      panelPlace="below"
+      isPanelBrief
+      legend={inGame ? undefined : legend}
+    >
       {#snippet picture()}
         {#if showsPairs}
           <PairSquare
@@ -100,13 +112,8 @@ function watchPair({
                 name="{layout.id} tile {i}"
               />
             {/each}
-            <text
-              class="legend soft"
-              class:detail={turnedCount === 0}
-              class:prompt
-              y={layout.footerY + 22}
-            >
-              {prompt ?? legend}
+            <text class="note soft" class:prompt y={layout.footerY + 22}>
+              {prompt ?? countMeaning}
             </text>
           {/if}
           <ProgramLines
@@ -146,17 +153,29 @@ function watchPair({
   </div>
 {/each}
 
+{#snippet legend()}
+  <Legend
+    colours={[
+      ['fresh', 'correct'],
+      ['danger', 'wrong'],
+    ]}
+  >
+    <LegendItem meaning="cut: the server falls silent"><path class="cut" d="M-8 0H9" /></LegendItem>
+  </Legend>
+{/snippet}
+
 <style>
+.cut,
 div :global(.cut) {
   stroke: var(--danger-ink);
   stroke-width: 2.5;
   stroke-dasharray: 2 6;
   stroke-linecap: round;
 }
-.down .legend {
+.down .note {
   font-size: 13px;
 }
-text.legend.prompt {
+text.note.prompt {
   fill: var(--accent);
   font-weight: 700;
 }

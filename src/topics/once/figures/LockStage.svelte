@@ -1,5 +1,7 @@
 <script lang="ts">
 import { attachArrowKeys } from '#drawing/arrow-keys.ts';
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
@@ -35,7 +37,6 @@ const VERDICTS = {
 const COLUMNS = 14;
 const TOP = 198;
 const ROW_HEIGHT = 24;
-const LEGEND_Y = 327;
 const columns = $derived(Math.min(COLUMNS, outcomes.length));
 const pitch = $derived(outcomes.length > COLUMNS ? ROW_HEIGHT : 2 * ROW_HEIGHT);
 const getLeft = (i: number): string => toPercent((i % columns) / columns);
@@ -47,81 +48,78 @@ function watch({ order }: OrderOutcome) {
 }
 </script>
 
-<div class="lock">
-  <Stage height={334}>
-    {#snippet picture()}
-      <LockScene lock={board.lock} event={frame.events.at(-1)} />
-      <OrderStrip {board} y={168} />
-      {#each outcomes as { order, verdict }, i (order)}
-        {@const { tone, mark } = VERDICTS[verdict]}
-        <svg x={getLeft(i)} y={getTop(i)} width={toPercent(1 / columns)} overflow="visible">
-          <svg x="5%" width="90%" overflow="visible">
-            {#if board.showsTiles}
-              {#key verdict}
-                <g data-shared-id="tile {order} {verdict}">
-                  <Tile width="100%" height={pitch - 2} {tone} isFilled />
-                  <svg x="50%" y={pitch / 2 - 3} overflow="visible">
-                    <path class="mark {tone}" d={mark} />
-                  </svg>
-                </g>
-              {/key}
-              {#if order === board.order}<rect
-                  class="ring"
-                  y="-1"
-                  width="100%"
-                  height={pitch - 1}
-                  rx="5"
-                />{/if}
-            {:else}<Tile width="100%" height={pitch} tone="flat" />{/if}
-          </svg>
+<Stage height={TOP + 5 * ROW_HEIGHT} panel={controller && panel} isPanelBrief>
+  {#snippet picture()}
+    <LockScene lock={board.lock} event={frame.events.at(-1)} />
+    <OrderStrip {board} y={168} />
+    {#each outcomes as { order, verdict }, i (order)}
+      {@const { tone, mark } = VERDICTS[verdict]}
+      <svg x={getLeft(i)} y={getTop(i)} width={toPercent(1 / columns)} overflow="visible">
+        <svg x="5%" width="90%" overflow="visible">
+          {#if board.showsTiles}
+            {#key verdict}
+              <g data-shared-id="tile {order} {verdict}">
+                <Tile width="100%" height={pitch - 2} {tone} isFilled />
+                <svg x="50%" y={pitch / 2 - 3} overflow="visible">
+                  <path class="mark {tone}" d={mark} />
+                </svg>
+              </g>
+            {/key}
+            {#if order === board.order}<rect
+                class="ring"
+                y="-1"
+                width="100%"
+                height={pitch - 1}
+                rx="5"
+              />{/if}
+          {:else}<Tile width="100%" height={pitch} tone="flat" />{/if}
         </svg>
-      {/each}
-      {#each board.showsTiles ? (['lost', 'refused', 'saved'] as const) : [] as verdict, i (verdict)}
-        <svg x={toPercent([0.02, 0.38, 0.71][i]!)} y={LEGEND_Y} overflow="visible">
-          <path class="mark" d={VERDICTS[verdict].mark} />
-          <text class="legend" x="10" y="4.5">
-            {countVerdict(outcomes, verdict)}
-            {VERDICTS[verdict].text}
-          </text>
-        </svg>
-      {/each}
-    {/snippet}
-    {#snippet overlay()}
-      {#if controller && board.showsTiles}
-        <div data-arrows {@attach attachArrowKeys(columns)}>
-          {#each outcomes as outcome, i (outcome.order)}
-            <button
-              type="button"
-              aria-label="Watch {spellOrder(outcome.order)}: {VERDICTS[outcome.verdict].text}"
-              style="left:{getLeft(i)};top:{getTop(i)}px;width:{toPercent(
-                1 / columns,
-              )};height:{pitch}px"
-              onclick={() => watch(outcome)}
-            ></button>
-          {/each}
-        </div>
-      {/if}
-    {/snippet}
-  </Stage>
-  <div class="bar by-hand">
-    {#if controller}
-      <Switch
-        label="What the store checks"
-        isLabelHidden
-        options={OPTIONS}
-        value={fence}
-        onchange={(fence) => controller.act({ type: 'tiles', fence })}
-      />
+      </svg>
+    {/each}
+  {/snippet}
+  {#snippet overlay()}
+    {#if controller && board.showsTiles}
+      <div data-arrows {@attach attachArrowKeys(columns)}>
+        {#each outcomes as outcome, i (outcome.order)}
+          <button
+            type="button"
+            aria-label="Watch {spellOrder(outcome.order)}: {VERDICTS[outcome.verdict].text}"
+            style="left:{getLeft(i)};top:{getTop(i)}px;width:{toPercent(
+              1 / columns,
+            )};height:{pitch}px"
+            onclick={() => watch(outcome)}
+          ></button>
+        {/each}
+      </div>
     {/if}
+  {/snippet}
+  {#snippet legend()}
+    <Legend>
+      {#each ['lost', 'refused', 'saved'] as const as verdict (verdict)}
+        {@const { text, mark } = VERDICTS[verdict]}
+        <LegendItem
+          meaning={board.showsTiles ? `${countVerdict(outcomes, verdict)} ${text}` : text}
+          width={10}
+        >
+          <path class="mark" d={mark} />
+        </LegendItem>
+      {/each}
+    </Legend>
+  {/snippet}
+</Stage>
+
+{#snippet panel()}
+  <div class="checks by-hand">
+    <Switch
+      label="What the store checks"
+      options={OPTIONS}
+      value={fence}
+      onchange={(fence) => controller?.act({ type: 'tiles', fence })}
+    />
   </div>
-</div>
+{/snippet}
 
 <style>
-.lock {
-  width: 100%;
-  max-width: 720px;
-  margin-inline: auto;
-}
 .mark,
 .ring {
   fill: none;
@@ -139,31 +137,20 @@ function watch({ order }: OrderOutcome) {
   stroke: var(--accent);
   stroke-width: 4;
 }
-.legend {
-  font-size: 13px;
+.checks :global(.switch) {
+  display: grid;
+  gap: 4px;
 }
-.bar {
-  height: 44px;
-  margin-top: 4px;
-  font-size: 15px;
+.checks :global(.options) {
+  display: grid;
   line-height: 1.1;
 }
-.bar :global(:is(.switch, .options)) {
-  display: grid;
-  grid-auto-columns: 1fr;
-  grid-auto-flow: column;
-}
-:global(html[data-js]:not([data-controls]) .inviting) .bar {
-  visibility: hidden;
-}
-:global([data-min-font]) .bar {
-  display: none;
-}
-@container (width < 560px) {
-  .bar {
+@container (width >= 300px) {
+  .checks :global(.options) {
+    grid-template-columns: repeat(4, 1fr);
     font-size: 13px;
   }
-  .bar :global(.options button) {
+  .checks :global(.options button) {
     padding: 0 4px;
   }
 }

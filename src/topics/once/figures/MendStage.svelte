@@ -24,7 +24,7 @@ const act = (action: Tool['action'] | null) =>
   action ? editor.choose(action) : controller?.act({ type: 'concede' });
 </script>
 
-<CutBoard view={{ subject: game.subject }} editor={controller && editor} hasOwnPrompt />
+<CutBoard view={{ subject: game.subject }} editor={controller && editor} inGame />
 <div class="tools">
   <div class:covered={editor.prompt}><MoveButtons {moves} act={controller && act} /></div>
   <div class:shown={editor.prompt}>

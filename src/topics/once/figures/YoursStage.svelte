@@ -15,6 +15,7 @@ import {
 } from '../engine/program.ts';
 import { withRevelation, type YoursConfig } from '../scenarios/yours.ts';
 import CutBoard from './CutBoard.svelte';
+import CutTools from './CutTools.svelte';
 import { LineEditor, listTools } from './line-editor.svelte.ts';
 
 const { frame, scenario, controller }: StageProps<typeof boardEngine> = $props();
@@ -54,7 +55,7 @@ const effectTools = $derived(
     };
   }),
 );
-const tools = $derived([
+const entries = $derived([
   ...listTools(program)
     .filter(({ name }) => !locked.some((line) => name === `toggle-${line}`))
     .map(({ label, action }) => ({ label, run: () => editor.choose(action) })),
@@ -64,12 +65,6 @@ const tools = $derived([
     run: () => act({ type: 'client' }),
   },
 ]);
-
-function choose({ currentTarget: select }: { currentTarget: HTMLSelectElement }) {
-  const tool = tools[select.selectedIndex - 1];
-  select.selectedIndex = 0;
-  tool?.run();
-}
 
 async function mend() {
   const searched = frame;
@@ -87,51 +82,19 @@ function watch(cuts: readonly Cut[]) {
 }
 </script>
 
-<CutBoard view={board} editor={controller && editor} onwatch={controller && watch} />
-<div class="bar by-hand">
-  {#if controller && (board.run || board.showsPairs)}
-    <button type="button" class="button" onclick={() => act({ type: 'tiles', pairs: false })}>
-      Back to every cut
-    </button>
-  {:else if controller && board.revealStep === null}
-    <select class="button" aria-label="Change the code" onchange={choose}>
-      <option>Change the code…</option>
-      {#each tools as { label } (label)}<option>{label}</option>{/each}
-    </select>
+<CutBoard
+  view={board}
+  editor={controller && editor}
+  onwatch={controller && watch}
+  panel={controller && panel}
+/>
+
+{#snippet panel()}
+  <CutTools {board} {entries} onback={() => act({ type: 'tiles', pairs: false })}>
     {#if listBadCuts(program, 'repeats').length > 0}
-      <button type="button" class="button" disabled={search !== 'idle'} onclick={mend}>
+      <button type="button" disabled={search !== 'idle'} onclick={mend}>
         {MEND_LABELS[search]}
       </button>
     {/if}
-    <span>Press a tile to watch it. Drag a line to move it.</span>
-  {/if}
-</div>
-
-<style>
-.bar {
-  display: flex;
-  align-items: center;
-  gap: 8px;
-  height: 44px;
-  margin-top: 4px;
-}
-select {
-  width: 192px;
-}
-span {
-  margin-left: auto;
-  color: var(--soft);
-  font-size: 15px;
-}
-:global(html[data-js]:not([data-controls]) .inviting) .bar {
-  visibility: hidden;
-}
-:global([data-min-font]) .bar {
-  display: none;
-}
-@container (width < 680px) {
-  span {
-    display: none;
-  }
-}
-</style>
+  </CutTools>
+{/snippet}

@@ -90,6 +90,7 @@ export const boardScenarios: readonly BoardScenario[] = [
       id: 'every-cut',
       title: 'One payment, every cut',
       summary: 'A server falls silent between any two lines, and the app asks again.',
+      phases: { 'crash points': 'start' },
       labels: ALL_TURNED,
       poster: 'tiles',
       opening: {
@@ -146,6 +147,7 @@ export const boardScenarios: readonly BoardScenario[] = [
     },
     {
       id: 'transaction',
+      phases: { 'no transaction': 'start', transaction: 'transaction' },
       title: 'A transaction, then a key',
       summary:
         'A transaction takes back your order, and not the charge. A saved key does far more.',
@@ -162,6 +164,7 @@ export const boardScenarios: readonly BoardScenario[] = [
     },
     {
       id: 'last-red-tile',
+      phases: { 'charge inside': 'start', 'after commit': 'after', 'with a key': 'key-after' },
       title: 'The last red tile',
       summary:
         'Move the charge across the commit: twice becomes never. Only the provider can end that.',
@@ -206,6 +209,7 @@ export const boardScenarios: readonly BoardScenario[] = [
     { closed: { type: 'client' } },
     {
       id: 'closed-tab',
+      phases: { 'with retries': 'start' },
       title: 'Who asks again?',
       summary: 'Every tile is green while somebody retries. Then the customer closes the tab.',
       opening: {

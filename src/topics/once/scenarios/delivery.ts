@@ -43,6 +43,7 @@ export const deliveryScenarios: readonly AnyScenario[] = [
     figures: ['LateCommit'],
     config: { mode: 'id', plan: 'ABBRAR' },
     course: createScheduleCourse(['id', 'mark', 'xmin', 'log']),
+    phases: { inserts: 'start', 'late commit': 'passed', 'other relays': 'marking' },
     labels: {
       ...SHARED_LABELS,
       passed: hasTaken('ABBR'),
@@ -81,6 +82,7 @@ export const deliveryScenarios: readonly AnyScenario[] = [
     figures: ['Offset'],
     config: { mode: 'cumulative', plan: `B${CRASH}${RESTART}` },
     course: createScheduleCourse(['cumulative', 'individual', 'contiguous']),
+    phases: { work: 'start', crash: 'dead', 'all crash points': 'tiles' },
     labels: {
       ...SHARED_LABELS,
       passed: hasTaken('B'),

@@ -40,6 +40,7 @@ export const lockScenarios: readonly LockScenario[] = [
     config: { fence: 'none' },
     course: createCourse([...[...SLEEPER_ORDER].map(toStep), showTiles('none')]),
     maxFrames: 200,
+    phases: { 'A reads': 'start', 'A pauses': 'asleep', 'lost update': 'lost' },
     labels: LABELS,
     opening: {
       from: 'read',

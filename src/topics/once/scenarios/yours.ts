@@ -49,6 +49,7 @@ export const yourHandler: ScenarioOf<typeof boardEngine> = defineScenario(boardE
   }),
   course: createBoardCourse(),
   maxFrames: 200,
+  phases: { 'crash points': 'start' },
   labels: { start: ({ index }) => index === 0, tiles: ({ state }) => state.revealStep === null },
   opening: {
     from: 'start',

@@ -67,7 +67,7 @@ function getWorkStatus(message: string) {
   </SharedElement>
   <text class="lane" x={toPercent(LEFT / 2)} y={WORKER_Y + 44}>Worker</text>
   {#if props.controller && !isRestarted}
-    <text class="command detail" x={toPercent(LEFT / 2)} y={WORKER_Y + 65}>
+    <text class="command" x={toPercent(LEFT / 2)} y={WORKER_Y + 65}>
       {isCrashed ? 'restart' : 'unplug'}
     </text>
   {/if}
@@ -92,7 +92,7 @@ function getWorkStatus(message: string) {
       />
     {/key}
     {#if props.controller && !board.steps.includes(CRASH) && !queue.completed.includes(message)}
-      <text class="command detail" x={toPercent(LEFT + (i + 0.5) * PITCH)} y={WORKER_Y + 65}>
+      <text class="command" x={toPercent(LEFT + (i + 0.5) * PITCH)} y={WORKER_Y + 65}>
         finish
       </text>
     {/if}
@@ -104,23 +104,17 @@ function getWorkStatus(message: string) {
       <text class="offset lane" class:last={offset === MESSAGES.length} y="-14">offset</text>
     </SharedElement>
   {/if}
-  {#if board.showsOutcomes}
-    <text class="small" x={toPercent(LEFT / 2)} y={GRID[1] - 6}>dies after</text>
-    {#each ORDERS as order, i (order)}
-      <text
-        class="small"
-        x={toPercent(LEFT + ((i + 0.5) * GRID[2]) / ORDERS.length)}
-        y={GRID[1] - 6}
-      >
-        {order}
-      </text>
-    {/each}
-    {#each MOMENTS as count (count)}
-      <text class="small" x={toPercent(LEFT / 2)} y={GRID[1] + count * TILE_PITCH + 16}>
-        {['none', 'one', 'two', 'all three'][count]}
-      </text>
-    {/each}
-  {/if}
+  <text class="small" x={toPercent(LEFT / 2)} y={GRID[1] - 6}>dies after</text>
+  {#each ORDERS as order, i (order)}
+    <text class="small" x={toPercent(LEFT + ((i + 0.5) * GRID[2]) / ORDERS.length)} y={GRID[1] - 6}>
+      {order}
+    </text>
+  {/each}
+  {#each MOMENTS as count (count)}
+    <text class="small" x={toPercent(LEFT / 2)} y={GRID[1] + count * TILE_PITCH + 16}>
+      {['none', 'one', 'two', 'all three'][count]}
+    </text>
+  {/each}
 </ScheduleBoard>
 
 <style>

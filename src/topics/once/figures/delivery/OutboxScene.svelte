@@ -63,13 +63,7 @@ function getRowStatus(id: number) {
 
 {#each Object.entries(COLUMNS) as [heading, x] (heading)}
   {@const isUnused = heading === 'Log' && !readsLog}
-  <text
-    class="lane"
-    class:soft={isUnused}
-    class:detail={isUnused}
-    x={toPercent(x + COLUMN_WIDTH / 2)}
-    y="16"
-  >
+  <text class="lane" class:soft={isUnused} x={toPercent(x + COLUMN_WIDTH / 2)} y="16">
     {heading}
   </text>
   <rect class="well" x={toPercent(x)} y="26" width={toPercent(COLUMN_WIDTH)} height="158" rx="6" />
@@ -80,11 +74,7 @@ function getRowStatus(id: number) {
   <SharedElement name="writer {writer}" x="7%" y={56 + i * 80}>
     <Machine width={28} gaze={[1, 0]}><text class="lane" dy="0.35em">{writer}</text></Machine>
   </SharedElement>
-  {#if showsCommands && !outbox.log.includes(id)}<text
-      class="command detail"
-      x="7%"
-      y={100 + i * 80}
-    >
+  {#if showsCommands && !outbox.log.includes(id)}<text class="command" x="7%" y={100 + i * 80}>
       {id ? 'commit' : 'insert'}
     </text>{/if}
 {/each}
@@ -119,7 +109,7 @@ function getRowStatus(id: number) {
 <SharedElement name="relay" x={toPercent(RELAY_X)} y={getSlotY(cursor) - 8}>
   <Machine width={28} isHeadOnly gaze={[readsLog ? 1 : -1, 0.5]} />
   {#if showsCommands && !board.steps.endsWith(POLL)}<text
-      class="command detail"
+      class="command"
       y={cursor < WRITERS.length ? 32 : -21}
     >
       look

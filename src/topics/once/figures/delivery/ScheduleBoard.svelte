@@ -6,6 +6,7 @@ export type Area = readonly [x: number, y: number, width: number, height: number
 <script lang="ts" generics="Config extends ScheduleConfig<string>">
 import type { Snippet } from 'svelte';
 import type { PlayableEngine } from '#core/engine.ts';
+import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
@@ -53,9 +54,7 @@ const FACES = {
   twice: { symbol: '2×', word: 'twice', tone: 'bad', isFilled: false },
   lost: { symbol: '✕', word: 'lost', tone: 'bad', isFilled: true },
 } as const;
-const FOOTER_HEIGHT = 26;
 
-const footerY = $derived(grid[1] + grid[3]);
 const tiles = $derived(
   model.schedules.map((plan, i) => {
     const [width, height] = [grid[2] / columnCount, (grid[3] * columnCount) / verdicts.length];
@@ -70,7 +69,7 @@ const tiles = $derived(
     };
   }),
 );
-const legend = $derived(
+const usedFaces = $derived(
   Object.values(FACES).filter(({ word }) => tiles.some((tile) => tile.word === word)),
 );
 const options = $derived(
@@ -87,7 +86,7 @@ function watch(plan: string) {
 }
 </script>
 
-<Stage height={footerY + FOOTER_HEIGHT}>
+<Stage height={grid[1] + grid[3]} panel={controller && panel} panelWidth={330} isPanelBrief>
   {#snippet picture()}
     {@render children()}
     {#each tiles as { plan, area: [x, y, width, height], symbol, tone, isFilled }, i (i)}
@@ -118,19 +117,6 @@ function watch(plan: string) {
         {/if}
       </svg>
     {/each}
-    {#if board.showsOutcomes}
-      <text class="small" x="0.5%" y={footerY + 18}>
-        {legend.map(({ symbol, word }) => `${symbol} ${word}`).join('\u2003')}
-      </text>
-    {/if}
-    {#if controller && board.steps}<text
-        class="command detail"
-        x="99.5%"
-        y={footerY + 18}
-        text-anchor="end"
-      >
-        Start again
-      </text>{/if}
   {/snippet}
   {#snippet overlay()}
     {#if controller}
@@ -154,30 +140,36 @@ function watch(plan: string) {
             onclick={() => watch(plan)}
           ></button>
         {/each}
-        {#if board.steps}
-          <button
-            type="button"
-            aria-label="Start again"
-            style="right:0;top:{footerY}px;width:92px;height:{FOOTER_HEIGHT}px"
-            onclick={() => act({ type: 'watch', plan: '' })}
-          ></button>
-        {/if}
       </div>
     {/if}
   {/snippet}
+  {#snippet legend()}
+    <Legend>
+      {#each usedFaces as { symbol, word } (word)}<li><b>{symbol}</b>{word}</li>{/each}
+    </Legend>
+  {/snippet}
 </Stage>
-<div class="bar by-hand">
-  {#if controller}
+
+{#snippet panel()}
+  <div class="controls by-hand">
     <Switch
       label={switchLabel}
-      isLabelHidden
       {options}
       value={board.mode}
       onchange={(mode) => act({ type: 'mode', mode })}
     />
-    {#if board.showsOutcomes}<span>Press a tile to watch it.</span>{/if}
-  {/if}
-</div>
+    <p>
+      Press a tile to watch it.
+      <button
+        type="button"
+        disabled={!board.steps}
+        onclick={() => act({ type: 'watch', plan: '' })}
+      >
+        Start again
+      </button>
+    </p>
+  </div>
+{/snippet}
 
 <style>
 .symbol {
@@ -202,28 +194,19 @@ function watch(plan: string) {
   font-weight: 700;
   text-decoration: underline;
 }
-.bar {
+.controls :global(.switch) {
+  display: grid;
+  gap: 4px;
+}
+.controls :global(.options button) {
+  flex: auto;
+  padding: 0 6px;
+}
+p {
   display: flex;
   align-items: center;
   justify-content: space-between;
-  height: 44px;
-  font-size: 15px;
-}
-span {
+  margin: 6px 0 0;
   color: var(--soft);
-}
-:global(html[data-js]:not([data-controls]) .inviting) .bar {
-  visibility: hidden;
-}
-:global([data-min-font]) .bar {
-  display: none;
-}
-@container (width < 560px) {
-  .bar {
-    font-size: 13px;
-  }
-  span {
-    display: none;
-  }
 }
 </style>
