@@ -26,6 +26,7 @@ function createIceScenario(
   rest: Pick<ChecklistScenario, 'id' | 'title' | 'summary' | 'poster'> & {
     readonly config: Partial<IcePairConfig>;
     readonly labels?: ChecklistScenario['labels'];
+    readonly phases?: NonNullable<ChecklistScenario['phases']>;
     /** Returns the drop action that the scenario scripts in a state; `null` for none. */
     readonly injectLoss?: (state: ChecklistState) => ChecklistAction | null;
   },

@@ -10,7 +10,7 @@ export interface MenuEntry {
 import type { Snippet } from 'svelte';
 import type { BoardState } from '../engine/board-state.ts';
 
-/** Controls of a `CutBoard`: the menu of changes and further buttons, or the way back from a run. */
+/** Controls of a `CutBoard`: a menu of changes and further buttons, or a button that leaves a run. */
 interface Props {
   board: BoardState;
   entries: readonly MenuEntry[];
