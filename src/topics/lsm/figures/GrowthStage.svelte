@@ -241,6 +241,9 @@ function formatLevelFill(level: number): string {
   gap: 8px 14px;
   align-items: center;
 }
+.remedies :global(b) {
+  flex: none;
+}
 .sum {
   font: 800 34px var(--display);
   letter-spacing: -0.03em;

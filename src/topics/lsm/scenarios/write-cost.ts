@@ -47,7 +47,16 @@ function createConfigSchema({
 const createBillScenario = (
   options: Pick<
     WriteCostScenario,
-    'id' | 'title' | 'summary' | 'config' | 'seed' | 'labels' | 'opening' | 'poster' | 'isVariant'
+    | 'id'
+    | 'title'
+    | 'summary'
+    | 'config'
+    | 'seed'
+    | 'labels'
+    | 'phases'
+    | 'opening'
+    | 'poster'
+    | 'isVariant'
   >,
 ): AnyScenario =>
   defineScenario(writeCostEngine, {

@@ -42,6 +42,7 @@ const createClusterScenario = (spec: {
     course: ({ findings, shownCount }: ClusterState) =>
       shownCount < findings.length ? ({ type: 'next' } as const) : null,
     maxFrames: 60,
+    phases: { findings: 0 },
     labels: {
       start: ({ index }) => index === 0,
       first: ({ index }) => index === 1,
@@ -70,7 +71,6 @@ const NO_SPACE = FULL_MEMBERS.map(([, id]) => `memberID:${BigInt(`0x${id}`)} ala
 export const clusterScenarios: readonly AnyScenario[] = [
   createClusterScenario({
     id: 'your-cluster',
-    phases: { findings: 0 },
     title: 'An etcd cluster with two leaders',
     summary: 'Paste what etcdctl says of your cluster, and hear what it means and what to do.',
     prompt:

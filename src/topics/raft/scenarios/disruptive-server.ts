@@ -35,6 +35,7 @@ const createScenario = (
       return messages.length > 0 ? { type: 'next' } : { type: 'timeout', server: 2 };
     },
     maxFrames: 60,
+    phases: { partition: 'out', rejoin: 'back', ...(!preVote && { election: 12 }) },
     labels: {
       start: ({ index }) => index === 0,
       out: ({ index }) => index === 1,
@@ -60,7 +61,6 @@ const createScenario = (
 export const disruptiveServerScenarios: readonly AnyScenario[] = [
   createScenario(false, {
     id: 'wanderer',
-    phases: { partition: 'out', rejoin: 'back', election: 12 },
     title: 'The wanderer that unseats a healthy leader',
     summary:
       'A server was cut off for a while. It comes back with a later term, and the leader steps down.',

@@ -27,12 +27,13 @@ interface ScriptedRun {
 interface QuestionSpec {
   readonly figure: string;
   readonly config: RaftConfig;
-  readonly setup: ScriptedRun & {
-    readonly prompt: string;
-    readonly buttonLabel: string;
-    /** Frame at which the figure opens. */
-    readonly from: number;
-  };
+  readonly setup: ScriptedRun &
+    Pick<AnyScenario, 'phases'> & {
+      readonly prompt: string;
+      readonly buttonLabel: string;
+      /** Frame at which the figure opens. */
+      readonly from: number;
+    };
   readonly right: ScriptedRun;
   readonly wrong: ScriptedRun & { readonly broken: BrokenRule };
 }

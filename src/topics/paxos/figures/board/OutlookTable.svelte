@@ -69,7 +69,10 @@ const CHIP_STYLES = { dead: 'trail', open: 'open', live: 'held', locked: 'held' 
       {/each}
     </tbody>
   </table>
-  <p>Solid: proposed{marksSafeValues ? '. Ring: safe' : ''}</p>
+  <p>
+    <span>Solid: proposed.</span>
+    {#if marksSafeValues}<span>Ring: safe.</span>{/if}
+  </p>
 </section>
 
 <style>
@@ -103,5 +106,8 @@ p {
   margin: 0;
   font-size: 13px;
   color: var(--soft);
+}
+span {
+  white-space: nowrap;
 }
 </style>
