@@ -57,8 +57,8 @@ function getAnchor(time: number): string {
     {@const start = locate(from, sentAt)}
     <line
       class="message"
-      class:pending={share < 1}
-      marker-end="url(#{id}-{share < 1 ? 'pending' : 'delivered'})"
+      class:undelivered={share < 1}
+      marker-end="url(#{id}-{share < 1 ? 'undelivered' : 'delivered'})"
       {...connect(start, locate(to, receivedAt))}
     />
     {#if share > 0 && share < 1}
@@ -78,7 +78,7 @@ function getAnchor(time: number): string {
   {#each notes as { lane, at, text, isFailure }, i (i)}
     <text
       class="note"
-      class:pending={at > now}
+      class:undelivered={at > now}
       class:failure={isFailure}
       dx={isAcross ? 0 : -8}
       dy={isAcross ? -11 : at > 0.95 * duration ? -3 : 5}
@@ -99,7 +99,7 @@ function getAnchor(time: number): string {
   {/each}
 {/snippet}
 
-{#each ['delivered', 'pending'] as kind (kind)}
+{#each ['delivered', 'undelivered'] as kind (kind)}
   <marker
     id="{id}-{kind}"
     class={kind}
@@ -201,7 +201,7 @@ function getAnchor(time: number): string {
   stroke: var(--ink);
   stroke-width: 1.6;
 }
-.message.pending {
+.message.undelivered {
   stroke: var(--edge);
   stroke-width: 1.2;
   stroke-dasharray: 4 3;
@@ -209,7 +209,7 @@ function getAnchor(time: number): string {
 marker {
   fill: var(--ink);
 }
-marker.pending {
+marker.undelivered {
   fill: var(--edge);
 }
 /* The halo keeps a note legible where a line crosses it. */
@@ -220,7 +220,7 @@ marker.pending {
   stroke: var(--board);
   stroke-width: 4;
 }
-.note.pending {
+.note.undelivered {
   fill: var(--soft);
   font-weight: 400;
 }

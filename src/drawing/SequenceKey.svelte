@@ -11,7 +11,7 @@ const { kind, meaning }: Props = $props();
 const PATHS = {
   span: 'M-12-5.5h24v11h-24z',
   message: 'M-12 0H6m0-2l5 2-5 2z',
-  pending: 'M-12 0h4m3 0h4m3 0h4m0-2l5 2-5 2z',
+  undelivered: 'M-12 0h4m3 0h4m3 0h4m0-2l5 2-5 2z',
   now: 'M0-8V8',
   crash: 'M-7-7L7 7M7-7L-7 7',
 };
@@ -29,7 +29,7 @@ const PATHS = {
   stroke: var(--ink);
   stroke-width: 1.6;
 }
-.pending {
+.undelivered {
   fill: var(--edge);
   stroke: var(--edge);
   stroke-width: 1.2;

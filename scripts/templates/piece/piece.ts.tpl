@@ -6,7 +6,7 @@ export default definePiece({
   title: __TITLE__,
   name: __NAME__,
   tagline: 'One line for the catalogue',
-  question: 'Which of the three may beep?',
+  question: 'A, B and C pass a baton round. Which of them may beep?',
   figureTitle: 'A, B, C and a baton',
   description: __DESCRIPTION__,
   words: __WORDS__,

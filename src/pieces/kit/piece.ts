@@ -49,7 +49,7 @@ export interface Piece {
   readonly topic?: string;
   /** ID of the topic in the URLs of the piece's scenarios. Default: `pieces`. */
   readonly listedIn: string;
-  /** Height of the panel below the controls, in CSS pixels. Default: 0. */
+  /** Height that legend and panel add to the picture at a width of 960 px. Default: 0. */
   readonly panelHeight?: number;
   /** Scenarios of the piece. Its page opens the first. */
   readonly scenarios: readonly AnyScenario[];

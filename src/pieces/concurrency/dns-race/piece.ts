@@ -158,7 +158,6 @@ export default definePiece({
   published: '2026-12-26',
   order: 2,
   topic: 'isolation',
-  panelHeight: 76,
   engine: raceEngine,
   runs: {
     'dns-race': {

@@ -299,7 +299,6 @@ export default definePiece({
   order: 5,
   topic: 'paxos',
   listedIn: 'paxos',
-  panelHeight: 76,
   engine: fastEngine,
   runs: {
     'fast-collision': {

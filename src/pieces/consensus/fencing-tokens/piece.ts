@@ -38,7 +38,6 @@ export default definePiece({
   published: '2026-12-26',
   order: 2,
   topic: 'once',
-  panelHeight: 76,
   engine: lockEngine,
   runs: {
     'fencing-tokens': {

@@ -209,7 +209,6 @@ export default definePiece({
   published: '2026-12-26',
   order: 4,
   topic: 'flp',
-  panelHeight: 126,
   engine: gossipEngine,
   // Each seed is chosen for a run with the mean outcome of its rule.
   runs: {

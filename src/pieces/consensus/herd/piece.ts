@@ -148,7 +148,6 @@ export default definePiece({
   published: '2026-12-26',
   order: 3,
   topic: 'overload',
-  panelHeight: 76,
   engine: herdEngine,
   runs: {
     herd: {

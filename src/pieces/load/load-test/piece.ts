@@ -120,7 +120,6 @@ export default definePiece({
   published: '2026-12-26',
   order: 5,
   topic: 'overload',
-  panelHeight: 76,
   engine: loadTestEngine,
   runs: {
     'load-test': {

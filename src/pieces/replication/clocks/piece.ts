@@ -156,7 +156,6 @@ export default definePiece({
   published: '2026-12-26',
   order: 1,
   topic: 'crdt',
-  panelHeight: 176,
   engine: clockEngine,
   runs: {
     clocks: {

@@ -72,6 +72,7 @@ export default definePiece({
   published: '2026-12-26',
   order: 2,
   topic: 'raft',
+  panelHeight: 24,
   engine: historyEngine,
   runs: {
     linearizable: {
