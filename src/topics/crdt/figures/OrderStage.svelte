@@ -4,7 +4,7 @@ import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import type { sessionEngine } from '../engine/session/engine.ts';
-import { listOrderRows } from './strips-view.ts';
+import { createStripView, listOrderRows } from './strips-view.ts';
 import TextLines, { getHeight } from './TextLines.svelte';
 
 /**
@@ -16,17 +16,28 @@ const session = $derived(props.frames[props.frame.index]!.state);
 const algorithms = $derived(session.networks.map(({ algorithm }) => algorithm));
 const height = $derived(getHeight(algorithms.length));
 const orders = $derived(listOrderRows(session));
+/** Letters in a row of the table at the end of the run, which decide how much room it gets. */
+const rowLength = $derived(
+  algorithms.length * createStripView(props.frames.at(-1)!.state, 0).letters.length,
+);
+const isTableWide = $derived(rowLength > 50);
 const ARC = 'M-8 5C-8 -6 8 -6 8 5';
 </script>
 
-<Stage {height} slideHeight={height} hasLaneNames panelWidth={500}>
+<Stage
+  {height}
+  slideHeight={height}
+  hasLaneNames
+  panelWidth={rowLength > 35 ? 600 : 500}
+  panelPlace={isTableWide ? 'below' : 'beside'}
+>
   {#snippet picture()}
     <TextLines run={props.frames} index={props.frame.index} />
   {/snippet}
   {#snippet panel()}
     <h3>The text with each order of ids</h3>
     <div class="scroll">
-      <table>
+      <table class:wide={isTableWide}>
         <thead>
           <tr>
             <th scope="col">Lowest id first</th>{#each algorithms as { title } (title)}<th
@@ -82,11 +93,15 @@ tbody tr > * {
 }
 tbody th {
   width: 164px;
+  min-width: 98px;
   padding-left: 4px;
   color: var(--ink);
 }
 td {
   font: 650 14px var(--mono);
+}
+.wide tbody {
+  white-space: nowrap;
 }
 button {
   min-height: 28px;

@@ -51,6 +51,8 @@ const trees = $derived(
     return { algorithm, view, tree: layOutRows(view), layout };
   }),
 );
+/** Whether the run's final text needs several lines in the panel. */
+const isLong = $derived(getReplica(props.frames.at(-1)!.state, 0, 0).doc.length > 16);
 /** Steps of the current merge; only at the `steps` detail. */
 const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(current) : []);
 </script>
@@ -59,7 +61,7 @@ const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(cu
   height={treeBottom + 18}
   slideHeight={treeBottom + 18}
   overlay={controller && presses}
-  panelWidth={350}
+  panelWidth={isLong ? 400 : 350}
 >
   {#snippet picture()}
     {#each trees as { algorithm, view, tree, layout } (algorithm)}
@@ -89,7 +91,9 @@ const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(cu
       </ol>
     {/if}
     {#if controller && current.config.authors.length === 2}
-      <div class="desk"><EditorPair state={current} algorithm={0} {controller} /></div>
+      <div class="desk" class:long={isLong}>
+        <EditorPair state={current} algorithm={0} {controller} />
+      </div>
     {/if}
     <h3>{current.config.authors[current.focusedAuthor]}’s copy, which the trees show</h3>
     <table>
@@ -152,6 +156,9 @@ const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(cu
 .desk {
   height: 114px;
   margin-bottom: 6px;
+}
+.long {
+  height: 162px;
 }
 .steps {
   min-height: 150px;

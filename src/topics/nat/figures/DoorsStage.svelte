@@ -149,39 +149,41 @@ const packetPosition = $derived.by(() => {
     {/if}
   {/snippet}
   {#snippet panel()}
-    <table>
-      <thead>
-        <tr>
-          <th scope="col">Table of</th><th scope="col">Accepts packets from</th><th scope="col">
-            Expires
-          </th>
-        </tr>
-      </thead>
-      <tbody>
-        {#each SIDES as side (side)}
-          {@const row = findFilterRule(now, side)}
+    <div class="columns">
+      <table>
+        <thead>
           <tr>
-            <th scope="row">{formatSide(side)}’s router</th>
-            <td class:address={row}>{row?.remote ?? 'no entry'}</td>
-            <td>{row ? `${Math.ceil(getRemainingOpenMs(now, side) / 1000)} s` : ''}</td>
+            <th scope="col">Table of</th><th scope="col">Accepts packets from</th><th scope="col">
+              Expires
+            </th>
           </tr>
-        {/each}
-      </tbody>
-    </table>
-    {#if controller}
-      <div class="moves by-hand">
-        {#each MOVES as move (JSON.stringify(move))}
-          <button
-            type="button"
-            class="button"
-            class:main={suggestedAction === JSON.stringify(move)}
-            onclick={() => controller.act(move)}
-          >
-            {scenario.engine.describe(now, move)}
-          </button>
-        {/each}
-      </div>
-    {/if}
+        </thead>
+        <tbody>
+          {#each SIDES as side (side)}
+            {@const row = findFilterRule(now, side)}
+            <tr>
+              <th scope="row">{formatSide(side)}’s router</th>
+              <td class:address={row}>{row?.remote ?? 'no entry'}</td>
+              <td>{row ? `${Math.ceil(getRemainingOpenMs(now, side) / 1000)} s` : ''}</td>
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+      {#if controller}
+        <div class="moves by-hand">
+          {#each MOVES as move (JSON.stringify(move))}
+            <button
+              type="button"
+              class="button"
+              class:main={suggestedAction === JSON.stringify(move)}
+              onclick={() => controller.act(move)}
+            >
+              {scenario.engine.describe(now, move)}
+            </button>
+          {/each}
+        </div>
+      {/if}
+    </div>
   {/snippet}
 </Stage>
 
@@ -202,6 +204,12 @@ const packetPosition = $derived.by(() => {
 }
 .left {
   fill: var(--fresh);
+}
+.columns {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(min(100%, 300px), 1fr));
+  align-items: center;
+  gap: 0 28px;
 }
 tr > * {
   height: 26px;
