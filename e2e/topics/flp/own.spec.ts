@@ -6,7 +6,7 @@ import {
   test as freshPageTest,
   sharedPageTest as test,
 } from '../../support/site.ts';
-import { getShareLink, locateControl, pressControl } from '../paxos/support.ts';
+import { getShareLink, goToEnd, locateControl, pressControl } from '../paxos/support.ts';
 
 /** A reader's own protocol: written, beaten, sent on, and kept from reaching anything. */
 
@@ -22,7 +22,7 @@ test('a changed protocol is beaten, and its link holds the text and runs nothing
   await editor(figure).fill(text);
   await pressControl(figure, 'beat');
   await expect(figure.root.locator('.verdict')).toContainText('All wait for p0');
-  await figure.skipStory();
+  await goToEnd(figure);
   await expect(figure.caption).toContainText('they cannot decide without p0');
   const link = await getShareLink(figure);
   const workers: unknown[] = [];

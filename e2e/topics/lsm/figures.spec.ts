@@ -123,8 +123,8 @@ test('a load of one’s own is given to the incremental and unified strategies',
 test('the article’s bill starts at zero, ends with the average, and takes one more level', async ({
   page,
 }) => {
-  await page.goto('/articles/lsm-compaction/');
-  const bill = page.locator('section#bill');
+  const figure = await FigureView.open(page, '/articles/lsm-compaction/', 'bill');
+  const bill = figure.root;
   const sums = bill.locator('.picture .sum');
   await expect(sums).toHaveText(['0 KB']);
   await bill.getByRole('button', { name: 'Write it' }).click();
@@ -133,7 +133,7 @@ test('the article’s bill starts at zero, ends with the average, and takes one 
   await expect(sums).toHaveText(['6 KB', '6.0 KB']);
   await bill.getByRole('button', { name: 'Add a level' }).click();
   await expect(bill).toHaveClass(/mid-story/);
-  await new FigureView(page, 'bill').skipStory();
+  await figure.skipStory();
   await expect(sums).toHaveText(['12 KB', '11.7 KB']);
   await expect(bill.locator('.picture .line')).toHaveCount(12);
 });

@@ -49,11 +49,11 @@ test.describe('a move on the board', () => {
     await pressControl(figure, 'anyway');
     await expect(figure.tabs.nth(1)).toContainText('R3 proposes green in 3, against the rule');
     await expect(figure.root).toHaveClass(/mid-story/, { timeout: 20_000 });
-    await figure.skipStory();
+    await expect(figure.root).toBeFocused();
+    await goToEnd(figure);
     // Three votes for green, and the two that blue lacks.
     await expect(figure.caption).toContainText('have both won');
     await figure.expectFrame(AT_QUORUM + 1 + 3 + 2);
-    await expect(figure.root).toBeFocused();
 
     // An unrequested promise does not constrain other members.
     const other = await FigureView.open(page, QUORUM);

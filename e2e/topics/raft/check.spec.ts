@@ -74,7 +74,7 @@ for (const viewport of [
     await page.keyboard.press('Escape');
     await scrollTo(sentence, 0.2);
     await sentence.click();
-    await expect(page.locator('.folded.low')).toHaveCount(1);
+    await expect(page.locator('.pinned')).toHaveCount(1);
     await link.press('Enter');
     await expect(result).toContainText('Checking three machines');
     await expect.poll(isUncovered).toBe(true);

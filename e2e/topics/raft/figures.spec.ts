@@ -121,7 +121,7 @@ test('the opening waits at the vote, and goes on at a press', async ({ page }) =
   await page.clock.runFor(60_000);
   await expect(figure.caption).toHaveText(/^C votes for E/);
   await expect(figure.notice).toHaveCount(0);
-  await figure.press('Go on');
+  await figure.press('Continue');
   await page.clock.runFor(60_000);
   await expect(figure.notice).toContainText('Missing rule');
 });

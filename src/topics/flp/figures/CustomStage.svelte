@@ -299,7 +299,7 @@ rect.one {
     height: 518px;
     gap: 4px;
   }
-  :global(.folded) .own {
+  :global(.pinned) .own {
     height: 310px;
   }
   .left {
@@ -318,8 +318,8 @@ rect.one {
   .left :global(.editor li::before) {
     width: 24px;
   }
-  /* A folded figure, beside the article's text, has no room for controls. */
-  :global(.folded) .row {
+  /* A pinned figure has no room for controls. */
+  :global(.pinned) .row {
     display: none;
   }
   .verdict {
@@ -332,7 +332,7 @@ rect.one {
     font-size: 14px;
   }
   .verdict:not(.partial) span,
-  :global(.folded) .verdict span {
+  :global(.pinned) .verdict span {
     display: none;
   }
 }

@@ -8,7 +8,10 @@ export function startCheck(target: HTMLElement): void {
   if (current) unmount(current);
   current = mount(InlineCheck, { target });
   flushSync();
-  // A figure that is pinned to the bottom of the viewport would cover the result.
-  document.querySelector<HTMLElement>('.folded.low > .away')?.click();
-  target.firstElementChild!.scrollIntoView({ block: 'nearest' });
+  const result = target.firstElementChild!;
+  result.scrollIntoView({ block: 'nearest' });
+  const cover = document.querySelector('.pinned > .figure')?.getBoundingClientRect();
+  const { top, bottom } = result.getBoundingClientRect();
+  if (cover && cover.top < bottom && cover.bottom > top)
+    document.querySelector<HTMLElement>('.pinned > .unpin')?.click();
 }
