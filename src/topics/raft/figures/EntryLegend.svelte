@@ -6,7 +6,7 @@ import LegendItem from '#drawing/LegendItem.svelte';
 
 /** Legend of a board with log entries. `children` are further entries. */
 interface Props {
-  /** What the number on an entry is. */
+  /** Name of the number on an entry. */
   numberName?: string;
   children?: Snippet;
 }

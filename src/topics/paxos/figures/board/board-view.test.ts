@@ -51,11 +51,11 @@ describe('the board when R3 has its quorum', () => {
     ]);
     expect(view.promisesSummary).toBe('3 of 5: a quorum');
     expect(view.rows.map((row) => row.promise)).toEqual([
-      { text: 'had not voted', value: null, isHighest: false },
-      { text: 'no reply', value: null, isHighest: false },
-      { text: 'in ballot 2', value: BLUE, isHighest: true },
-      { text: 'in ballot 1', value: GREEN, isHighest: false },
-      { text: 'no reply', value: null, isHighest: false },
+      { text: 'had not voted', value: null, isReceived: true, isHighest: false },
+      { text: 'no reply', value: null, isReceived: false, isHighest: false },
+      { text: 'in ballot 2', value: BLUE, isReceived: true, isHighest: true },
+      { text: 'in ballot 1', value: GREEN, isReceived: true, isHighest: false },
+      { text: 'no reply', value: null, isReceived: false, isHighest: false },
     ]);
     expect(view.rows.map((row) => row.note)).toEqual([
       ...['promised 3', 'promised 1', 'promised 3', 'promised 3', 'promised 2'],
