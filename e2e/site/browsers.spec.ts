@@ -83,7 +83,7 @@ async function stepInSandbox({ site, paths }: { site: string; paths: string[] })
   return shown;
 }
 
-/** Exports a film of one step from the page's figure, and returns the final status message. */
+/** Exports a film from the page's figure, and returns the final status message. */
 async function exportFilm(): Promise<string> {
   const find = async (selector: string, text: RegExp): Promise<HTMLElement> => {
     for (let i = 0; i < 1200; i++) {
@@ -223,12 +223,13 @@ for (const [name, start] of Object.entries(browserLaunchers)) {
       });
     }
 
-    // The video test of files.spec.ts covers Chromium.
+    // The video test of files.spec.ts covers Chromium and the motion. Browsers differ in the encoder,
+    // for which the last frame alone is enough.
     if (name !== 'Chromium') {
       test('Film gives a file, or a refusal that names the GIF', async ({ baseURL }) => {
         const { topic, scenario, path } = kinds[0]!;
         const { last } = await loadRun(topic, scenario);
-        await browser.open(`${baseURL}${path}?f=${last - 1}`);
+        await browser.open(`${baseURL}${path}?f=${THOROUGH ? last - 1 : last}`);
         expect(await browser.evaluate(exportFilm, null)).toMatch(/goes to your downloads|GIF/);
       });
     }
