@@ -27,7 +27,7 @@ const readEach = (page: Page) =>
       await read(sentence);
       const isFollowed = await until(() => isCurrent(sentence));
       const pinned = document.querySelector('.pinned');
-      // What is left of the figure's own place is not covered text.
+      // The visible rest of the figure's own slot is not covered text.
       const isOverText = pinned && pinned.getBoundingClientRect().bottom < 0.45 * innerHeight;
       results.push({
         name: `#${sentence.dataset.points} ${sentence.textContent.trim()}`,

@@ -73,8 +73,8 @@ export type AnyStageController = StageController<AnyEngine>;
 export interface FigureSpec {
   readonly title: string;
   readonly stage: Component<AnyStageProps>;
-  /** Height that legend, panel and settings add at a width of 960 px, for the oEmbed file. */
-  readonly panelHeight?: number;
+  /** Height that legend, panel and controls add to the picture at 960 px, for the oEmbed file. */
+  readonly extraHeight?: number;
   /**
    * Candidate scenarios; the figure offers those that name it. Omitting the topic's others keeps
    * their engines out of the bundle.

@@ -37,10 +37,8 @@ interface OEmbedRequest {
 }
 
 const WIDTH = 960;
-/** Height of header, two-line caption, buttons and padding. */
-const CHROME_HEIGHT_PX = 240;
-/** Height of a row of figure-specific controls. */
-const CONTROLS_HEIGHT_PX = 80;
+/** Height of the header, a two-line caption, the bar and a one-line legend. */
+const FRAME_HEIGHT_PX = 200;
 const DAY_SECONDS = 86_400;
 /** Pattern that extracts the picture's height from rendered HTML. */
 const SHEET_HEIGHT = /class="sheet[^>]*height: ?([\d.]+)px/;
@@ -92,8 +90,7 @@ function measureHeight({ topic, spec, scenario, frames }: LoadedFigure): number 
   const { body } = render(StaticStage, { props: { stage: spec.stage, ...props } });
   const [, height] = SHEET_HEIGHT.exec(body) ?? [];
   if (!height) throw new Error(`${topic}/${scenario.id}: its figure says no height.`);
-  const controls = spec.controls ? CONTROLS_HEIGHT_PX : 0;
-  return Math.ceil(Number(height)) + CHROME_HEIGHT_PX + controls + (spec.panelHeight ?? 0);
+  return Math.ceil(Number(height)) + FRAME_HEIGHT_PX + (spec.extraHeight ?? 0);
 }
 
 export async function createOEmbed(request: OEmbedRequest): Promise<OEmbed> {

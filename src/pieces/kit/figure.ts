@@ -6,8 +6,8 @@ export interface PieceFigure extends FigureSpec, Pick<Piece, 'games'> {}
 
 /** Joins a piece and its picture into all that a browser loads of it. */
 export function definePieceFigure(
-  { figureTitle: title, scenarios, games, panelHeight = 0 }: Piece,
+  { figureTitle: title, scenarios, games, extraHeight = 0 }: Piece,
   stage: FigureSpec['stage'],
 ): PieceFigure {
-  return { title, stage, scenarios, games, panelHeight };
+  return { title, stage, scenarios, games, extraHeight };
 }

@@ -50,7 +50,7 @@ export interface Piece {
   /** ID of the topic in the URLs of the piece's scenarios. Default: `pieces`. */
   readonly listedIn: string;
   /** Height that legend and panel add to the picture at a width of 960 px. Default: 0. */
-  readonly panelHeight?: number;
+  readonly extraHeight?: number;
   /** Scenarios of the piece. Its page opens the first. */
   readonly scenarios: readonly AnyScenario[];
   /** Games on the piece's engine and picture, at `/play/pieces/<id>/`. */

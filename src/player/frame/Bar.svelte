@@ -20,7 +20,7 @@ interface Props {
 }
 const { player, invitation, action, hasWhatIf, onnext }: Props = $props();
 
-const storyAction = $derived(invitation && getFigureAction(player, invitation));
+const storyAction = $derived(getFigureAction(player, invitation));
 const { next, nextPage } = $derived<Partial<AnyScenario>>(
   player.index === player.last && player.branchId === 0 ? player.scenario : {},
 );

@@ -11,13 +11,18 @@ export interface FigureAction {
 
 /**
  * Returns the button for the player's position. It plays the story to its key frame, and repeats it
- * afterwards. On a branch of the reader's it returns to the parent.
+ * afterwards. On a branch of the reader's it returns to the parent. Without an invitation there is
+ * a button only during a story that the stage has started.
  */
-export function getFigureAction(player: Player, invitation: Invitation): FigureAction {
+export function getFigureAction(
+  player: Player,
+  invitation: Invitation | undefined,
+): FigureAction | undefined {
   if (player.story) {
     const label = player.mode === 'playing' ? 'Skip' : 'Continue';
     return { label, isMain: true, run: () => player.advanceStory() };
   }
+  if (!invitation) return undefined;
   if (player.branchId !== 0) {
     return { label: 'Undo what-if', isMain: false, run: () => player.undoBranch() };
   }

@@ -72,7 +72,6 @@ export default definePiece({
   published: '2026-12-26',
   order: 2,
   topic: 'raft',
-  panelHeight: 24,
   engine: historyEngine,
   runs: {
     linearizable: {

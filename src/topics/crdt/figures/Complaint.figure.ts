@@ -5,7 +5,6 @@ import ComplaintStage from './ComplaintStage.svelte';
 
 export default {
   title: 'What would you want?',
-  panelHeight: 0,
   stage: ComplaintStage,
   controls: ComplaintControls,
   scenarios: complaintScenarios,

@@ -5,7 +5,7 @@ import DeleteStage from './DeleteStage.svelte';
 
 export default {
   title: 'What a delete leaves',
-  panelHeight: 250,
+  extraHeight: 70,
   stage: DeleteStage,
   controls: DeleteControls,
   scenarios: deleteScenarios,

@@ -5,6 +5,5 @@ import EditorsStage from './EditorsStage.svelte';
 export default {
   title: 'Write in it together',
   stage: EditorsStage,
-  panelHeight: 76,
   scenarios: writingScenarios,
 } satisfies FigureSpec;

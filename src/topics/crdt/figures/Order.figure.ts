@@ -6,7 +6,6 @@ import OrderStage from './OrderStage.svelte';
 
 export default {
   title: 'What the ids decide',
-  panelHeight: 250,
   stage: OrderStage,
   scenarios: [...sessionScenarios, ...tieScenarios, ...writingScenarios],
 } satisfies FigureSpec;

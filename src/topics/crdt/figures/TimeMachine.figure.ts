@@ -4,7 +4,6 @@ import TimeMachineStage from './TimeMachineStage.svelte';
 
 export default {
   title: 'Three ways to merge',
-  panelHeight: 110,
   stage: TimeMachineStage,
   scenarios: historyScenarios,
 } satisfies FigureSpec;

@@ -5,7 +5,7 @@ import TraceStage from './TraceStage.svelte';
 
 export default {
   title: 'A long text, keystroke by keystroke',
-  panelHeight: 90,
+  extraHeight: 40,
   stage: TraceStage,
   controls: TraceControls,
   scenarios: [sampleTrace, formerTrace],

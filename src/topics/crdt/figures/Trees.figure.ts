@@ -6,7 +6,6 @@ import TreesStage from './TreesStage.svelte';
 
 export default {
   title: 'Keystrokes as a tree',
-  panelHeight: 440,
   stage: TreesStage,
   scenarios: [...sessionScenarios, ...mergeScenarios, ...writingScenarios],
 } satisfies FigureSpec;

@@ -4,7 +4,6 @@ import GameStage from './GameStage.svelte';
 
 export default {
   title: 'Keep them undecided',
-  panelHeight: 190,
   stage: GameStage,
   loadFormalView: () => import('./SchedulerFormal.svelte'),
   scenarios,

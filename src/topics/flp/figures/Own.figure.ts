@@ -4,7 +4,7 @@ import CustomStage from './CustomStage.svelte';
 
 export default {
   title: 'Your protocol',
-  panelHeight: 172,
+  extraHeight: 120,
   stage: CustomStage,
   scenarios: templateScenarios,
 } satisfies FigureSpec;

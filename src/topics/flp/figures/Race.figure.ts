@@ -4,7 +4,6 @@ import RaceStage from './RaceStage.svelte';
 
 export default {
   title: 'Paxos on four networks',
-  panelHeight: 0,
   stage: RaceStage,
   scenarios: [raceScenario],
 } satisfies FigureSpec;

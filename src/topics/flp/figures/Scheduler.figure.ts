@@ -5,7 +5,7 @@ import SchedulerStage from './SchedulerStage.svelte';
 
 export default {
   title: 'All that can happen',
-  panelHeight: 430,
+  extraHeight: 40,
   stage: SchedulerStage,
   loadFormalView: () => import('./SchedulerFormal.svelte'),
   scenarios: [...scenarios, ...proofScenarios],

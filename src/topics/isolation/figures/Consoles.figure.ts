@@ -4,7 +4,7 @@ import ConsolesStage from './ConsolesStage.svelte';
 
 export default {
   title: 'One order, line by line',
-  panelHeight: 90,
+  extraHeight: 80,
   stage: ConsolesStage,
   scenarios: scenarios.filter(({ figures }) => figures[0] === 'Consoles'),
 } satisfies FigureSpec;

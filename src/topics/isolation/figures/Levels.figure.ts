@@ -4,7 +4,7 @@ import LevelsStage from './LevelsStage.svelte';
 
 export default {
   title: 'Every order, at every level',
-  panelHeight: 90,
+  extraHeight: 80,
   stage: LevelsStage,
   scenarios: scenarios.filter(({ figures }) => figures.includes('Levels')),
 } satisfies FigureSpec;

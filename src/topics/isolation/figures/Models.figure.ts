@@ -4,7 +4,7 @@ import ModelsStage from './ModelsStage.svelte';
 
 export default {
   title: 'Six models',
-  panelHeight: 110,
+  extraHeight: 60,
   stage: ModelsStage,
   scenarios: [sixModels],
 } satisfies FigureSpec;

@@ -4,7 +4,7 @@ import OrdersStage from './OrdersStage.svelte';
 
 export default {
   title: 'Every order',
-  panelHeight: 90,
+  extraHeight: 80,
   stage: OrdersStage,
   scenarios: scenarios.filter(({ figures }) => figures[0] === 'Orders'),
 } satisfies FigureSpec;

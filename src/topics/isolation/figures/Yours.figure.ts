@@ -4,7 +4,6 @@ import CustomStage from './CustomStage.svelte';
 
 export default {
   title: 'Your transactions',
-  panelHeight: 205,
   stage: CustomStage,
   scenarios: customScenarios,
 } satisfies FigureSpec;

@@ -4,7 +4,6 @@ import BillStage from './BillStage.svelte';
 
 export default {
   title: 'The bill',
-  panelHeight: 85,
   stage: BillStage,
   scenarios: writeCostScenarios,
 } satisfies FigureSpec;

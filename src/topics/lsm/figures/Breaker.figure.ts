@@ -5,7 +5,7 @@ import WriteStage from './WriteStage.svelte';
 
 export default {
   title: 'Break a rule',
-  panelHeight: 70,
+  extraHeight: 130,
   stage: WriteStage,
   controls: BreakerControls,
   scenarios: simScenarios,

@@ -4,7 +4,6 @@ import DecisionStage from './DecisionStage.svelte';
 
 export default {
   title: 'Which files next',
-  panelHeight: 130,
   stage: DecisionStage,
   scenarios: simScenarios,
 } satisfies FigureSpec;

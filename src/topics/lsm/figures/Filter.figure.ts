@@ -4,7 +4,7 @@ import FilterStage from './FilterStage.svelte';
 
 export default {
   title: 'Bloom filters',
-  panelHeight: 85,
+  extraHeight: 50,
   stage: FilterStage,
   scenarios: [filterScenario],
 } satisfies FigureSpec;

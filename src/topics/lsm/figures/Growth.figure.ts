@@ -4,7 +4,7 @@ import GrowthStage from './GrowthStage.svelte';
 
 export default {
   title: 'The store that grows while it is empty',
-  panelHeight: 100,
+  extraHeight: 70,
   stage: GrowthStage,
   scenarios: spaceGrowthScenarios,
 } satisfies FigureSpec;

@@ -4,7 +4,6 @@ import KeyMapStage from './KeyMapStage.svelte';
 
 export default {
   title: 'Leveled compaction',
-  panelHeight: 137,
   stage: KeyMapStage,
   loadMoreControls: () => import('./WorkloadPanel.svelte'),
   scenarios: simScenarios,

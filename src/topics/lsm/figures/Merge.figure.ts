@@ -4,7 +4,7 @@ import MergeStage from './MergeStage.svelte';
 
 export default {
   title: 'One merge',
-  panelHeight: 137,
+  extraHeight: 100,
   stage: MergeStage,
   scenarios: simScenarios,
 } satisfies FigureSpec;

@@ -4,7 +4,7 @@ import RaceStage from './RaceStage.svelte';
 
 export default {
   title: 'The same writes, side by side',
-  panelHeight: 386,
+  extraHeight: 40,
   stage: RaceStage,
   scenarios: raceScenarios,
 } satisfies FigureSpec;

@@ -5,7 +5,7 @@ import ReplayStage from './ReplayStage.svelte';
 
 export default {
   title: 'A real store',
-  panelHeight: 137,
+  extraHeight: 130,
   stage: ReplayStage,
   controls: ReplayControls,
   scenarios: [sampleReplayScenario],

@@ -5,7 +5,7 @@ import WaitsStage from './WaitsStage.svelte';
 
 export default {
   title: 'Why writes wait',
-  panelHeight: 185,
+  extraHeight: 220,
   stage: WaitsStage,
   controls: WaitsControls,
   scenarios: [stallScenario],

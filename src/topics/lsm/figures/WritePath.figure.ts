@@ -4,7 +4,7 @@ import WriteStage from './WriteStage.svelte';
 
 export default {
   title: 'The write path',
-  panelHeight: 70,
+  extraHeight: 40,
   stage: WriteStage,
   scenarios: simScenarios,
 } satisfies FigureSpec;

@@ -4,7 +4,6 @@ import BirthdayStage from './BirthdayStage.svelte';
 
 export default {
   title: 'Guessing a port',
-  panelHeight: 130,
   stage: BirthdayStage,
   scenarios: birthdayScenarios,
 } satisfies FigureSpec;

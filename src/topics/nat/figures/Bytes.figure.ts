@@ -4,7 +4,6 @@ import BytesStage from './BytesStage.svelte';
 
 export default {
   title: 'What a STUN message says',
-  panelHeight: 130,
   stage: BytesStage,
   scenarios: inspectorScenarios,
 } satisfies FigureSpec;

@@ -4,7 +4,7 @@ import ChecklistStage from './ChecklistStage.svelte';
 
 export default {
   title: 'ICE: every pair of addresses',
-  panelHeight: 120,
+  extraHeight: 60,
   stage: ChecklistStage,
   scenarios: checklistScenarios,
 } satisfies FigureSpec;

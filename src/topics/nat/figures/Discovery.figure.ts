@@ -4,7 +4,7 @@ import DiscoveryStage from './DiscoveryStage.svelte';
 
 export default {
   title: 'Finding out about a NAT',
-  panelHeight: 275,
+  extraHeight: 150,
   stage: DiscoveryStage,
   scenarios: discoveryScenarios,
 } satisfies FigureSpec;

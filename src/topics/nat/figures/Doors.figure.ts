@@ -4,7 +4,6 @@ import DoorsStage from './DoorsStage.svelte';
 
 export default {
   title: 'Two doors',
-  panelHeight: 60,
   stage: DoorsStage,
   scenarios: doorScenarios,
 } satisfies FigureSpec;

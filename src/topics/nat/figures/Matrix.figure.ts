@@ -4,7 +4,7 @@ import MatrixStage from './MatrixStage.svelte';
 
 export default {
   title: 'Who reaches whom',
-  panelHeight: 300,
+  extraHeight: 170,
   stage: MatrixStage,
   scenarios: matrixScenarios,
 } satisfies FigureSpec;

@@ -4,7 +4,7 @@ import NetworkStage from './NetworkStage.svelte';
 
 export default {
   title: 'NAT traversal, packet by packet',
-  panelHeight: 240,
+  extraHeight: 160,
   stage: NetworkStage,
   scenarios: traversalScenarios,
 } satisfies FigureSpec;

@@ -4,7 +4,6 @@ import PathStage from './PathStage.svelte';
 
 export default {
   title: 'The relay first, then a way of one’s own',
-  panelHeight: 110,
   stage: PathStage,
   scenarios: pathScenarios,
 } satisfies FigureSpec;

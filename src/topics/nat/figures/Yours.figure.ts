@@ -5,7 +5,7 @@ import YoursStage from './YoursStage.svelte';
 
 export default {
   title: 'Your own connection',
-  panelHeight: 550,
+  extraHeight: 430,
   stage: YoursStage,
   controls: YoursControls,
   scenarios: customNetworkScenarios,

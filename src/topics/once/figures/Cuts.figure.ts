@@ -4,6 +4,7 @@ import CutsStage from './CutsStage.svelte';
 
 export default {
   title: 'Every cut',
+  extraHeight: 60,
   stage: CutsStage,
   scenarios: boardScenarios,
 } satisfies FigureSpec;

@@ -5,7 +5,7 @@ import YoursStage from './YoursStage.svelte';
 
 export default {
   title: 'Your own handler',
-  panelHeight: 124,
+  extraHeight: 220,
   stage: YoursStage,
   controls: YoursControls,
   scenarios: [yourHandler],

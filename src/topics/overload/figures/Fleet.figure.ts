@@ -4,7 +4,6 @@ import FleetStage from './FleetStage.svelte';
 
 export default {
   title: 'Twenty servers',
-  panelHeight: 150,
   stage: FleetStage,
   scenarios: tailScenarios,
 } satisfies FigureSpec;

@@ -4,7 +4,7 @@ import StopsStage from './StopsStage.svelte';
 
 export default {
   title: 'Two stops',
-  panelHeight: 90,
+  extraHeight: 40,
   stage: StopsStage,
   scenarios: stopScenarios,
 } satisfies FigureSpec;

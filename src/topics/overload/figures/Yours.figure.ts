@@ -5,8 +5,7 @@ import YoursStage from './YoursStage.svelte';
 
 export default {
   title: 'Your own service',
-  // Height of the fields beyond that of one row of controls.
-  panelHeight: 124,
+  extraHeight: 200,
   stage: YoursStage,
   controls: YoursControls,
   scenarios: yoursScenarios,

@@ -4,7 +4,7 @@ import BoardStage from './BoardStage.svelte';
 
 export default {
   title: 'The Paxos board',
-  panelHeight: 340,
+  extraHeight: 90,
   stage: BoardStage,
   scenarios: gameScenarios,
   loadMoreControls: () => import('./board/PastedGame.svelte'),

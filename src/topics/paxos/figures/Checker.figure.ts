@@ -5,7 +5,7 @@ import CheckerControls from './checker/CheckerControls.svelte';
 
 export default {
   title: 'Every position',
-  panelHeight: 310,
+  extraHeight: 200,
   stage: CheckerStage,
   scenarios: gameScenarios,
   controls: CheckerControls,

@@ -4,7 +4,6 @@ import FogStage from './FogStage.svelte';
 
 export default {
   title: 'In the fog',
-  panelHeight: 130,
   stage: FogStage,
   scenarios: gameScenarios,
   loadFormalView: () => import('./formal/FormalPanel.svelte'),

@@ -4,7 +4,6 @@ import LogStage from './LogStage.svelte';
 
 export default {
   title: 'One promise for a whole log',
-  panelHeight: 195,
   stage: LogStage,
   scenarios: logScenarios,
   loadFormalView: () => import('./formal/LogFormal.svelte'),

@@ -4,7 +4,6 @@ import PlainBoardStage from './PlainBoardStage.svelte';
 
 export default {
   title: 'The Paxos board',
-  panelHeight: 340,
   stage: PlainBoardStage,
   scenarios: boardScenarios,
   loadFormalView: () => import('./formal/FormalPanel.svelte'),

@@ -4,8 +4,7 @@ import ProposalStage from './ProposalStage.svelte';
 
 export default {
   title: 'Leader in the fog',
-  // The value buttons take the place of a panel.
-  panelHeight: 60,
+  extraHeight: 60,
   stage: ProposalStage,
   scenarios: proposalScenarios,
 } satisfies FigureSpec;

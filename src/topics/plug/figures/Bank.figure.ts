@@ -5,6 +5,5 @@ import BankStage from './BankStage.svelte';
 export default {
   title: 'The bank',
   stage: BankStage,
-  panelHeight: 94,
   scenarios: bankScenarios,
 } satisfies FigureSpec;

@@ -5,6 +5,5 @@ import CheckpointsStage from './CheckpointsStage.svelte';
 export default {
   title: 'The bill',
   stage: CheckpointsStage,
-  panelHeight: 50,
   scenarios: checkpointScenarios,
 } satisfies FigureSpec;

@@ -4,6 +4,7 @@ import SaveStage from './SaveStage.svelte';
 
 export default {
   title: 'Pull the plug',
+  extraHeight: 70,
   stage: SaveStage,
   scenarios: saveScenarios,
 } satisfies FigureSpec;

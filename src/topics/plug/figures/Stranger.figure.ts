@@ -4,6 +4,7 @@ import SaveStage from './SaveStage.svelte';
 
 export default {
   title: 'Somebody else’s fsync',
+  extraHeight: 70,
   stage: SaveStage,
   scenarios: strangerScenarios,
 } satisfies FigureSpec;

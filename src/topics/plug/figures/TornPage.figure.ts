@@ -5,6 +5,5 @@ import TornPageStage from './TornPageStage.svelte';
 export default {
   title: 'Half a page',
   stage: TornPageStage,
-  panelHeight: 50,
   scenarios: tornPageScenarios,
 } satisfies FigureSpec;

@@ -5,8 +5,7 @@ import YoursStage from './YoursStage.svelte';
 
 export default {
   title: 'Yours',
-  // Height of the heading, the remedies and the fields, beyond that of one row of controls.
-  panelHeight: 342,
+  extraHeight: 230,
   stage: YoursStage,
   controls: YoursControls,
   scenarios: [yourSave],

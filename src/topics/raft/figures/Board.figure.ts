@@ -4,8 +4,8 @@ import SearchableBoardStage from './SearchableBoardStage.svelte';
 
 export default {
   title: 'Is it safe?',
+  extraHeight: 80,
   stage: SearchableBoardStage,
-  panelHeight: 120,
   scenarios: boardScenarios,
   loadMoreControls: () => import('./PastedGame.svelte'),
 } satisfies FigureSpec;

@@ -5,6 +5,5 @@ import RaftVsPaxosStage from './RaftVsPaxosStage.svelte';
 export default {
   title: 'The same crash, twice',
   stage: RaftVsPaxosStage,
-  panelHeight: 76,
   scenarios: raftVsPaxosScenarios,
 } satisfies FigureSpec;

@@ -5,7 +5,7 @@ import ClusterStage from './ClusterStage.svelte';
 
 export default {
   title: 'Your cluster',
-  panelHeight: 116,
+  extraHeight: 190,
   stage: ClusterStage,
   controls: ClusterControls,
   scenarios: clusterScenarios,

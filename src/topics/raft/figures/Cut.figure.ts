@@ -4,7 +4,7 @@ import BoardStage from './BoardStage.svelte';
 
 export default {
   title: 'Cut or keep?',
+  extraHeight: 40,
   stage: BoardStage,
-  panelHeight: 76,
   scenarios: cutScenarios,
 } satisfies FigureSpec;

@@ -4,7 +4,7 @@ import BoardStage from './BoardStage.svelte';
 
 export default {
   title: 'One at a time',
+  extraHeight: 40,
   stage: BoardStage,
-  panelHeight: 76,
   scenarios: memberScenarios,
 } satisfies FigureSpec;

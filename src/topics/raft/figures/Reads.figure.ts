@@ -4,7 +4,6 @@ import ReadsStage from './ReadsStage.svelte';
 
 export default {
   title: 'Who do you ask?',
-  panelHeight: 180,
   stage: ReadsStage,
   scenarios: readScenarios,
 } satisfies FigureSpec;

@@ -5,7 +5,7 @@ import RunsStage from './RunsStage.svelte';
 
 export default {
   title: 'Message by message',
-  panelHeight: 85,
+  extraHeight: 120,
   stage: RunsStage,
   controls: RunsControls,
   scenarios: runScenarios,

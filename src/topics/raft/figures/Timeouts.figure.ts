@@ -4,7 +4,7 @@ import TimeoutsStage from './TimeoutsStage.svelte';
 
 export default {
   title: 'Your timeouts',
-  panelHeight: 220,
+  extraHeight: 140,
   stage: TimeoutsStage,
   scenarios: tuningScenarios,
 } satisfies FigureSpec;

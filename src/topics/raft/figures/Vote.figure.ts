@@ -4,7 +4,7 @@ import BoardStage from './BoardStage.svelte';
 
 export default {
   title: 'Who may lead?',
+  extraHeight: 40,
   stage: BoardStage,
-  panelHeight: 76,
   scenarios: voteScenarios,
 } satisfies FigureSpec;

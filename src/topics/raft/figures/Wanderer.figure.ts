@@ -4,7 +4,7 @@ import DisruptiveServerStage from './DisruptiveServerStage.svelte';
 
 export default {
   title: 'The wanderer',
-  panelHeight: 80,
+  extraHeight: 40,
   stage: DisruptiveServerStage,
   scenarios: disruptiveServerScenarios,
 } satisfies FigureSpec;
