@@ -13,6 +13,7 @@ const EXCLUDED_IN_FIGURES = [
   '.prompt',
   '.pending',
   '.step-by',
+  '.caption .position',
   '.legend',
   '.figure button',
   '.figure summary',

@@ -15,7 +15,7 @@ const [pattern = '*/*/*', output = DIST] = process.argv.slice(2);
 const VIEWPORT = { width: 960, height: 900 };
 const PIXEL_RATIO = 1.5;
 const STYLE = `
-  .figure > :not(.stage, .side, .caption), .caption > i, noscript { display: none !important }
+  .figure > :not(.stage, .side, .caption), .caption > :is(i, .position), noscript { display: none !important }
   .figure { padding-top: 14px }`;
 
 async function draw(page: Page, url: string, file: string): Promise<void> {

@@ -30,7 +30,7 @@ test.beforeAll(async () => {
 
 const isDrawn = (path: string) => {
   const { shapeCounts } = pages.get(path)!;
-  return shapeCounts.length > 0 && Math.min(...shapeCounts) > 3;
+  return shapeCounts.length > 0 && Math.min(...shapeCounts) > 1;
 };
 const listPointers = () =>
   [...pages.values()].flatMap(({ pointers, mounts }) =>

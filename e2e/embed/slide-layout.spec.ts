@@ -121,7 +121,9 @@ for (const measured of measuredPages) {
       const smallest = Math.min(...words.map(({ size }) => size));
       expect.soft(smallest, 'smallest word in points').toBeGreaterThan(MIN_TEXT_PT);
       const { height } = (await figure.root.boundingBox())!;
-      expect.soft(height / FULL_SLIDE.height, 'used height').toBeGreaterThan(MIN_HEIGHT_SHARE);
+      expect
+        .soft(height / FULL_SLIDE.height, 'used height')
+        .toBeGreaterThanOrEqual(MIN_HEIGHT_SHARE);
       expectWhole(words);
       if (sampledKinds.includes(measured)) await expectOnlyPictureAndCaption(figure);
       // A first or last frame may leave the room of other frames' content empty.

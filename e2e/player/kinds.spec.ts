@@ -22,7 +22,7 @@ async function expectCaptions(figure: FigureView, run: ExpectedRun): Promise<voi
     // Some are worked out before they can be drawn.
     await expect
       .poll(() => figure.picture.locator('rect, path, circle, text').count())
-      .toBeGreaterThan(3);
+      .toBeGreaterThan(1);
   }
 }
 

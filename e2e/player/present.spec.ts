@@ -63,7 +63,9 @@ test('a phone follows the talk from sentence to sentence, and can play by itself
       (await talk.locator('.sentence').textContent())!,
     );
     await expect(shown).toHaveAttribute('data-ready', 'true');
-    await expect(figure).toHaveAttribute('data-frame', (await shown.getAttribute('data-frame'))!);
+    await expect(async () => {
+      expect(await figure.getAttribute('data-frame')).toBe(await shown.getAttribute('data-frame'));
+    }).toPass({ timeout: 5_000 });
     await page.keyboard.press('PageDown');
   }
   await expect(figure).toHaveAttribute('data-ready', 'true');

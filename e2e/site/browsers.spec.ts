@@ -201,7 +201,10 @@ for (const [name, start] of Object.entries(browserLaunchers)) {
 
     test('view=fit shrinks a tall figure no more than necessary', async ({ baseURL }) => {
       await browser.open(`${baseURL}/embed/nat/home-and-phone/?f=3&view=fit`);
-      expect(await browser.evaluate(measureZoomedFigure, null)).toBeCloseTo(1, 1);
+      const share = await browser.evaluate(measureZoomedFigure, null);
+      // A zoomed figure is laid out wider, so its text may need fewer lines than was measured.
+      expect(share).toBeGreaterThan(0.9);
+      expect(share).toBeLessThan(1.01);
     });
 
     test('the scale of a slide does not enlarge its text a second time', async ({ baseURL }) => {

@@ -210,7 +210,9 @@ for (const path of [...focusArticles, scenarioPages[0]!.path]) {
       .locator('section.figure:has(.number)')
       .evaluateAll((figures) =>
         figures.map((figure) =>
-          ['header .name', '.caption .words'].map((of) => figure.querySelector(of)!.textContent!),
+          ['header .name', '.caption .words'].map(
+            (of) => figure.querySelector<HTMLElement>(of)!.innerText,
+          ),
         ),
       );
     for (const [name, caption] of named) {

@@ -10,4 +10,3 @@ export const isInFocus = ({ id }: { readonly id: string }): boolean => focusIds.
 
 /** Paths of the articles of the topics in focus. */
 export const focusArticles = topics.filter(isInFocus).map(getTopicPath);
-export const focusPieces = pieces.filter(isInFocus);

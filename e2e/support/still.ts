@@ -11,7 +11,7 @@ export const decodePicture = (code: string): Buffer =>
 
 /** Styles that give the picture the whole width, as in a still, and take a still's legend away. */
 const STAGE_ALONE = `.side, .still-frame .legend { display: none !important }
-  .stage { grid-column: 1 / -1 !important }`;
+  .stage { grid-column: 1 / -1 !important; padding-block: 18px !important }`;
 
 async function captureThumbnail(figure: FigureView): Promise<Buffer> {
   return toTrimmedThumbnail(await figure.root.locator('.stage').screenshot());
@@ -36,5 +36,6 @@ export async function expectStillLikeScreen(figure: FigureView, path: string): P
   // A still has no buttons, except for those that show a setting.
   await figure.page.goto(`${path}&controls=none`);
   await figure.waitUntilReady();
+  await figure.page.addStyleTag({ content: STAGE_ALONE });
   expect(compare(await captureThumbnail(figure)), 'still').toBeLessThan(MAX_DIFFERENT_SHARE);
 }

@@ -10,7 +10,6 @@ import Drawer from './frame/Drawer.svelte';
 import FigureHeader from './frame/FigureHeader.svelte';
 import { type FigureOptions, FigureState } from './frame/figure-state.svelte.ts';
 import StageSide from './frame/StageSide.svelte';
-import StepBy from './frame/StepBy.svelte';
 import { handleKey } from './keys.ts';
 import StageFrame from './StageFrame.svelte';
 
@@ -103,9 +102,8 @@ $effect(() => {
     {/await}
   {/if}
   <StageSide parts={outlet.parts} foldsSettings={!props.simulator} />
-  <Caption {player} prompt={props.invitation?.prompt} />
+  <Caption {player} prompt={props.invitation?.prompt} hasStepBy={hasBar && controls === 'full'} />
   {#if hasBar}
-    {#if controls === 'full'}<StepBy {player} />{/if}
     <Bar
       {player}
       invitation={figure.invitation}
@@ -172,11 +170,8 @@ $effect(() => {
 .figure > :global(:is(footer, .branches)) {
   order: 1;
 }
-.figure > :global(.caption ~ :not(.step-by, footer, .anchor, .branches)) {
+.figure > :global(.caption ~ :not(footer, .anchor, .branches)) {
   order: 2;
-}
-.figure > :global(.step-by) {
-  display: none;
 }
 @container (min-width: 900px) {
   .figure:is(
@@ -202,19 +197,6 @@ $effect(() => {
   }
   .comparing > :global(.share) {
     width: auto;
-  }
-  @media screen {
-    :global(html[data-js]:not([data-controls]) :not(.pinned)) > .figure:has(> :global(.step-by)) {
-      > :global(.caption) {
-        grid-column: 1;
-      }
-      > :global(.step-by) {
-        display: flex;
-        grid-column: 2;
-        place-self: center end;
-        margin: 4px var(--inset) 4px 0;
-      }
-    }
   }
 }
 @container (600px <= width < 900px) {

@@ -29,6 +29,7 @@ setPanelOutlet(new PanelOutlet({ leavesLegend: true }));
 
 <style>
 .still-frame {
+  --stage-padding: 18px 20px 8px;
   container-type: inline-size;
   font: 16px / 1.5 var(--sans);
   color: var(--ink);
@@ -37,7 +38,7 @@ setPanelOutlet(new PanelOutlet({ leavesLegend: true }));
 }
 p {
   margin: 0;
-  padding: 8px 30px 16px;
+  padding: 8px 20px 16px;
   font-size: 20px;
   line-height: 28px;
 }

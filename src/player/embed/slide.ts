@@ -15,8 +15,10 @@ const WIDTH_STEP_PX = 24;
 /** Width of a 16:9 slide in points. */
 const SLIDE_WIDTH_PT = 960;
 const MIN_TEXT_PT = 18;
-/** Layout width from which text of 18 pt, 15 px and more, would outgrow the shapes around it. */
-const WIDE_LAYOUT_PX = 800;
+/** Layout width from which text of 18 pt, 16 px and more, would outgrow the shapes around it. */
+const WIDE_LAYOUT_PX = 850;
+/** Layout width up to which a slide makes room for the figure's state. */
+const MAX_STATE_LAYOUT_PX = 800;
 /** Minimum font size of a wide layout, which only a low frame needs. */
 const WIDE_MIN_FONT_PX = 13;
 const MIN_CAPTION_PX = 15;
@@ -65,7 +67,7 @@ function findWidthWithState(
     state !== null && !state.querySelector('button:not(.has-content), input, select, textarea');
   root.toggleAttribute('data-with-state', isCandidate);
   if (!isCandidate) return null;
-  for (let width = minWidth; width < WIDE_LAYOUT_PX; width += WIDTH_STEP_PX) {
+  for (let width = minWidth; width < MAX_STATE_LAYOUT_PX; width += WIDTH_STEP_PX) {
     if (layOut(width, MIN_CAPTION_PX) * aspect <= width) return width;
     // A narrow layout must stay narrow, or its text would shrink.
     if (aspect < 1) break;

@@ -1,13 +1,16 @@
 <script lang="ts">
 import type { Player } from '../player.svelte.ts';
 import { listLongestCaptions } from './longest-captions.ts';
+import StepBy from './StepBy.svelte';
 
 interface Props {
   player: Player;
   /** Text that replaces the caption until the player first moves. */
   prompt?: string | undefined;
+  /** Whether a wide figure has the “Step by” menu beside the text. */
+  hasStepBy: boolean;
 }
-const { player, prompt }: Props = $props();
+const { player, prompt, hasStepBy }: Props = $props();
 
 /** Debounce of the live region, so that scrubbing or typing announces only the final frame. */
 const SCRUB_DEBOUNCE_MS = 600;
@@ -63,13 +66,15 @@ $effect(() => {
     {/if}
   </div>
   {#each spacers as spacer (spacer)}<i data-text={spacer}></i>{/each}
+  {#if player.last > 0}<span class="position">{`${player.index} of ${player.last}`}</span>{/if}
+  {#if hasStepBy}<StepBy {player} />{/if}
   <p class="visually-hidden" aria-live="polite">{announcement}</p>
 </div>
 
 <style>
 .caption {
   display: grid;
-  grid-template-columns: minmax(0, 1fr);
+  grid-template-columns: minmax(0, 1fr) auto;
   align-items: center;
   padding: 8px var(--inset) 10px;
 }
@@ -80,6 +85,22 @@ $effect(() => {
 }
 .caption > * {
   grid-area: 1 / 1;
+}
+.caption > :global(.step-by) {
+  display: none;
+  grid-area: 1 / 2;
+  margin: -4px 0 -4px 16px;
+}
+/* The frame count, for a figure whose bar is hidden. */
+.caption > .position {
+  display: none;
+  grid-area: 1 / 2;
+  margin-left: 16px;
+  font: 650 14px var(--mono);
+  color: var(--soft);
+}
+:global(html:is(:not([data-js]), [data-controls='none']):not([data-view='slide'])) .position {
+  display: block;
 }
 .caption p {
   margin: 0;
@@ -98,8 +119,15 @@ i::before {
 .prompt {
   display: none;
 }
-/* A prompt asks for a press, so it needs the controls. */
+/* The prompt and the menu need the controls. */
 @media screen {
+  @container (min-width: 900px) {
+    :global(html[data-js]:not([data-controls]) :not(.pinned) > .figure)
+      > .caption
+      > :global(.step-by) {
+      display: flex;
+    }
+  }
   :global(html[data-js]:not([data-controls])) .prompting {
     .words {
       display: none;
@@ -116,6 +144,9 @@ i::before {
   }
 }
 @media print {
+  :global(.embed:not([data-view='slide'])) .caption > .position {
+    display: block;
+  }
   :global(.article) i {
     display: none;
   }

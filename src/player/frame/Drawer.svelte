@@ -8,7 +8,7 @@ const { player, spec, topic, id } = $derived(figure);
 
 {#if figure.drawer === 'share'}
   {#await import('../share/Share.svelte') then { default: Share }}
-    <Share {player} stage={spec.stage} {topic} {id} />
+    <Share {player} stage={spec.stage} {topic} {id} onclose={figure.escape} />
   {/await}
 {:else if figure.drawer === 'more'}
   {#await import('./More.svelte') then { default: More }}

@@ -27,7 +27,7 @@ const { simulator, hasSimulatorLink } = $derived(figure.options);
   {#if simulator}
     <SimulatorTools {figure} articlePath={simulator.articlePath} />
   {:else}
-    <span class="wide menu">{@render presetMenu()}</span>
+    <span class="wide menu" class:short={hasSimulatorLink}>{@render presetMenu()}</span>
     {#if hasSimulatorLink}<SimulatorLink {figure} />{/if}
   {/if}
   {#if figure.comparableBranches.length > 0}
@@ -121,8 +121,16 @@ strong {
   align-items: center;
 }
 .menu {
-  --menu-width: 21cqw;
+  --menu-width: 26cqw;
   margin-right: 8px;
+  font-size: 14px;
+  color: var(--soft);
+}
+.menu:has(:global(select))::before {
+  content: 'Preset ';
+}
+.short {
+  --menu-width: 18cqw;
 }
 .tools :global(:is(button, a)) {
   min-width: 44px;

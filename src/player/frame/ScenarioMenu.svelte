@@ -48,6 +48,7 @@ select {
   border: 1px solid var(--edge);
   border-radius: 6px;
   background: var(--card);
+  color: var(--ink);
   font-size: 14px;
   font-weight: 500;
 }

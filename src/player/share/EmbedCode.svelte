@@ -147,6 +147,7 @@ $effect(() => {
 }
 label {
   grid-column: 1 / -1;
+  margin-bottom: 10px;
 }
 select {
   padding: 0 6px;

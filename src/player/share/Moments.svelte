@@ -16,8 +16,9 @@ const questionFrames = $derived(listScenarioQuestions(player).map(({ at }) => at
 
 <fieldset>
   <legend>
-    {selection.isAsking ? 'The moments to ask at.' : 'The moments at which a slide stops.'} To add another,
-    step the figure to it.
+    {selection.isAsking
+      ? 'Tick the frames to ask at.'
+      : 'For slides and files, tick the frames to stop at.'} To add another, step the figure to it.
   </legend>
   {#each candidates as frame (frame)}
     <div class:current={frame === player.index}>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { type Component, untrack } from 'svelte';
+import Icon from '../Icon.svelte';
 import { getPageUrl, isOfflinePage } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
 import type { AnyStageProps } from '../stage.ts';
@@ -16,8 +17,9 @@ interface Props {
   topic: string;
   /** Element ID of the figure. */
   id: string;
+  onclose: () => void;
 }
-const { player, stage, topic, id }: Props = $props();
+const { player, stage, topic, id, onclose }: Props = $props();
 let status = $state('');
 let copiedText = $state('');
 const onstatus = (message: string) => (status = message);
@@ -69,6 +71,9 @@ let linkField = $state<HTMLInputElement>();
 </script>
 
 <div class="panel share" role="region" aria-label="Embed and export">
+  <button type="button" class="close" aria-label="Close the panel" onclick={onclose}>
+    <Icon name="close" />
+  </button>
   {#if run.isLocalFile}
     <p>
       This run comes from a file on your machine, so no link can hold it. Keep that file: it opens
@@ -131,13 +136,25 @@ let linkField = $state<HTMLInputElement>();
 
 <style>
 .panel {
+  position: relative;
   max-height: max(40vh, 240px);
-  padding: 6px 14px 0;
+  padding: 10px 14px 0;
   overflow-y: auto;
   overscroll-behavior: contain;
   background: var(--well);
   font-size: 14px;
   line-height: 1.35;
+}
+.close {
+  position: absolute;
+  inset: 0 0 auto auto;
+  width: 44px;
+  border: 0;
+  background: none;
+  outline-offset: -6px;
+}
+.panel > p:first-of-type {
+  padding-right: 30px;
 }
 /* The panel scrolls by itself, beside the picture or above it, so that the picture stays in view. */
 @container (min-width: 900px) {

@@ -269,7 +269,7 @@ export type FormId = 'element' | 'iframe' | 'reveal' | 'slidev' | 'marp' | 'quar
 
 export const FORMS: Readonly<Record<FormId, Form>> = {
   element: {
-    title: 'HTML element, for a web page',
+    title: 'HTML for a web page',
     usesReleasedStill: true,
     imageFormat: 'webp',
     format: formatElement,

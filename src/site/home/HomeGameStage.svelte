@@ -143,7 +143,7 @@ const getGaze = (member: number): readonly [number, number] =>
 }
 @container (max-width: 329px) {
   .name {
-    font-size: 31px;
+    font-size: 35px;
   }
 }
 /* With reduced motion, a trail shows where a token came from. */

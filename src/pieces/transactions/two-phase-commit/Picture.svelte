@@ -37,7 +37,7 @@ function toggleCrash(): void {
       <SequenceKey kind="span" meaning="rows locked" />
       <SequenceKey kind="message" meaning="message" />
       {#if hasCrashed}<SequenceKey kind="crash" meaning="crash" />
-      {:else}<SequenceKey kind="undelivered" meaning="not delivered yet" />{/if}
+      {:else}<SequenceKey kind="undelivered" meaning="later message" />{/if}
       <SequenceKey kind="now" meaning="this frame" />
     </Legend>
   {/snippet}
