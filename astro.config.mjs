@@ -19,8 +19,6 @@ const getTopicChunk = (id) => {
   if (/\/isolation\/paste\/sql\/(?!format|parameters|set-level|fixes)/.test(id)) return 'sql';
   // Only the figure for a reader's own calls needs these.
   if (/\/plug\/(paste|scenarios\/yours|engine\/(remedies|yours))/.test(id)) return null;
-  // Fast Paxos needs the names of members and values, and nothing else of its topic.
-  if (/\/paxos\/(engine\/\w+\/names|figures\/colours)/.test(id)) return null;
   // The lock is shared with a piece, and is not needed for the opening figure of its article.
   if (/\/once\/(\w+\/)?([lL]ock|OrderStrip|fence)/.test(id)) return null;
   // The second half of the overload article is not needed for its opening figure.

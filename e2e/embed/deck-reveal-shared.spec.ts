@@ -5,7 +5,7 @@ import { extractPageTexts } from '../support/pdf-text.ts';
 import { loadRunAt } from '../support/runs.ts';
 import { expect, FigureView, test } from '../support/site.ts';
 
-/** Share's slides in a stock deck of the real reveal.js. */
+/** The Embed panel's slides in a stock deck of the real reveal.js. */
 const DIST = new URL('../../examples/slides/reveal/node_modules/reveal.js/dist/', import.meta.url);
 test.skip(
   !existsSync(DIST),
@@ -47,6 +47,20 @@ test('three pasted slides step through their frames, without a warning', async (
     await page.keyboard.press('PageDown');
   }
   await expect(page.locator('section.present')).toHaveText('After');
+});
+
+test('in the overview a figure is no wider than its slide', async ({ page }) => {
+  await page.goto(await serveDeck(await copySlide(page, 2)));
+  await expectFrame(page, 2);
+  const measureExcess = () =>
+    page
+      .locator('lockstep-figure')
+      .evaluate((figure) => figure.clientWidth - figure.parentElement!.clientWidth);
+  expect(await measureExcess()).toBeGreaterThan(0);
+  await page.keyboard.press('o');
+  await expect.poll(measureExcess).toBeLessThanOrEqual(0);
+  await page.keyboard.press('o');
+  await expect.poll(measureExcess).toBeGreaterThan(0);
 });
 
 test('after a click into the figure the stops hold, and other keys reach the deck', async ({

@@ -9,7 +9,7 @@ import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
-/** Downloads of the Share panel: offline page, PDF, video and GIF. */
+/** Downloads of the Embed panel: offline page, PDF, video and GIF. */
 
 const MAX_PAGE_LENGTH = 1.5e6;
 

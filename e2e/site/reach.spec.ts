@@ -207,13 +207,12 @@ for (const path of [...focusArticles, scenarioPages[0]!.path]) {
     for (const text of pages.slice(0, -1)) expect(text.length, path).toBeGreaterThan(300);
     // A figure's name, its picture and its caption are on one page.
     const named = await page
-      .locator('section.figure:has(.number)')
+      .locator('section.figure:has(header .number)')
       .evaluateAll((figures) =>
-        figures.map((figure) =>
-          ['header .name', '.caption .words'].map(
-            (of) => figure.querySelector<HTMLElement>(of)!.innerText,
-          ),
-        ),
+        figures.map((figure) => [
+          `Figure ${figure.ariaLabel!.match(/\d+/)} ${figure.querySelector('.name strong')!.textContent}`,
+          figure.querySelector('.caption .words')!.textContent!,
+        ]),
       );
     for (const [name, caption] of named) {
       const place = pages.filter((text) => text.includes(letters(name!))).join();

@@ -13,29 +13,40 @@ export const decodePicture = (code: string): Buffer =>
 const STAGE_ALONE = `.side, .still-frame .legend { display: none !important }
   .stage { grid-column: 1 / -1 !important; padding-block: 18px !important }`;
 
-async function captureThumbnail(figure: FigureView): Promise<Buffer> {
-  return toTrimmedThumbnail(await figure.root.locator('.stage').screenshot());
-}
+/** Contrasts at which the margins are trimmed. Compression can take a faint edge below either. */
+const TRIM_THRESHOLDS = [42, 10];
 
-const toTrimmedThumbnail = async (image: Buffer): Promise<Buffer> =>
-  sharp(await sharp(image).trim({ threshold: 42 }).toBuffer())
+const toTrimmedThumbnail = async (image: Buffer, threshold: number): Promise<Buffer> =>
+  sharp(await sharp(image).trim({ threshold }).toBuffer())
     .resize(60, 24, { fit: 'fill' })
     .greyscale()
     .raw()
     .toBuffer();
 
+/** Returns the share of pixels in which the thumbnails of two images differ. */
+async function measureDifference(first: Buffer, second: Buffer): Promise<number> {
+  const shares = TRIM_THRESHOLDS.map(async (threshold) => {
+    const a = await toTrimmedThumbnail(first, threshold);
+    const b = await toTrimmedThumbnail(second, threshold);
+    return a.filter((value, i) => Math.abs(value - b[i]!) > 30).length / a.length;
+  });
+  return Math.min(...(await Promise.all(shares)));
+}
+
+async function captureStage(figure: FigureView): Promise<Buffer> {
+  await figure.page.addStyleTag({ content: STAGE_ALONE });
+  return figure.root.locator('.stage').screenshot();
+}
+
 /** Expects the still in the embed code to be the picture on the screen. `path` is the frame's URL. */
 export async function expectStillLikeScreen(figure: FigureView, path: string): Promise<void> {
-  await figure.page.addStyleTag({ content: STAGE_ALONE });
-  const screen = await captureThumbnail(figure);
+  const screen = await captureStage(figure);
   await figure.press('Embed');
-  const still = await toTrimmedThumbnail(decodePicture(await readEmbedCode(figure, 'element')));
-  const compare = (shown: Buffer) =>
-    shown.filter((value, i) => Math.abs(value - still[i]!) > 30).length / still.length;
-  if (compare(screen) < MAX_DIFFERENT_SHARE) return;
+  const still = decodePicture(await readEmbedCode(figure, 'element'));
+  if ((await measureDifference(screen, still)) < MAX_DIFFERENT_SHARE) return;
   // A still has no buttons, except for those that show a setting.
   await figure.page.goto(`${path}&controls=none`);
   await figure.waitUntilReady();
-  await figure.page.addStyleTag({ content: STAGE_ALONE });
-  expect(compare(await captureThumbnail(figure)), 'still').toBeLessThan(MAX_DIFFERENT_SHARE);
+  const difference = await measureDifference(await captureStage(figure), still);
+  expect(difference, 'still').toBeLessThan(MAX_DIFFERENT_SHARE);
 }

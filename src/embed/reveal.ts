@@ -51,9 +51,6 @@ function connectDeck(deck: Deck): void {
   const root = deck.getRevealElement();
   if (connected.has(root)) return;
   connected.add(root);
-  // A pasted slide widens its figure to the window, but the overview cuts it at the slide's edges.
-  root.appendChild(document.createElement('style')).textContent =
-    '.overview lockstep-figure{min-width:0!important}';
   const forEachIframe = (act: (frame: FigureIframe) => void) =>
     root.querySelectorAll<FigureIframe>('iframe').forEach(act);
   const syncFigures = () =>
@@ -83,6 +80,11 @@ function connectDeck(deck: Deck): void {
       frame.lockstep?.(data);
     });
   };
+  // A pasted slide widens its figure to the window, by `--slide-scale`. The overview would cut it.
+  const overrideScale = (scale: string) => () =>
+    forEachIframe((frame) => frame.parentElement?.style.setProperty('--slide-scale', scale));
+  deck.on('overviewshown', overrideScale('99'));
+  deck.on('overviewhidden', overrideScale(''));
   deck.on('slidechanged', syncFigures);
   deck.on('fragmentshown', syncFigures);
   deck.on('fragmenthidden', syncFigures);

@@ -37,6 +37,25 @@ function getMinWidth(root: HTMLElement, aspect: number): number {
 /** Lays the figure out at a width and a font size of the caption, and returns its height. */
 type LayOut = (width: number, captionSize: number) => number;
 
+/**
+ * Finds the narrowest layout width under `maxWidth` at which the figure fills the viewport's width,
+ * so that its smallest text has 18 pt; `null` if it is too high at all of them.
+ */
+function findLegibleWidth(
+  layOut: LayOut,
+  minWidth: number,
+  maxWidth: number,
+  aspect: number,
+): number | null {
+  let width = minWidth;
+  while (width < maxWidth) {
+    const neededWidth = Math.ceil(layOut(width, MIN_CAPTION_PX) * aspect);
+    if (neededWidth <= width) return width;
+    width = Math.min(neededWidth, width + WIDTH_STEP_PX);
+  }
+  return null;
+}
+
 /** Finds the layout width with the largest scale. `aspect` is the viewport's width by height. */
 function findWidth(layOut: LayOut, minWidth: number, aspect: number): number {
   let width = minWidth;
@@ -67,13 +86,11 @@ function findWidthWithState(
     state !== null && !state.querySelector('button:not(.has-content), input, select, textarea');
   root.toggleAttribute('data-with-state', isCandidate);
   if (!isCandidate) return null;
-  for (let width = minWidth; width < MAX_STATE_LAYOUT_PX; width += WIDTH_STEP_PX) {
-    if (layOut(width, MIN_CAPTION_PX) * aspect <= width) return width;
-    // A narrow layout must stay narrow, or its text would shrink.
-    if (aspect < 1) break;
-  }
-  root.removeAttribute('data-with-state');
-  return null;
+  // A portrait layout must stay narrow, or its text would shrink.
+  const maxWidth = aspect < 1 ? minWidth + 1 : MAX_STATE_LAYOUT_PX;
+  const width = findLegibleWidth(layOut, minWidth, maxWidth, aspect);
+  root.toggleAttribute('data-with-state', width !== null);
+  return width;
 }
 
 /** Applies the largest caption size at which the figure is at most `maxHeight` high. */
@@ -104,7 +121,9 @@ export function fillFrame({ root }: EmbedContext): void {
     const aspect = clientWidth / clientHeight;
     const minWidth = getMinWidth(root, aspect);
     const width =
-      findWidthWithState(root, layOut, minWidth, aspect) ?? findWidth(layOut, minWidth, aspect);
+      findWidthWithState(root, layOut, minWidth, aspect) ??
+      findLegibleWidth(layOut, minWidth, WIDE_LAYOUT_PX, aspect) ??
+      findWidth(layOut, minWidth, aspect);
     enlargeCaption(layOut, width, width / aspect);
     fittedHeight = root.offsetHeight;
     root.style.setProperty('--layout-width', `${width}px`);

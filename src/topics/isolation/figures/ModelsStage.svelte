@@ -239,6 +239,17 @@ button[aria-pressed='true'] {
   background: var(--ink);
   color: var(--paper);
 }
+/* Text of 18 pt needs the narrow layout, which leaves a slide no room for the legend. */
+:global([data-view='slide'] .figure):has(.rules) {
+  :global(.legend) {
+    display: none;
+  }
+  @container (max-width: 849px) {
+    > :global(.stage) {
+      padding-inline: 46px;
+    }
+  }
+}
 @container (max-width: 759px) {
   .wide {
     display: none;

@@ -29,7 +29,7 @@ const mapHeight = $derived(layOutLanes(getSimExtent(frames)).height);
 /** Distance between rows. A few rows spread over the key map's height. */
 const step = $derived.by(() => {
   const rows = view?.rows.length ?? 1;
-  const spread = Math.min(64, (mapHeight - FIXED_HEIGHT_PX) / (rows - 1));
+  const spread = Math.min(84, (mapHeight - FIXED_HEIGHT_PX) / (rows - 1));
   return Math.floor(Math.max(spread, Math.min(42, 280 / rows)));
 });
 const unit = $derived(1 / Math.max(MIN_SLOTS, view?.slots ?? 1));

@@ -53,7 +53,7 @@ const getX = (server: number) => `${left + (100 * server) / servers.length}%`;
     {#if state.config.members}
       <li>
         <span>
-          <b>ABC</b> the members from this entry on; with <b>+</b> the old ones must agree too
+          <b>ABC</b> new members; <b>+</b> joint with the old
         </span>
       </li>
     {/if}
