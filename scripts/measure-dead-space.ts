@@ -62,6 +62,7 @@ for (const viewport of VIEWPORTS) {
   const all: number[] = [];
   for (const path of paths) {
     await page.goto(path);
+    await page.waitForSelector('html:not([data-deferred])');
     await page.evaluate(() => document.fonts.ready);
     const shares = await measurePage(page);
     const worst = [...shares].filter(([, share]) => share > LIMIT);

@@ -46,6 +46,7 @@ const measureFrames = (page: Page) =>
 
 /** Expects every figure of the page to show its controls, labels and state on each screen. */
 export async function expectWholeAtFirstSight(page: Page): Promise<void> {
+  await page.waitForSelector('html:not([data-deferred])');
   await page.evaluate(() => document.fonts.ready);
   for (const { viewport, maxHeight } of SCREENS) {
     await page.setViewportSize(viewport);
