@@ -19,8 +19,8 @@ async function openArticle(page: Page, path: string): Promise<void> {
 const readEach = (page: Page) =>
   page.evaluate(async () => {
     const { read, until, isCurrent, listHiddenParts } = window.reading;
-    for (const answer of document.querySelectorAll('[data-predict] details'))
-      answer.setAttribute('open', '');
+    for (const fold of document.querySelectorAll('[data-predict] details, details.formal'))
+      fold.setAttribute('open', '');
     const results = [];
     for (const sentence of document.querySelectorAll<HTMLElement>('a[data-points]')) {
       if (!sentence.checkVisibility()) continue;
