@@ -7,7 +7,8 @@ import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
  * of the figure's grid.
  */
 const { parts, foldsSettings }: { parts: StageParts; foldsSettings: boolean } = $props();
-const toPixels = (length: number | undefined) => length && `${length}px`;
+const toPixels = (length: number | undefined): string | undefined =>
+  length === undefined ? undefined : `${length}px`;
 </script>
 
 <div

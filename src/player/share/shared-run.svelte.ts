@@ -1,10 +1,11 @@
 import type { Component } from 'svelte';
-import { createLinkParameters, MAX_RUN_TEXT } from '#core/link.ts';
+import { createLinkParameters } from '#core/link.ts';
 import type { Branch } from '#core/timeline.ts';
 import { createDefaultQuestion, formatQuestion, type PosedQuestion } from '../ask/question.ts';
 import { getPageUrl } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
 import type { AnyStageProps } from '../stage.ts';
+import { getFrameParameters } from './frame-link.ts';
 import { loadQuestions, saveQuestions } from './saved-questions.ts';
 import { renderStill, type Still, type StillLayout, type Theme } from './stills.ts';
 
@@ -34,6 +35,7 @@ export class SharedRun {
   readonly last: number;
   /** Whether the run comes from a file of the reader's, and has no address. */
   readonly isLocalFile: boolean;
+  readonly fitsInLink: boolean;
   /** Encoded deviations and configuration; `null` on the main line. */
   readonly encodedRun: string | null;
   readonly #parameters: URLSearchParams;
@@ -47,6 +49,7 @@ export class SharedRun {
     this.topic = topic;
     this.last = scenario.isSearchResult ? 0 : player.last;
     this.isLocalFile = scenario.id.startsWith('local');
+    this.fitsInLink = getFrameParameters(player) !== null;
     this.#parameters = createLinkParameters(branch, 0, scenario.seed);
     this.encodedRun = this.#parameters.get('a');
     this.selection = selections.get(branch) ?? new Selection();
@@ -64,9 +67,6 @@ export class SharedRun {
   /** Current frame, or the last one that a link can open. */
   get index(): number {
     return Math.min(this.player.index, this.last);
-  }
-  get fitsInLink(): boolean {
-    return !this.isLocalFile && (this.encodedRun?.length ?? 0) <= MAX_RUN_TEXT;
   }
   /** Ticked frames, or else the current one. */
   get moments(): readonly number[] {

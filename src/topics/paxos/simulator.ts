@@ -13,5 +13,5 @@ export const simulator: Simulator = {
     'quorums-apart',
   ],
   description:
-    'Step through Paxos, or play it yourself: start ballots, deliver promises and votes, and crash acceptors.',
+    'Step through Paxos, or play it yourself: start ballots, propose values, and choose which messages are delivered.',
 };
