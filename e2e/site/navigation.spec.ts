@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { pageTable } from '#site/navigation/testing/load-pages.ts';
 import { TOUR } from '#site/navigation/tour.ts';
+import { installReadingProbe } from '../support/reading-probe.ts';
 import { denyStorage, expect, FigureView, test } from '../support/site.ts';
 
 const getHref = (id: string) => pageTable.get(id)!.href;
@@ -46,6 +47,22 @@ test('the tour records a played figure, resumes after it, and ends in the next s
   await page.goto('/');
   await expect(currentStop(page)).toContainText('Isolation levels');
   await expect(page.locator('#articles [data-read]')).toHaveText('fsync and rename, read');
+});
+
+test('a figure that only starts, or follows the text, does not count as played', async ({
+  page,
+}) => {
+  await page.goto(getHref('paxos'));
+  const withoutStory = new FigureView(page, 'lead');
+  await withoutStory.waitUntilReady();
+  await page.evaluate(installReadingProbe);
+  const sentence = page.locator('a.points[data-points=board]').first();
+  await sentence.evaluate((element: HTMLElement) => window.reading.read(element));
+  await expect(sentence).toHaveAttribute('aria-current', 'true');
+  await page.evaluate(() => window.reading.frames(2));
+  expect(await loadStored(page)).toBeNull();
+  await new FigureView(page, 'board').press('Back');
+  await expect.poll(() => loadStored(page)).toBe('paxos=board');
 });
 
 test('a link carries the place to another browser, which can forget it', async ({ page }) => {

@@ -68,6 +68,7 @@ $effect(() => {
   class:comparing={figure.comparedBranch}
   class:sharing={figure.drawer === 'share'}
   class:inviting={figure.invitation && player.isUntouched}
+  class:unplayed={player.isUntouched || player.isUnannounced}
   class:mid-story={player.story}
   role="group"
   tabindex="0"

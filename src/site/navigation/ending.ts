@@ -21,8 +21,7 @@ function recordEnd(): void {
 // The classes of a figure follow its frame event.
 onFrameChange(({ figure }) =>
   requestAnimationFrame(() => {
-    if (!document.getElementById(figure)?.matches(':not(.untouched, .inviting, .mid-story)'))
-      return;
+    if (!document.getElementById(figure)?.matches(':not(.unplayed, .mid-story)')) return;
     record(figure);
     recordEnd();
   }),
