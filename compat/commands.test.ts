@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { topics } from '#catalog/topics.ts';
 import manifest from '../package.json' with { type: 'json' };
 import { runCaptured } from '../src/cli/testing/run-captured.ts';
-import { collectFieldTypes, collectResults } from './document.ts';
+import { collectFieldTypes, collectResults, isCompared } from './document.ts';
 import { parseSignature } from './help.ts';
 import { splitArguments } from './invocations.ts';
 import { describeScripts } from './npm-scripts.ts';
@@ -61,7 +61,9 @@ describe.each(RECORDED_RELEASES)('what worked with %s', (commit) => {
   test.each(Object.entries(recorded.runs))('lab %s', async (line, before) => {
     const corrected = CORRECTED.filter(({ lines }) => commit === 'd334b5a' && lines.test(line));
     const excepted = corrected.flatMap(({ fields }) => fields);
-    const results = Object.entries(before.results ?? {}).filter(([f]) => !excepted.includes(f));
+    const results = Object.entries(before.results ?? {}).filter(
+      ([field]) => isCompared(field) && !excepted.includes(field),
+    );
     const now = await invokeOnce(line);
     expect(now.status).toBe(NOW_ACCEPTED.includes(line) ? 0 : before.status);
     expect(now.fields).toMatchObject(before.fields ?? {});

@@ -5,6 +5,8 @@ type Json = null | boolean | number | string | readonly Json[] | { readonly [nam
 /** Fields that are not compared: machine-dependent times and paths, and prose. */
 const UNSTABLE_FIELDS =
   /(^|\.)(csv|seconds|milliseconds|\w+PerSecond|message|reason|title|summary|says|error|link|words)$/;
+/** Prose that c00b88f has recorded: why a move of `paxos play` was refused. */
+const REFUSAL_FIELDS = /^refused\.(rule|reasons)$/;
 /** Longer lists are recorded by their length. */
 const MAX_LIST_LENGTH = 12;
 
@@ -24,9 +26,12 @@ export function collectFieldTypes(document: Json): Readonly<Record<string, strin
   return Object.fromEntries(Array.from(types, ([path, all]) => [path, [...all].sort().join('|')]));
 }
 
+export const isCompared = (path: string): boolean =>
+  !UNSTABLE_FIELDS.test(path) && !REFUSAL_FIELDS.test(path);
+
 /** Flattens the compared values by path. A long or nested list yields its length. */
 export function collectResults(document: Json, path = ''): Readonly<Record<string, Json>> {
-  if (UNSTABLE_FIELDS.test(path)) return {};
+  if (!isCompared(path)) return {};
   if (Array.isArray(document)) {
     const isFlat = document.every((value) => value === null || typeof value !== 'object');
     return isFlat && document.length <= MAX_LIST_LENGTH

@@ -15,17 +15,6 @@ async function open(content: string) {
   return { status, document: stdout && JSON.parse(stdout), error: stderr };
 }
 
-/** Converts a released caption to its present wording. */
-const updateWording = (caption: string): string =>
-  caption
-    .replace('B’s data reaches A. A and B are through,', 'A and B meet,')
-    .replace('is over its target, with the', 'is too full, and has the')
-    .replace(/The turn falls to file (\d+)(.*?)\. It merges/, 'File $1 is next$2. The store merges')
-    .replace(
-      'The compaction is installed: 0 new files in level 2 for 2 input files of levels 1 and 2. Of 3 entries, 3 dropped.',
-      'The merge is done: it has rewritten 1 file of level 1 and 1 of level 2 as 0 new files, and dropped 3 of 3 entries.',
-    );
-
 const readSavedRuns = (commit: RecordedRelease): readonly SavedRun[] =>
   readRecord(commit, 'saved-runs');
 
@@ -46,18 +35,32 @@ const FRAME_OFFSETS: Readonly<Record<string, number>> = {
   'c00b88f hard-and-hard': 104,
 };
 
+/**
+ * Facts for a record that has only a caption. 6948fc4d saved the same runs, apart from those in
+ * `FRAME_OFFSETS`, whose captions say that A and B have a direct path.
+ */
+function findLaterFacts({ scenario, frame }: SavedRun['file']): object {
+  const sameRun = readSavedRuns('6948fc4d').find(
+    ({ file }) => file.scenario === scenario && file.frame === frame,
+  );
+  const directPath = { relayed: false };
+  return (sameRun?.shows as object | undefined) ?? { paths: [directPath, directPath] };
+}
+
 describe.each(RECORDED_RELEASES)('runs that %s has saved', (commit) => {
-  test.each(readSavedRuns(commit))('$file.scenario', async ({ file, caption, shows, end }) => {
+  test.each(readSavedRuns(commit))('$file.scenario', async ({ file, shows, end }) => {
     const { status, document } = await open(JSON.stringify(file));
     const offset = FRAME_OFFSETS[`${commit} ${file.scenario}`] ?? 0;
     expect(status).toBe(0);
     expect(document).toMatchObject({
       scenario: file.scenario,
       frame: (file.frame as number) - offset,
-      ...(caption && { caption: updateWording(caption) }),
+      caption: expect.stringMatching(/\S/),
       end: end - offset,
     });
-    if (shows) expect(await projectFile(document.topic, JSON.stringify(file))).toEqual(shows);
+    const facts = await projectFile(document.topic, JSON.stringify(file));
+    if (shows) expect(facts).toEqual(shows);
+    else expect(facts).toMatchObject(findLaterFacts(file));
     // Some are too long for a link.
     expect(document.address === null).toBe((file.text as string).length > 1500);
   });
