@@ -27,6 +27,12 @@ export function createStageController(player: Player, open: OpenScenario): AnySt
       else if (mode === 'through') player.playTimeLapse(player.last);
       else player.send({ type: 'LAST' });
     },
+    playTo: (frame) => {
+      if (frame > player.index) player.send({ type: 'PLAY_TO', frame, delayFirstStep: true });
+    },
+    get isPlaying() {
+      return player.mode === 'playing';
+    },
     goToFrame: (frame) => player.send({ type: 'GOTO', frame }),
   };
 }
