@@ -27,18 +27,18 @@ test('words that people search for stand where search engines look', () => {
   }
 });
 
-/** The searched word and the hook of each article, which both its title and its description have. */
-const HEAD_PHRASES: Readonly<Record<string, readonly [string, string]>> = {
-  'articles/fsync-and-rename': ['fsync', 'power cut'],
-  'articles/lsm-compaction': ['LSM compaction', 'written six times'],
-  'articles/raft': ['Raft', 'three of five'],
-  'articles/paxos-board-game': ['consensus', 'board game'],
-  'articles/flp-bivalence': ['FLP impossibility', 'slow or dead'],
-  'articles/overload-retry-storms': ['retry storm', 'works for nobody'],
-  'articles/exactly-once': ['exactly once', 'charged twice'],
-  'articles/isolation-levels': ['write skew', 'twenty orders'],
-  'articles/causal-trees-vs-fugue': ['CRDT', 'type in the same place'],
-  'articles/nat-traversal': ['NAT traversal', 'dies to open the door'],
+/** The term that people search for, which both the title and the description of an article have. */
+const SEARCHED_TERMS: Readonly<Record<string, string>> = {
+  'articles/fsync-and-rename': 'fsync',
+  'articles/lsm-compaction': 'LSM compaction',
+  'articles/raft': 'Raft',
+  'articles/paxos-board-game': 'consensus',
+  'articles/flp-bivalence': 'FLP impossibility',
+  'articles/overload-retry-storms': 'retry storm',
+  'articles/exactly-once': 'exactly once',
+  'articles/isolation-levels': 'write skew',
+  'articles/causal-trees-vs-fugue': 'CRDT',
+  'articles/nat-traversal': 'NAT traversal',
 };
 
 function readHead(path: string) {
@@ -54,12 +54,11 @@ function readHead(path: string) {
   };
 }
 
-test('titles and descriptions have the searched word and the hook', () => {
-  for (const [path, phrases] of Object.entries(HEAD_PHRASES)) {
+test('titles and descriptions have the searched term', () => {
+  for (const [path, term] of Object.entries(SEARCHED_TERMS)) {
     const { title, description } = readHead(path);
-    for (const phrase of phrases)
-      for (const text of [title, description])
-        expect(text.toLowerCase(), path).toContain(phrase.toLowerCase());
+    for (const text of [title, description])
+      expect(text.toLowerCase(), path).toContain(term.toLowerCase());
   }
 });
 

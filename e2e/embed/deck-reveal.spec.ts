@@ -3,7 +3,7 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { stepOutOfFigure, stepThroughTalk } from '../support/decks.ts';
-import { extractPageTexts } from '../support/pdf-text.ts';
+import { extractPageTexts, getLastWord } from '../support/pdf-text.ts';
 import { loadRunAt } from '../support/runs.ts';
 import { expect, holdScripts, sharedPageTest as test } from '../support/site.ts';
 
@@ -317,22 +317,24 @@ test('the talk prints with every figure in it', async ({ page }) => {
   await page.emulateMedia({ media: 'print' });
   // The frames that they open at, as the site's own pages draw them.
   const printed = [
-    [2, '1 of 45', 'so that a crash cannot lose it.'],
-    [3, '44 of 125', 'after looking in 4 places.'],
-    [4, '13 of ', 'with 1 of level 1.'],
-    [5, '39 of 199', 'with 8 of level 2.'],
+    [2, 'crash', 1],
+    [3, 'lookups', 44],
+    [4, 'one-compaction', 13],
+    [5, 'uniform', 39],
   ] as const;
-  for (const [slide, number] of printed) {
+  for (const [slide, , frame] of printed) {
     const inside = pages.nth(slide - 1).frameLocator('iframe');
     const picture = inside.locator('.stage svg.picture').filter({ visible: true }).first();
     await expect(picture, `slide ${slide}`).toBeVisible({ timeout: 15_000 });
-    await expect(inside.locator('.caption')).toContainText(number);
+    await expect(inside.locator('.caption')).toContainText(`${frame} of `);
   }
   const pdf = await page.pdf({ preferCSSPageSize: true, printBackground: true });
   const texts = await extractPageTexts(pdf);
   expect(texts).toHaveLength(6);
-  for (const [slide, number, end] of printed) {
-    for (const words of [number, end]) expect(texts[slide - 1]).toContain(words);
+  for (const [slide, scenario, frame] of printed) {
+    const run = await loadRunAt(`/embed/lsm/${scenario}/`);
+    for (const words of [`${frame} of ${run.last}`, getLastWord(run.captionAt(frame))])
+      expect(texts[slide - 1]).toContain(words);
   }
 });
 

@@ -10,8 +10,8 @@ import sirv from 'sirv';
 import { findBrowser } from '../../scripts/browser.mjs';
 import { stepOutOfFigure, stepThroughTalk } from '../support/decks.ts';
 import { readEmbedCode } from '../support/host-page.ts';
-import { extractPageTexts } from '../support/pdf-text.ts';
-import { loadDefaultRun } from '../support/runs.ts';
+import { extractPageTexts, getLastWord } from '../support/pdf-text.ts';
+import { loadDefaultRun, loadRunAt } from '../support/runs.ts';
 import { expect, FigureView, test } from '../support/site.ts';
 
 /** The talk of examples/slides/slidev, built by the real Slidev, from another origin than the site. */
@@ -238,14 +238,18 @@ test('Slidev’s own exporter prints a page for each stop of each figure', async
   expect(frames.join(' ').trim()).toBe('1 3 19 24 32 33 44 58 74 93 13 14 15 16 17 39 65 108 170');
   expect(pages).toHaveLength(21);
   // From the heading to the caption's last words.
-  for (const [count, heading, end] of [
-    ['33 of 45', 'A write is safe long before it is sorted', 'acknowledged.'],
-    ['93 of 125', 'Every flush makes the same read dearer', 'of 62 entries.'],
-    ['17 of 17', 'A merge throws away what nobody can see', 'snapshot can see it.'],
-    ['170 of 199', 'The bill: one file down, eight files rewritten', 'of 105 entries.'],
-  ] as const) {
-    const text = pages.find((page) => page.includes(count));
-    for (const words of [heading, end]) expect(text).toContain(words);
+  const headings = readFileSync(new URL('slides.md', FOLDER), 'utf8').match(/(?<=^## ).*/gm)!;
+  const lastFrames = [
+    ['crash', 33],
+    ['lookups', 93],
+    ['one-compaction', 17],
+    ['uniform', 170],
+  ] as const;
+  for (const [i, [scenario, frame]] of lastFrames.entries()) {
+    const run = await loadRunAt(`/embed/lsm/${scenario}/`);
+    const text = pages.find((page) => page.includes(`${frame} of ${run.last}`));
+    for (const words of [headings[i]!, getLastWord(run.captionAt(frame))])
+      expect(text).toContain(words);
   }
 });
 

@@ -4,7 +4,7 @@ import { createBlogPage, readEmbedCode, serveHostPage } from '../support/host-pa
 import { measureHorizontalOverflow } from '../support/legible.ts';
 import { extractPageTexts } from '../support/pdf-text.ts';
 import { scanQrCode } from '../support/qr-code.ts';
-import { loadRunAt } from '../support/runs.ts';
+import { type ExpectedRun, loadRunAt } from '../support/runs.ts';
 import { expect, FigureView, test } from '../support/site.ts';
 
 /** Questions before the caption (`ask=1`), and the printed sheet. */
@@ -19,6 +19,11 @@ async function openQuestion(page: Page, url: string): Promise<FigureView> {
   await figure.waitUntilReady();
   return figure;
 }
+/** Returns the text and the choices of a scenario's first question. */
+function getQuestion({ scenario, frames, labels }: ExpectedRun) {
+  const { text, at, choices } = Object.values(scenario.questions!)[0]!;
+  return { text, choices: choices(frames[labels[at]!]!) };
+}
 const locateVerdict = (page: Page) => page.locator('.ask [role=status]');
 
 test('a scenario’s question hides the caption, takes a guess, and plays to the answer', async ({
@@ -27,27 +32,30 @@ test('a scenario’s question hides the caption, takes a guess, and plays to the
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.setViewportSize({ width: 390, height: 844 });
   const run = await loadRunAt(LATE);
+  const question = getQuestion(run);
+  const choices = page.locator('.choices button');
   const figure = await openQuestion(page, `${LATE}?ask=1`);
   await figure.expectFrame(run.labels['a-sends']!);
-  await expect(page.getByText('What becomes of B’s?')).toBeVisible();
+  await expect(page.locator('#ask-text')).toHaveText(question.text);
   await expect(figure.caption).toBeHidden();
   await expect(figure.root).not.toContainText(run.scenario.title, { useInnerText: true });
   await expect(page).not.toHaveTitle(new RegExp(run.scenario.title));
   await expect(figure.root.getByRole('button')).toHaveCount(3);
   await expectAccessible(page, 'question');
-  await figure.press(/A hears it/);
+  await choices.first().click();
   await figure.expectMode('playing');
   await expect(figure.caption).toBeHidden();
   // A minute is longer than the 30 seconds for which A's NAT keeps its row.
-  await expect(locateVerdict(page)).toHaveText('Not quite: the answer is b.', { timeout: 15_000 });
-  await expect(page.locator('.ask .right')).toContainText('It dies at A’s NAT');
+  await expect(locateVerdict(page)).toHaveText(/\bb\.$/, { timeout: 15_000 });
+  await expect(page.locator('.ask .right')).toContainText(question.choices[1]!);
+  await expect(choices.first()).toHaveClass(/wrong/);
   await expect(figure.caption).toHaveText(run.captionAt(run.labels['too-late']!));
   await expect(figure.caption).toBeInViewport({ ratio: 0.99 });
   await expectAccessible(page, 'answer');
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await figure.press('Ask again');
   await expect(figure.caption).toBeHidden();
-  await figure.press(/It dies at A’s NAT/);
+  await choices.nth(1).click();
   await expect(locateVerdict(page)).toHaveText('Right.');
 });
 
@@ -74,10 +82,10 @@ test('a speaker’s question stays text, and gets no verdict unless a choice is 
 
 test('an invalid question or link is named, and nothing is asked', async ({ page }) => {
   for (const [search, cause] of [
-    ['f=dies&question=Why&choices=a|b&answer=3', 'not the number of a choice'],
-    ['f=dies&question=Why&reveal=2', 'comes before the question'],
+    ['f=dies&question=Why&choices=a|b&answer=3', 'choice'],
+    ['f=dies&question=Why&reveal=2', 'before'],
     ['f=dies&question=Why&reveal=nowhere', 'nowhere'],
-    ['f=dies&a=damaged', 'could not be followed'],
+    ['f=dies&a=damaged', 'damaged'],
   ]) {
     const figure = await openQuestion(page, `${PATH}?ask=1&${search}`);
     await expect(figure.notice).toContainText(cause!);
@@ -128,8 +136,8 @@ test('a sheet has three questions with codes that open them, and a page of answe
   await last.getByLabel('Your question').fill('Which cure is left?');
   await last.getByLabel(/^Choices/).fill('Wait | hope\n\nSend again');
   await last.getByLabel('The right one').selectOption({ label: 'b: Send again' });
-  await last.getByLabel(/^The answer in your words/).fill('B’s NAT is open now.');
-  await expect(last).toContainText('may give away the answer to question 2');
+  await last.getByLabel(/^The answer/).fill('B’s NAT is open now.');
+  await expect(last).toContainText('question 2');
   // Typed questions survive closing the panel, and reloading.
   await figure.press('Embed');
   await figure.press('Embed');
@@ -152,12 +160,13 @@ test('a sheet has three questions with codes that open them, and a page of answe
   const pages = await extractPageTexts(await page.pdf({ format: 'Letter' }));
   const [sheet, answers] = pages.map((text) => text.replaceAll(/\s+/g, ' '));
   expect(pages).toHaveLength(2);
-  const questions = ['What happens next?', 'What becomes of B’s?', 'Which cure is left?'];
+  const { text, choices } = getQuestion(run);
+  const questions = ['What happens next?', text, 'Which cure is left?'];
   for (const question of questions) expect(sheet).toContain(question);
   for (const secret of [run.scenario.title, ...frames.map(run.captionAt)])
     expect(sheet).not.toContain(secret);
   for (const answer of [
-    'b: It dies at A’s NAT',
+    `b: ${choices[1]}`,
     'b: Send again',
     'is open now',
     run.captionAt(frames[2]!),

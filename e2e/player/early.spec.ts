@@ -18,15 +18,15 @@ async function openWithoutScripts(page: Page, path: string): Promise<() => void>
   return release;
 }
 
-for (const [path, label, text, answer] of [
-  ['/embed/lsm/waits/', 'What your store printed', lsm!, 'level 0'],
-  ['/embed/raft/your-cluster/', 'What etcdctl or an etcd server prints', raft!, '192.0.2.4 leads'],
-  ['/embed/nat/home-and-phone/', 'What a test of the connection printed', nat!, 'hard router'],
-  ['/yours/', 'What your system printed', raft!, '192.0.2.4 leads'],
+for (const [path, text, answer] of [
+  ['/embed/lsm/waits/', lsm!, 'level 0'],
+  ['/embed/raft/your-cluster/', raft!, '192.0.2.4'],
+  ['/embed/nat/home-and-phone/', nat!, 'hard router'],
+  ['/yours/', raft!, '192.0.2.4'],
 ] as const) {
   test(`a text that is typed into ${path} before it runs is answered`, async ({ page }) => {
     const release = await openWithoutScripts(page, path);
-    await page.getByRole('textbox', { name: label }).fill(text);
+    await page.locator('textarea').fill(text);
     release();
     await expect(page.locator('.answer')).toContainText(answer, HYDRATION_TIMEOUT);
   });
@@ -34,7 +34,7 @@ for (const [path, label, text, answer] of [
 
 for (const [path, label] of [
   ['/embed/isolation/yours/', 'Console 1'],
-  ['/embed/flp/own-failover/', 'One machine’s step, as JavaScript'],
+  ['/embed/flp/own-failover/', 'JavaScript'],
 ] as const) {
   test(`what is typed into ${path} before it runs is kept`, async ({ page }) => {
     const release = await openWithoutScripts(page, path);

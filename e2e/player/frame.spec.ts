@@ -3,6 +3,7 @@ import type { AddressInfo } from 'node:net';
 import type { Locator, Page } from '@playwright/test';
 import fc from 'fast-check';
 import { parseCommand } from '#player/embed/messages.ts';
+import { mentions } from '../support/facts.ts';
 import { type ExpectedRun, loadDefaultRun } from '../support/runs.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 
@@ -226,7 +227,7 @@ test('with steps=1 a clicker steps the figure, which reports its ends; Escape re
   expect(await keys()).toEqual([]);
   // The key help explains how to leave the iframe.
   await page.keyboard.press('?');
-  await expect(host.figure.getByText('Esc gives them back to the page around it')).toBeVisible();
+  await expect(host.figure.locator('dl:has(kbd) + p')).toHaveText(mentions('Esc'));
   await page.keyboard.press('?');
   await page.keyboard.press('Escape');
   await page.keyboard.press('b');

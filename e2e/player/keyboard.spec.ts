@@ -30,9 +30,10 @@ test('with the keyboard alone: reach the figure, step, jump, play, read the keys
   await page.keyboard.press('Space');
   await figure.expectMode('paused');
   await page.keyboard.press('?');
-  await expect(figure.root.getByText('The keys work while the figure has focus')).toBeVisible();
+  const help = figure.root.locator('dl:has(kbd)');
+  await expect(help).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(figure.root.getByText('The keys work while the figure has focus')).toHaveCount(0);
+  await expect(help).toHaveCount(0);
   await expect(figure.root).toBeFocused();
 
   // Every control can be reached, in an order that follows the page.

@@ -1,5 +1,6 @@
 import { encodeRun } from '#core/link.ts';
 import { thoroughOnly } from '#core/testing/thorough.ts';
+import { mentions } from '../support/facts.ts';
 import { articles, loadDefaultRun } from '../support/runs.ts';
 import { expect, FigureView, test } from '../support/site.ts';
 
@@ -79,11 +80,11 @@ test('a link by label opens the frame of that name', async ({ page }) => {
 test('a bad link shows its reason as text, until the next step', async ({ page }) => {
   const run = await loadDefaultRun();
   const figure = await FigureView.open(page, `${run.path}?v=1&f=${run.last + 1}`);
-  await expect(figure.notice).toHaveText(/the run ends at frame/);
+  await expect(figure.notice).toHaveText(mentions(run.last));
   await figure.expectFrame(run.last);
   for (const [search, reason] of [
-    ['v=9&f=3', /could not be followed.*version 9/],
-    ['f=%3Cimg src=x onerror=alert(1)%3E', /could not be followed.*no frame is called “<img/],
+    ['v=9&f=3', /version 9/],
+    ['f=%3Cimg src=x onerror=alert(1)%3E', /“<img/],
   ] as const) {
     await FigureView.open(page, `${run.path}?${search}`);
     await expect(figure.notice, search).toHaveText(reason);

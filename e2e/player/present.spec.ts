@@ -13,7 +13,7 @@ test('an article is presented sentence by sentence, each with its frame', async 
       page: (link as HTMLAnchorElement).pathname,
     })),
   );
-  const talk = page.getByRole('dialog', { name: 'The article as a talk' });
+  const talk = page.getByRole('dialog', { name: /talk/ });
   await page.getByRole('button', { name: 'Present' }).click();
   const figure = talk.frameLocator('iframe').locator('section.figure');
   for (const [i, { words, paragraph, page: own }] of sentences.slice(0, 6).entries()) {
@@ -50,7 +50,7 @@ test('a phone follows the talk from sentence to sentence, and can play by itself
 }) => {
   await page.goto('/articles/nat-traversal/');
   await page.getByRole('button', { name: 'Present' }).click();
-  const talk = page.getByRole('dialog', { name: 'The article as a talk' });
+  const talk = page.getByRole('dialog', { name: /talk/ });
   await talk.getByRole('button', { name: 'Code' }).click();
   const address = new URL(await scanQrCode(talk.getByRole('img', { name: /code for/ })));
   expect(address.pathname).toBe('/follow/');

@@ -58,7 +58,7 @@ test('an exported run is dropped on another scenario of its figure, or chosen th
   await expect(again.caption, 'the run stays').toHaveText(caption!);
   // A figure without a file input treats any file as a run.
   await drop(again.picture, 'notes.txt', 'Milk');
-  await expect(again.notice).toContainText('The file is no exported run');
+  await expect(again.notice).toContainText('Export run as JSON');
 });
 
 test('a figure that reads files goes on to, and names the page for a run of another one', async ({

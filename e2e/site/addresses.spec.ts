@@ -129,8 +129,8 @@ test('a link to an unknown run shows a notice, and opens no other run', async ({
   ] as const;
   for (const [link, name] of unknown) {
     await page.goto(link);
-    const notice = page.getByRole('alert').filter({ hasText: 'This link could not be followed' });
-    await expect(notice).toContainText(`“${name}”`);
+    const notice = page.getByRole('alert').filter({ hasText: `“${name}”` });
+    await expect(notice).toBeVisible();
     await expect(page.locator('.figure[data-frame="5"][data-ready]')).toHaveCount(0);
   }
 });

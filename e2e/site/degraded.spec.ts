@@ -82,7 +82,7 @@ for (const [name, start] of Object.entries(browserLaunchers)) {
       failingPaths = /Waits/;
       const failed = await browser.evaluate(analyzeText, lsm!.sample);
       expect(failed.shown).toBeNull();
-      expect(failed.alert).toContain('could not be loaded, so nothing was judged');
+      expect(failed.alert).toMatch(/\bload/);
       failingPaths = null;
       // Firefox fetches a script that failed only for a page that is loaded again.
       if (name === 'Firefox')

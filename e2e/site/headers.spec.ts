@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { topics } from '#catalog/topics.ts';
 import { sampleCases } from '#core/testing/thorough.ts';
@@ -194,6 +194,6 @@ test('what is not there is served with the policy too, and _headers is not serve
     const answer = await request.get(path);
     expect(answer.status(), path).toBe(404);
     expect(answer.headers()['content-security-policy']).toContain("default-src 'self'");
-    expect(await answer.text()).toContain('There is no page at this address');
+    expect(await answer.text()).toBe(readFileSync('dist/404.html', 'utf8'));
   }
 });

@@ -69,7 +69,7 @@ test('a link carries the place to another browser, which can forget it', async (
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('/start/#plug=end');
   await page.goto('/start/#isolation=end&once=opening');
-  await expect(currentStop(page)).toContainText('No answer is not a no.');
+  await expect(currentStop(page).locator('a').first()).toHaveAttribute('href', /exactly-once/);
   await page.getByRole('button', { name: /^Copy a link/ }).click();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(
     /\/start\/#plug=end&isolation=end&once=opening$/,

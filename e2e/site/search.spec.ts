@@ -18,12 +18,14 @@ test('results are definition, article, piece, and at most four figures', async (
 
 test('a misspelt, a partly matched and an unknown query are told apart', async ({ page }) => {
   await page.goto('/search/?q=split+brian');
-  await expect(page.getByText('The nearest is split brain.')).toBeVisible();
+  await expect(page.locator('.note b')).toHaveText('split brain');
   await expect(page.getByRole('link', { name: 'Who may lead?' })).toBeVisible();
   await page.getByRole('searchbox').fill('our zebra was charged twice');
-  await expect(page.getByText(/^A partial match.*“zebra”/)).toBeVisible();
+  await expect(page.locator('.note')).toContainText('“zebra”');
+  await expect(page.locator('.results a').first()).toBeVisible();
   await page.getByRole('searchbox').fill('xyzzyx');
-  await expect(page.getByText('Nothing here says “xyzzyx”')).toBeVisible();
+  await expect(page.getByText('“xyzzyx”')).toBeVisible();
+  await expect(page.locator('.results a')).toHaveCount(0);
 });
 
 isolatedTest('a sentence on /yours/ gets pages, and is in no request', async ({ page }) => {
@@ -36,11 +38,12 @@ isolatedTest('a sentence on /yours/ gets pages, and is in no request', async ({ 
   // The grammar of Raft's moves matches the second text, and must not judge it.
   for (const text of ['our writes were lost after a failover', 'leader election']) {
     await field.fill(text);
-    await expect(matches).toContainText('For a verdict on your own case', { timeout: 15_000 });
+    await expect(matches).toBeVisible({ timeout: 15_000 });
+    await expect(page.locator('[data-shown]')).toHaveCount(0);
     await expect(matches.getByRole('link').first()).toHaveAttribute('href', '/articles/raft/');
   }
   await field.fill('a customer was charged twice');
-  await expect(page.getByText('Read as A handler, 1 line', { exact: true })).toBeVisible();
+  await expect(page.locator('[data-shown]')).toHaveCount(1);
   await expect(matches.getByRole('link').first()).toHaveAttribute('href', /exactly-once/);
   expect([...urls, page.url()].join()).not.toMatch(/failover|election|customer/);
 });

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../support/axe.ts';
+import { mentions } from '../support/facts.ts';
 import { expect, test } from '../support/site.ts';
 
 /** Noon of a day of December 2026, whose 21st is a Monday. */
@@ -58,9 +59,12 @@ test('Friday: a win fits a small phone, fills the holes, and its link opens the 
   await expectAccessible(page, 'a won day');
   await button(page, 'Copy the line').click();
   const link = new URL('/today/?day=2026-12-25', page.url()).href;
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
-    `Lockstep, 25 December: Could it be?\nRight at once ■\n${link}`,
-  );
+  const copied = await page.evaluate(() => navigator.clipboard.readText());
+  expect(copied.split('\n')).toEqual([
+    expect.stringContaining('25 December'),
+    expect.stringMatching(/ ■$/),
+    link,
+  ]);
   await expect(hole(page)).toHaveAccessibleName(/played/);
   await page.goto('/about/');
   await expect(hole(page)).toHaveAccessibleName(/played/);
@@ -117,10 +121,10 @@ test('Thursday: tries outlast a reload, and a stop is improved to par', async ({
   await expect(line(page)).toHaveCount(0);
   await open(page);
   await stop(15);
-  await expect(line(page)).toContainText('1.5 s, par 0.9 s, at the second try □■');
+  await expect(line(page)).toHaveText(mentions('1.5 s', '0.9 s', '□■'));
   await button(page, 'Try again').click();
   await stop(9);
-  await expect(line(page)).toContainText('0.9 s, par, at the third try □■■');
+  await expect(line(page)).toHaveText(mentions('0.9 s', '□■■'));
   await expectAccessible(page, 'the stops');
 });
 
@@ -153,7 +157,7 @@ for (const [timezoneId, title, date] of [
 test('years after the build, past days open and future ones do not', async ({ page }) => {
   await page.clock.setFixedTime('2035-01-01T12:00Z');
   await open(page, '/today/?day=2035-01-02');
-  await expect(page.getByText('2035-01-02 has not begun where you are.')).toBeVisible();
+  await expect(page.getByText(/^2035-01-02 /)).toBeVisible();
   await expect(heading(page)).toContainText('Monday, 1 January');
   await expect(week(page).getByRole('link')).toHaveText([/Mon 1/, /The week before/]);
   await page.getByRole('link', { name: 'Yesterday' }).click();

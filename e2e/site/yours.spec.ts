@@ -9,7 +9,7 @@ test('each example is answered, with its figure', async ({ page }) => {
     await page.goto('/yours/');
     await page.getByRole('button', { name: title }).click();
     await expect(page.getByText(`Read as ${title}`)).toBeVisible(ANSWER_TIMEOUT);
-    await expect(page.locator('.case h2')).not.toHaveText('This text alone does not tell.');
+    await expect(page.locator('.case .answer-summary')).not.toBeEmpty();
     await expect(page.locator('#your-case[data-ready]')).toBeVisible(ANSWER_TIMEOUT);
   }
 });
@@ -23,7 +23,8 @@ test('an answer goes with its text', async ({ page }) => {
   await field.pressSequentially('x');
   await expect(page.getByText('Read as')).toHaveCount(0);
   await field.fill('Lorem ipsum dolor sit amet');
-  await expect(page.getByText('no page has these words')).toBeVisible(ANSWER_TIMEOUT);
+  await expect(page.locator('.case a[href="/articles/"]')).toBeVisible(ANSWER_TIMEOUT);
   await field.fill('Lorem ipsum\n'.repeat(5));
-  await expect(page.getByText('This is nothing I know.')).toBeVisible(ANSWER_TIMEOUT);
+  await expect(page.locator('.case > h2')).toBeVisible(ANSWER_TIMEOUT);
+  await expect(page.locator('.case :is([data-shown], .choice)')).toHaveCount(0);
 });

@@ -5,3 +5,6 @@ export async function extractPageTexts(bytes: Uint8Array): Promise<readonly stri
   const { text } = await extractText(await getDocumentProxy(new Uint8Array(bytes)));
   return text.map((page) => page.replaceAll(/\s+/g, ' '));
 }
+
+/** The last word of a text, whose presence on a page shows that the text is not cut off. */
+export const getLastWord = (text: string): string => text.split(/\s/).at(-1)!;

@@ -1,4 +1,5 @@
 import { expectAccessible } from '../../support/axe.ts';
+import { expectShown, mentions } from '../../support/facts.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 
 const field = (figure: FigureView, name: string) => figure.root.getByRole('textbox', { name });
@@ -17,7 +18,7 @@ test('nothing answers before the guess, and then all five do', async ({ page }) 
   await expect(figure.picture).toContainText('You wanted');
   for (const library of ['Loro', 'Diamond Types', 'a Yjs text', 'a Yjs list', 'Automerge'])
     await expect(figure.picture).toContainText(library);
-  await expect(figure.caption).toContainText('Ben never saw it');
+  await expectShown(figure, { state: { phase: 'verdict', blame: 'nobody' } });
   // The link includes the guess.
   const reopened = await FigureView.open(page, await getShareLink(figure));
   await expect(reopened.picture).toContainText('hello beautiful world');
@@ -29,17 +30,15 @@ test('a custom case is merged, reinterpreted, and stored in a link', async ({ pa
   for (const name of ['Both had', 'Ada made it', 'Ben made it'])
     await field(figure, name).fill('tea');
   await figure.press('Merge them');
-  await expect(figure.root.getByRole('alert')).toContainText('Neither Ada nor Ben has changed');
+  await expect(figure.root.getByRole('alert')).toHaveText(mentions('Ada', 'Ben'));
   await field(figure, 'Ada made it').fill('x'.repeat(3001));
   await figure.press('Merge them');
-  await expect(figure.root.getByRole('alert')).toContainText(
-    '3,001 letters, and the limit is 3,000',
-  );
+  await expect(figure.root.getByRole('alert')).toHaveText(mentions('3,001', '3,000'));
   await expect(field(figure, 'Ada made it')).toHaveValue('x'.repeat(3001));
   await field(figure, 'Ada made it').fill('ten');
   await field(figure, 'Ben made it').fill('the');
   await figure.press('Merge them');
-  await expect(figure.caption).toContainText('“then”');
+  await expect(figure.caption).toHaveText(mentions('then'));
   await figure.root.getByLabel('How it was typed').selectOption('Whole words were retyped');
   await expect(figure.root.locator('.results p')).toHaveText(['tenthe', 'theten']);
   const reopened = await FigureView.open(page, await getShareLink(figure));
@@ -56,7 +55,8 @@ test('several lines get a verdict, which goes when a text is edited', async ({ p
   );
   await field(figure, 'You wanted').fill(ada + ben);
   await figure.press('Merge them');
-  await expect(figure.caption).toContainText('You get what you wanted from all but Automerge');
+  await expectShown(figure, { state: { phase: 'verdict', blame: 'algorithm' } });
+  await expect(figure.caption).toHaveText(mentions('Automerge'));
   await expect(figure.root.getByLabel('How it was typed')).toHaveValue('lines');
   await expectAccessible(page, 'a custom merge');
   await figure.press('Edit the texts');
@@ -69,7 +69,8 @@ test('several lines get a verdict, which goes when a text is edited', async ({ p
 
 test('a link with a case that cannot be merged is refused', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/crdt/own-complaint/?f=1&a=q1YqVrIy');
-  await expect(figure.root.getByRole('alert')).toContainText('This link could not be followed');
+  await expect(figure.root.getByRole('alert')).toBeVisible();
+  await figure.expectFrame(0);
   await expect(field(figure, 'Both had')).toBeVisible();
 });
 

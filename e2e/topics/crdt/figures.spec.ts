@@ -2,6 +2,7 @@ import { gzipSync } from 'node:zlib';
 import type { Locator, Page } from '@playwright/test';
 import { encodeRun } from '#core/link.ts';
 import { PRESETS, type PresetAlgorithm } from '#topics/crdt/engine/testing/presets.ts';
+import { expectShown, including, mentions } from '../../support/facts.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 import { goToEnd, locateAlert, pressControl } from '../paxos/support.ts';
 
@@ -244,9 +245,9 @@ test('swapped ids swap what ties decide, and the table has every order', async (
 test('each step of a merge has a caption, and is marked in the list', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/crdt/merge-fugue/offline/');
   await figure.press('Step');
-  await expect(figure.caption).toHaveText('Ben’s “m” reaches Ada. The left origin is the start.');
+  await expectShown(figure, { events: including({ kind: 'arrive', from: 1, to: 0, value: 'm' }) });
   for (let i = 0; i < 3; i += 1) await figure.press('Step');
-  await expect(figure.caption).toContainText('Id B > A: “m” goes behind “a”');
+  await expectShown(figure, { state: { merging: { value: 'm', beat: 3 } } });
   await expect(figure.root.locator('.steps')).toContainText('Compare with sibling 1');
 });
 
@@ -270,7 +271,7 @@ test('the tree of another algorithm is shown in place of the second', async ({ p
 
 test('the opening ends with one list below both faces', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/crdt/tunnel/merged/');
-  await expect(figure.caption).toContainText('Ada and Ben have the same text');
+  await expectShown(figure, { state: { online: [true, true], queue: [] } });
   await expect(figure.picture.getByText('apples', { exact: true })).toHaveCount(1);
   const list = (await figure.picture.locator('.paper').boundingBox())!;
   for (const phone of [0, 1]) {
@@ -319,7 +320,7 @@ test.describe('a recording', () => {
     await field.focus();
     await page.keyboard.press('ControlOrMeta+End');
     await page.keyboard.type('!');
-    await expect(figure.caption).toContainText('You type “!” at 5, in a text of 6 letters');
+    await expect(figure.caption).toHaveText(mentions('“!”', 5, 6));
     await page.keyboard.press('Escape');
     await page.keyboard.press('ArrowLeft');
     await expect(field).toHaveValue('hello');
@@ -364,7 +365,7 @@ test.describe('what a reader writes in both texts', () => {
     await figure.root.getByRole('textbox', { name: 'Ben' }).fill('the');
     await figure.press('Merge these');
     await goToEnd(figure);
-    await expect(figure.caption).toContainText('Both have “iced the”');
+    await expect(figure.caption).toHaveText(mentions('“iced the”'));
   });
 
   test('travels with a link, and a past that cannot have been is refused', async ({ page }) => {
@@ -374,8 +375,8 @@ test.describe('what a reader writes in both texts', () => {
       return `/embed/crdt/one-tea/?v=1&f=0&a=${run}`;
     };
     const figure = await FigureView.open(page, link(0));
-    await expect(figure.caption).toContainText('both have “jam”');
+    await expect(figure.caption).toHaveText(mentions('“jam”'));
     const refused = await FigureView.open(page, link(5));
-    await expect(refused.notice).toContainText('ada’s text has 0 letters');
+    await expect(refused.notice).toHaveText(mentions('ada', 0));
   });
 });

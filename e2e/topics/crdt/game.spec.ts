@@ -1,5 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../../support/axe.ts';
+import { mentions } from '../../support/facts.ts';
+import { expectOutcome, expectWonIn, locateResult } from '../../support/game.ts';
 import { expect, test } from '../../support/site.ts';
 
 const GAME = '/play/crdt/make-the-shuffle/';
@@ -29,10 +31,11 @@ test.describe('on a phone', () => {
     for (const name of BACKWARDS.toReversed()) await button(page, name).tap();
     await expect(board).toBeInViewport({ ratio: 1 });
     await button(page, 'Merge them').tap();
-    await expect(board).toContainText('You have lost. It reads “finred”');
+    await expectOutcome(page, 'lost');
+    await expect(board).toHaveText(mentions('“finred”'));
     await button(page, 'Try again').tap();
     for (const name of [...BACKWARDS, 'Merge them']) await button(page, name).tap();
-    await expect(board).toContainText('Made a friend in 6 moves');
+    await expectWonIn(page, 6);
     await expect(board).toBeInViewport({ ratio: 1 });
     expect(await page.evaluate(() => scrollY)).toBe(0);
   });
@@ -52,11 +55,11 @@ test('the keyboard alone wins on one screen, and the result’s link replays it'
     await page.keyboard.press('Enter');
   }
   await expect(board).toBeFocused();
-  await expect(board).toContainText('Fugue got the same keys, and reads “redfin”');
+  await expect(board).toHaveText(mentions('Fugue', '“redfin”'));
   await expect(board).toBeInViewport({ ratio: 1 });
 
-  const result = await page.getByLabel('Your result, to send on').inputValue();
-  expect(result).toContain('in 6 moves, par 6\n🟪🔵🟪🔵🟪🔵\n');
+  const result = await locateResult(page).inputValue();
+  expect(result).toContain('par 6\n🟪🔵🟪🔵🟪🔵\n');
   await open(page, result.split('\n').at(-1)!);
   await button(page, 'Watch it').click();
   await expect(async () => {

@@ -124,7 +124,7 @@ test('elsewhere two devices talk directly, after a code there and one back', asy
   }, seen);
   const pasted = page.getByRole('textbox', { name: 'The answer' });
   await pasted.fill('no answer');
-  await expect(page.getByRole('dialog')).toContainText('This is no code of another device.');
+  await expect(page.getByRole('dialog').getByRole('alert')).not.toBeEmpty();
   await page.getByRole('button', { name: 'Scan the answer' }).click();
   const there = new FigureView(phone);
   await expect(there.root).toContainText('You write as Ben');

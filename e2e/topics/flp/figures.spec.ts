@@ -1,4 +1,5 @@
 import type { Locator } from '@playwright/test';
+import { expectShown, mentions } from '../../support/facts.ts';
 import { expect, FigureView, hydrateAll, sharedPageTest as test } from '../../support/site.ts';
 import { getShareLink, locateAlert, locateControl, pressControl } from '../paxos/support.ts';
 
@@ -15,11 +16,11 @@ test.describe('the scheduler', () => {
   test('steps by a press: along the run, and off it onto a branch', async ({ page }) => {
     const figure = await FigureView.open(page, CRITICAL);
     await figure.expectFrame(3);
-    await chip(figure, /^\(p0, V1\) vote arrives then only 1 can be decided/).click();
+    await chip(figure, /^\(p0, V1\).*\b1\b/).click();
     await figure.expectFrame(4);
     await expect(figure.tabs).toHaveCount(0);
     await figure.press('Back');
-    await chip(figure, /^\(p0, ∅\) times out then only 0 can be decided/).click();
+    await chip(figure, /^\(p0, ∅\).*\b0\b/).click();
     await figure.expectFrame(4);
     await expect(figure.tabs).toHaveCount(2);
     await expect(figure.caption).toContainText('0');
@@ -49,7 +50,7 @@ test.describe('the scheduler', () => {
     const figure = await FigureView.open(page, CRITICAL);
     await pressControl(figure, 'stop-0');
     await figure.expectFrame(4);
-    await expect(figure.caption).toContainText('nobody is told');
+    await expectShown(figure, { state: { stopped: [true, false, false] } });
     await expect(figure.root.locator('[data-name^="stop-"]')).toHaveCount(0);
     // The one event that could have settled it is gone.
     await expect(chip(figure, /^\(p0/)).toHaveCount(0);
@@ -91,11 +92,11 @@ test.describe('the game', () => {
   }) => {
     const figure = await FigureView.open(page, `${GAME}?f=begun`);
     for (let frame = 4; frame <= 9; frame += 1) {
-      await expect(figure.root).not.toContainText('A fair loop');
+      await expect(figure.root).not.toContainText('fair loop');
       await figure.press('Step');
       await figure.expectFrame(frame);
     }
-    await expect(figure.picture).toContainText('A fair loop: nobody ever decides');
+    await expect(figure.picture).toContainText('fair loop');
     await expect(figure.root).toContainText('6 steps');
 
     await pressControl(figure, 'stage');
@@ -111,17 +112,17 @@ test.describe('the game', () => {
     const figure = await FigureView.open(page, '/embed/flp/last-vote/one-missing/');
     await expect(figure.root).not.toContainText('can be decided');
     await figure.press('Step');
-    await expect(figure.root).toContainText('The step that settled it was p0’s');
-    await expect(figure.root).toContainText('(p0, V1) vote arrives');
+    await expect(figure.root.locator('.settled h3')).toHaveText(mentions('p0'));
+    await expect(figure.root.locator('.settled')).toContainText('(p0, V1)');
     await pressControl(figure, 'stop-before');
-    await expect(figure.root).toContainText('All wait for p0.');
+    await expectShown(figure, { state: { stopped: [true, false, false] } });
     await expect(figure.tabs).toHaveCount(2);
   });
 
   test('reveals the valency only on request, and counts the requests', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/flp/last-vote/one-missing/');
     await pressControl(figure, 'hint');
-    await expect(figure.root).toContainText('Here 0 and 1 can both be decided. One hint so far.');
+    await expect(figure.root.locator('p.hint')).toHaveText(mentions(0, 1));
   });
 
   test('lets the adversary play for as long as one likes, and it stays open', async ({ page }) => {

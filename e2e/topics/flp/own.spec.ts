@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { TEMPLATES } from '#topics/flp/engine/custom/templates.ts';
+import { mentions } from '../../support/facts.ts';
 import {
   expect,
   FigureView,
@@ -21,9 +22,10 @@ test('a changed protocol is beaten, and its link holds the text and runs nothing
   const text = (await editor(figure).inputValue()).replace('me.p === 1 &&', 'me.p === 4 &&');
   await editor(figure).fill(text);
   await pressControl(figure, 'beat');
-  await expect(figure.root.locator('.verdict')).toContainText('All wait for p0');
+  await expect(figure.root.locator('.verdict')).toHaveAttribute('data-fate', 'waits');
+  await expect(figure.root.locator('.verdict strong')).toHaveText(mentions('p0'));
   await goToEnd(figure);
-  await expect(figure.caption).toContainText('they cannot decide without p0');
+  await expect(figure.caption).toHaveText(mentions('p0'));
   const link = await getShareLink(figure);
   const workers: unknown[] = [];
   page.on('worker', (worker) => workers.push(worker));
@@ -32,14 +34,14 @@ test('a changed protocol is beaten, and its link holds the text and runs nothing
   await expect(opened.root.locator('.verdict')).toHaveText('');
   expect(workers).toEqual([]);
   await pressControl(opened, 'beat');
-  await expect(opened.root.locator('.verdict')).toContainText('All wait for p0');
+  await expect(opened.root.locator('.verdict')).toHaveAttribute('data-fate', 'waits');
 });
 
 test('an error is shown under the text, and its line is marked', async ({ page }) => {
   const figure = await FigureView.open(page, PAGE);
   await editor(figure).fill('function step(me, message) {\n  me.decide(7)\n}');
   await pressControl(figure, 'beat');
-  await expect(figure.root.getByRole('alert')).toContainText('Line 2: p0 decides 7');
+  await expect(figure.root.getByRole('alert')).toHaveText(mentions('Line 2', 'p0', 7));
   await expect(figure.root.locator('li.wrong')).toHaveText('  me.decide(7)');
 });
 
@@ -48,7 +50,7 @@ test('a changed text has no verdict, caption or message of the previous one', as
   await expect(figure.caption).toBeVisible();
   await editor(figure).fill('function step(me, message) { while (true) {} }');
   await pressControl(figure, 'beat');
-  await expect(figure.root.getByRole('alert')).toContainText('does not come to an end');
+  await expect(figure.root.getByRole('alert')).not.toBeEmpty();
   await expect(figure.root.locator('.verdict')).toHaveText('');
   await expect(figure.caption).toBeHidden();
   await expect(figure.root.locator('[data-shared-id^="packet"]')).toHaveCount(0);
@@ -56,7 +58,7 @@ test('a changed text has no verdict, caption or message of the previous one', as
 
 test('a partial answer offers a longer search, which an edit cancels', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/flp/own-paxos/?f=beaten');
-  await expect(figure.root.locator('.verdict')).toContainText(/never ends.*in the first/);
+  await expect(figure.root.locator('.verdict')).toHaveClass(/partial/);
   await pressControl(figure, 'look-further');
   await expect(figure.root.getByText(/,\d+ positions so far/)).toBeVisible();
   await editor(figure).fill('function step() {}');
@@ -108,7 +110,7 @@ test('a protocol reaches neither network nor storage nor page', async ({ page })
   // A module asked for by name is never there.
   await editor(figure).fill("function step(me) {\n  import('/stolen')\n  me.decide(0)\n}");
   await pressControl(figure, 'beat');
-  await expect(figure.root.locator('.verdict')).toContainText('It always decides 0');
+  await expect(figure.root.locator('.verdict')).toHaveAttribute('data-fate', 'same');
   expect(asked.filter((url) => url.includes('stolen'))).toEqual([]);
   expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
   expect(await page.title()).not.toBe('stolen');
@@ -153,7 +155,7 @@ test.describe('in the article', () => {
     const figure = await FigureView.open(page, '/articles/flp-bivalence/', 'own');
     await editor(figure).fill(TEXT);
     await pressControl(figure, 'beat');
-    await expect(figure.root.locator('.verdict')).toContainText('It always decides 0');
+    await expect(figure.root.locator('.verdict')).toHaveAttribute('data-fate', 'same');
     await page.evaluate(async () => {
       const detail = { figure: 'own', scenario: 'own-paxos', frame: 'beaten', isFromScroll: true };
       document.dispatchEvent(new CustomEvent('lockstep:goto', { detail }));

@@ -1,4 +1,7 @@
+import { expectShown, including, mentions } from '../../support/facts.ts';
+import { expectWonIn } from '../../support/game.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
+import { expectAnomalies } from './support.ts';
 
 /** Interaction with the isolation figures: opening and changing schedules, and breaking a rule. */
 
@@ -8,11 +11,10 @@ test('a tile opens its order, and one press brings all tiles back', async ({ pag
   const figure = await FigureView.open(page, TRIED);
   await figure.press('Watch one go wrong');
   await figure.expectFrame(21);
-  await expect(figure.caption).toHaveText(
-    'One order, line by line: Ann, Ann, Bob, Bob, Bob, and Ann.',
-  );
+  await expectShown(figure, { state: { replay: { order: '112221' } } });
   await figure.root.press('End');
-  await expect(figure.caption).toContainText('In the end nobody is on call');
+  const commit = { kind: 'committed', txn: 0, keys: ['ann'] };
+  await expectShown(figure, { events: [{ events: including(commit) }] });
   await figure.press('All orders');
   await figure.expectFrame(20);
   await expect(figure.button('Watch one go wrong')).toBeEnabled();
@@ -40,11 +42,13 @@ test('pressing a console out of turn switches to another schedule', async ({ pag
   await expect(tile('111222')).toHaveAttribute('aria-pressed', 'true');
   await figure.press('Step');
   await figure.press('Bob sends “who is on call?”');
-  await expect(figure.caption).toHaveText('Bob sees both on call.');
+  await expectShown(figure, { events: [{ events: including({ kind: 'read', txn: 1 }) }] });
   await expect(tile('121122')).toHaveAttribute('aria-pressed', 'true');
   await figure.press('Bob sends “if two: I leave”');
   await figure.press('Ann sends “if two: I leave”');
-  await expect(figure.caption).toHaveText('Ann leaves. She does not see that Bob has left.');
+  await expectShown(figure, {
+    events: [{ events: including({ kind: 'wrote', txn: 0, key: 'ann' }) }],
+  });
   // The main line, the order, and the reader's own.
   await expect(figure.tabs).toHaveCount(3);
 });
@@ -65,18 +69,18 @@ test('a game counts how often the console changes', async ({ page }) => {
   for (const txn of [0, 1, 1, 1, 0, 0]) {
     await page.locator(`.wide [data-name=enter-${txn}]`).click();
   }
-  const board = page.getByRole('region', { name: 'The board' });
-  await expect(board).toContainText('Nobody on call in 2 moves');
-  await expect(board).toContainText('That is par');
+  await expectWonIn(page, 2);
+  await expect(page.getByText('2 moves, par 2')).toBeVisible();
 });
 
 test('overlapping bookings are mended by an exclusion constraint, shown without a cut line', async ({
   page,
 }) => {
   const figure = await FigureView.open(page, '/embed/isolation/bookings-overlap/tried/');
-  await expect(figure.caption).toContainText('In 18 of 20 orders both have the room');
+  await expectAnomalies(figure, 18);
   await figure.press(/^A constraint against overlaps/);
-  await expect(figure.caption).toContainText('None goes wrong. In 18 orders');
+  await expectAnomalies(figure, 0);
+  await expect(figure.caption).toHaveText(mentions(18));
   const editor = figure.root.locator('.editor').first();
   await expect(editor).toContainText('add exclude using gist');
   expect(await editor.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
@@ -87,7 +91,7 @@ test('overlapping bookings are mended by an exclusion constraint, shown without 
 
 test('the cards show an anomalous order beside the summary', async ({ page }) => {
   const figure = await FigureView.open(page, TRIED);
-  await expect(figure.caption).toContainText('nobody is on call');
+  await expectAnomalies(figure, 18);
   await expect(figure.root.locator('.wide .console .small')).toHaveText(['has left', 'has left']);
 });
 
@@ -95,9 +99,11 @@ test('the level bar shows the level, and changes it without the panel', async ({
   const figure = await FigureView.open(page, '/embed/isolation/doctors-levels/serializable/');
   const bar = figure.root.locator('.level-bar');
   await expect(bar.getByRole('button', { pressed: true })).toHaveText('Serializable');
-  await expect(figure.caption).toContainText('None goes wrong. In 18 orders');
+  await expectAnomalies(figure, 0);
+  await expect(figure.caption).toHaveText(mentions(18));
   await bar.getByRole('button', { name: 'Repeatable read' }).click();
-  await expect(figure.caption).toContainText('repeatable read. In 18 of 20 orders nobody');
+  await expectAnomalies(figure, 18);
+  await expect(figure.caption).toHaveText(mentions('repeatable read', 18, 20));
 });
 
 test('the editors show all of their SQL, on a phone too', async ({ page }) => {

@@ -1,6 +1,9 @@
 import type { Locator } from '@playwright/test';
+import { expectShown, including, mentions } from '../../support/facts.ts';
+import { expectWonIn, locateResult } from '../../support/game.ts';
 import { expect, FigureView, test } from '../../support/site.ts';
 import { getShareLink } from '../paxos/support.ts';
+import { expectAnomalies } from './support.ts';
 
 /** A reader's own transactions: pasted, answered, mended and sent on. */
 
@@ -24,18 +27,16 @@ test('pasted SQL is answered at once, and what mends it is written into it', asy
   const fetched: string[] = [];
   page.on('response', (response) => fetched.push(response.url()));
   const figure = await FigureView.open(page, PAGE);
-  await expect(figure.caption).toContainText('In 18 of 20 orders the slot is booked twice.');
+  await expectAnomalies(figure, 18);
   const before = fetched.length;
   await paste(consoleOf(figure, 1), WALLET);
   // One pasted transaction fills both consoles.
   await expect(consoleOf(figure, 2)).toHaveValue(WALLET);
-  await expect(figure.caption).toContainText(
-    'In 18 of 20 timings, balance of wallet 1 goes from 100 to −100',
-  );
+  await expect(figure.caption).toHaveText(mentions(18, 20, 'balance', 100, '−100'));
   // The parser of SQL does not come with the page.
   expect(fetched.slice(before).join(' ')).toMatch(/\.js/);
   await cure(figure, 'One statement').click();
-  await expect(figure.caption).toContainText('None goes wrong.');
+  await expectAnomalies(figure, 0);
   await expect(consoleOf(figure, 1)).toHaveValue(
     /user_id = :user_id and balance >= 100;\nCOMMIT;$/,
   );
@@ -55,9 +56,9 @@ test('a changed line is answered', async ({ page }) => {
   const change = async (from: string, to: string) =>
     field.fill((await field.inputValue()).replace(from, to));
   await change('slot = 7', 'slot = 8');
-  await expect(figure.caption).toContainText('None goes wrong');
+  await expectAnomalies(figure, 0);
   await change('slot = 8', 'slot = 7');
-  await expect(figure.caption).toContainText('In 18 of 20');
+  await expectAnomalies(figure, 18);
 });
 
 test('the nearest anomalous schedule is played, and the text is restored', async ({ page }) => {
@@ -65,7 +66,7 @@ test('the nearest anomalous schedule is played, and the text is restored', async
   await figure.press('Play it');
   await figure.expectMode('playing');
   await figure.root.press('End');
-  await expect(figure.caption).toContainText('explains that');
+  await expectShown(figure, { events: [{ events: including({ kind: 'committed', txn: 0 }) }] });
   await figure.press('All orders');
   await expect(consoleOf(figure, 1)).toHaveValue(/^begin;\nselect id from bookings/);
 });
@@ -73,22 +74,23 @@ test('the nearest anomalous schedule is played, and the text is restored', async
 test('a rule of one’s own is what counts', async ({ page }) => {
   const figure = await FigureView.open(page, PAGE);
   await paste(consoleOf(figure, 1), WALLET);
-  await expect(figure.caption).toContainText('goes from 100 to −100');
+  await expect(figure.caption).toHaveText(mentions(100, '−100'));
   await figure.openSettings();
   const rule = figure.root.getByRole('textbox', { name: 'This must hold' });
   await rule.fill('balance >= -100');
-  await expect(figure.caption).toContainText('None goes wrong');
+  await expectAnomalies(figure, 0);
   await rule.fill('balance >= 0');
-  await expect(figure.caption).toContainText('In 18 of 20 timings, “balance >= 0” does not hold');
+  await expectAnomalies(figure, 18);
+  await expect(figure.caption).toHaveText(mentions('balance >= 0'));
   await rule.fill('stock >= 0');
-  await expect(figure.root.getByRole('alert')).toHaveText('No table of these has stock.');
+  await expect(figure.root.getByRole('alert')).toHaveText(mentions('stock'));
 });
 
 test('a line that is beyond us is named, and nothing typed is lost', async ({ page }) => {
   const figure = await FigureView.open(page, PAGE);
   const wrong = WALLET.replace('UPDATE', 'MERGE INTO');
   await consoleOf(figure, 2).fill(wrong);
-  await expect(figure.root.getByRole('alert')).toContainText('Console 2, line 3, “MERGE INTO');
+  await expect(figure.root.getByRole('alert')).toHaveText(mentions('line 3', 'MERGE INTO'));
   await expect(figure.root.locator('li.wrong')).toContainText('MERGE INTO wallets');
   await expect(consoleOf(figure, 2)).toHaveValue(wrong);
   await consoleOf(figure, 2).fill(WALLET);
@@ -103,25 +105,24 @@ test('a rule of one’s own, and a level of its own for the second console', asy
     .getByRole('group', { name: 'Isolation level' })
     .getByRole('button', { name: 'Serializable' })
     .click();
-  await expect(figure.caption).toContainText('None goes wrong.');
+  await expectAnomalies(figure, 0);
   await figure.root.getByRole('combobox', { name: 'Console 2' }).selectOption('read-committed');
-  await expect(figure.caption).toContainText('In 18 of 20 orders');
+  await expectAnomalies(figure, 18);
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await figure.root.getByRole('button', { name: 'Copy both transactions' }).click();
   await expect
     .poll(() => page.evaluate(() => navigator.clipboard.readText()))
     .toMatch(/Console 1, serializable.*Console 2, read committed/s);
   await figure.root.getByLabel('This must hold').fill('ann + bob >= 0');
-  await expect(figure.caption).toContainText('None goes wrong');
+  await expectAnomalies(figure, 0);
 });
 
 test('one change is looked for until nothing does better', async ({ page }) => {
   await page.goto('/play/isolation/mend-a-booking/');
   await expect(page.locator('[data-running]')).toBeVisible();
-  const board = page.getByRole('region', { name: 'The board' });
   await page.getByRole('button', { name: 'select … for update' }).click();
-  await expect(board).toContainText('2 of 20 orders end well; 18 go wrong.');
+  await expect(page.locator('.game-caption')).toHaveText(mentions(2, 20, 18));
   await page.getByRole('button', { name: 'Lock a common row first' }).click();
-  await expect(board).toContainText('Mended in 2 moves');
-  await expect(page.getByLabel('Your result, to send on')).toHaveValue(/\n❌✅\n/);
+  await expectWonIn(page, 2);
+  await expect(locateResult(page)).toHaveValue(/\n❌✅\n/);
 });

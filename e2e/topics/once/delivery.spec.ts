@@ -1,15 +1,17 @@
+import { expectShown, mentions } from '../../support/facts.ts';
+import { expectWonIn } from '../../support/game.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 
 test('a tile plays its order, and the switch replays it with another relay', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 700 });
   const figure = await FigureView.open(page, '/embed/once/late-commit/?f=tiles');
-  await expect(figure.caption).toContainText('2 lose an event, and 8 swap');
+  await expect(figure.caption).toHaveText(mentions(30, 2, 8));
   await page.getByRole('button', { name: /^Watch: B inserts.*: lost$/ }).click();
   await figure.root.press('End');
-  await expect(figure.caption).toContainText('It will never send row 1');
+  await expectShown(figure, { state: { mode: 'id', steps: 'BAARBR' } });
   await expect(page.locator('[data-shared-id="Outbox 1"]')).toHaveText(/1 · B\s*lost/);
   await figure.press('Marking');
-  await expect(figure.caption).toContainText('none loses an event');
+  await expectShown(figure, { state: { mode: 'mark', steps: 'BAARBR' } });
   await expect(page.locator('[data-shared-id="Sent 1"]')).toContainText('1 · B');
 });
 
@@ -17,7 +19,8 @@ test('presses in the picture finish messages and crash the worker', async ({ pag
   const figure = await FigureView.open(page, '/embed/once/offset/?f=tiles');
   for (const name of ['Start again', 'Finish C', 'Pull the plug', 'Start a worker'])
     await figure.press(name);
-  await expect(figure.caption).toContainText('A and B are behind the offset');
+  await expectShown(figure, { state: { mode: 'cumulative', steps: 'CXR' } });
+  await expect(figure.caption).toHaveText(mentions('A', 'B'));
   await figure.press('No gaps');
   await expect(page.locator('[data-shared-id="delivery 2 of C"]')).toContainText('twice');
 });
@@ -26,5 +29,5 @@ test('an event is lost in five moves', async ({ page }) => {
   await page.goto('/play/once/lose-an-event/');
   await expect(page.locator('[data-running]')).toBeVisible();
   for (const step of 'ABBRA') await page.locator(`[data-name="step-${step}"]`).click();
-  await expect(page.getByText('Lost an event in 5 moves', { exact: true })).toBeVisible();
+  await expectWonIn(page, 5);
 });

@@ -1,3 +1,4 @@
+import { mentions } from '../../support/facts.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 
 test('the switch changes the tiles, and a tile plays its order, on a phone too', async ({
@@ -5,19 +6,19 @@ test('the switch changes the tiles, and a tile plays its order, on a phone too',
 }) => {
   await page.setViewportSize({ width: 390, height: 700 });
   const figure = await FigureView.open(page, '/embed/once/holder-sleeps/?f=tiles');
-  await expect(figure.caption).toContainText('lost in 36 of 70 ways');
+  await expect(figure.caption).toHaveText(mentions(36, 70));
   await expect(page.getByRole('button', { name: 'Back', exact: true })).toBeInViewport({
     ratio: 1,
   });
-  for (const [option, caption] of [
-    ['Same value, no lock', 'none of 6 ways. In 4 '],
-    ['On reads too', 'none of 70 ways. In 44 '],
-    ['Token on writes', '18 of 70 ways. In 26 '],
+  for (const [option, counts] of [
+    ['Same value, no lock', [6, 4]],
+    ['On reads too', [70, 44]],
+    ['Token on writes', [18, 70, 26]],
   ] as const) {
     await figure.press(option);
-    await expect(figure.caption).toContainText(caption);
+    await expect(figure.caption).toHaveText(mentions(...counts));
   }
-  await page.getByRole('button', { name: 'Watch BBAABBAA: lose a write' }).click();
+  await page.getByRole('button', { name: /BBAABBAA/ }).click();
   await figure.root.press('End');
   await expect(figure.picture.locator('text.lost')).toHaveText('write by B');
 });

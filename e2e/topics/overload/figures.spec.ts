@@ -1,6 +1,9 @@
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../../support/axe.ts';
+import { expectShown, mentions } from '../../support/facts.ts';
+import { expectOutcome, expectWonIn, openResultLink } from '../../support/game.ts';
 import { expect, FigureView, test } from '../../support/site.ts';
+import { expectGoodput } from './support.ts';
 
 const STOPS = '/embed/overload/two-stops/';
 
@@ -23,43 +26,43 @@ test('the opening runs the clock between frames, and ends with one server stuck'
   await figure.press('Stop them both');
   const { frames, pictures } = await counts;
   expect(pictures).toBeGreaterThan(2 * frames);
-  await expect(figure.caption).toContainText('the lower one is busier than ever');
+  await expectGoodput(figure, [true, false]);
 });
 
 test('a run is stepped by second, by request and by event', async ({ page }) => {
   const figure = await FigureView.open(page, `${STOPS}?f=tipping`);
   await figure.press('Step');
-  await expect(figure.caption).toContainText('Second 7.');
+  await expectShown(figure, { state: { now: 7_000 } });
   const start = await figure.getFrame();
   await figure.root.getByLabel('Step by').selectOption('Event');
   await figure.press('Step');
   await figure.expectFrame(start + 1);
-  await expect(figure.caption).toContainText(/^At 7\.0\d s/);
+  await expect(figure.caption).toContainText(/\b7\.0\d s/);
   await figure.root.getByLabel('Step by').selectOption('Request');
   await figure.press('Step');
   await figure.press('Step');
   // Callers come every 1/28 s.
-  await expect(figure.caption).toContainText('At 7.07 s');
+  await expect(figure.caption).toHaveText(mentions('7.07 s'));
 });
 
 test('a dragged stop and another number of tries are simulated, and survive a link', async ({
   page,
 }) => {
   const figure = await FigureView.open(page, `${STOPS}?f=calm`);
-  const expectEnd = async (text: string) => {
+  const expectEnd = async (goodput: readonly boolean[]) => {
     await expect(figure.root).toHaveClass(/mid-story/);
     await figure.skipStory();
-    await expect(figure.caption).toContainText(text);
+    await expectGoodput(figure, goodput);
   };
   await page.getByLabel('Length of the upper stop').fill('2000');
-  await expectEnd('Both are busier than ever');
+  await expectEnd([false, false]);
   await figure.openSettings();
   await page.getByRole('group', { name: 'Tries for each caller' }).getByText('1').click();
-  await expectEnd('Both answer again');
+  await expectEnd([true, true]);
   await figure.press('Embed');
   await page.goto(await page.getByLabel(/^A link to frame/).inputValue());
-  await expect(figure.picture).toContainText('Stops for 2.0 s');
-  await expect(figure.caption).toContainText('Both answer again');
+  await expect(figure.picture).toContainText('2.0 s');
+  await expectGoodput(figure, [true, true]);
 });
 
 async function openGame(page: Page, id: string): Promise<void> {
@@ -69,12 +72,12 @@ async function openGame(page: Page, id: string): Promise<void> {
 const press = (page: Page, name: string) => page.locator(`[data-name="${name}"]`).click();
 
 /** Skips the engine's reports until the game shows a text. */
-async function expectOutcome(page: Page, text: string): Promise<void> {
+async function skipTo(page: Page, outcome: 'won' | 'lost'): Promise<void> {
   await expect(async () => {
     await page
       .getByRole('button', { name: 'Go on' })
       .evaluateAll((all: HTMLElement[]) => all[0]?.click());
-    await expect(page.locator('.game-caption')).toContainText(text, { timeout: 100 });
+    await expectOutcome(page, outcome, 100);
   }).toPass({ intervals: [0] });
 }
 
@@ -84,14 +87,15 @@ test('on call, a restart alone loses, and a restart with a short line wins at pa
   await openGame(page, 'on-call');
   await expectAccessible(page, 'on call');
   await press(page, 'newest-first');
-  await expect(page.locator('.game-caption')).toContainText('Win without it');
+  await expect(page.locator('.game-caption .notice')).toBeVisible();
   await press(page, 'restart');
   await press(page, 'watch');
-  await expectOutcome(page, 'still stuck');
+  await skipTo(page, 'lost');
   await page.getByRole('button', { name: 'Try again' }).click();
   await press(page, 'restart');
   await press(page, 'short-line');
-  await expectOutcome(page, 'Brought it back in 2 moves');
+  await skipTo(page, 'won');
+  await expectWonIn(page, 2);
   await expect(page.locator('[data-name="newest-first"]')).toContainText('alone:');
 });
 
@@ -100,12 +104,10 @@ test('the day’s server gets over a short stop, and the engine ends it at par',
   await expectAccessible(page, 'shortest stop');
   await page.getByLabel('Length').fill('8');
   await press(page, 'stop');
-  await expectOutcome(page, 'got over it');
+  await skipTo(page, 'lost');
   await page.getByRole('button', { name: 'Try again' }).click();
   await page.getByRole('button', { name: 'Show me' }).click();
-  await expectOutcome(page, 'Ended it in 9 moves');
-  await page.goto(
-    (await page.getByLabel('Your result, to send on').inputValue()).split('\n').at(-1)!,
-  );
-  await expect(page.locator('.game-caption')).toContainText('Somebody has sent you');
+  await skipTo(page, 'won');
+  await expectWonIn(page, 9);
+  await openResultLink(page, 9);
 });

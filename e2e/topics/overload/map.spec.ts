@@ -1,4 +1,6 @@
+import { expectShown, mentions, replayFigure } from '../../support/facts.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
+import { expectGoodput } from './support.ts';
 
 /** Interaction with the recovery map, the load steps and the comparison of cures. */
 
@@ -11,12 +13,12 @@ test('a tile opens by keyboard, and the map returns with its policy', async ({ p
   await figure.root.getByLabel('Rules of thumb').check();
   await expect(figure.root.locator('line.law')).toHaveCount(5);
 
-  await figure.button('1.0 s at 70 %: gets over it').press('ArrowRight');
+  await figure.button(/^1\.0 s at 70\s?%/).press('ArrowRight');
   await page.keyboard.press('Enter');
-  await expect(figure.root.getByText('Stops for 1.0 s at 80 % load')).toBeVisible();
+  await expect(figure.picture).toHaveText(/1\.0 s.*80\s?%/);
   await expect(figure.root.getByRole('combobox', { name: 'Step by' })).toHaveValue('2');
   await page.keyboard.press('End');
-  await expect(figure.caption).toContainText('still stuck');
+  await expectGoodput(figure, [false]);
   await figure.press('Back to the map');
   await expect(figure.button('1 retry')).toHaveAttribute('aria-pressed', 'true');
 });
@@ -24,25 +26,28 @@ test('a tile opens by keyboard, and the map returns with its policy', async ({ p
 test('a load that was carried before is not carried after the collapse', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/overload/there-and-back/?f=calm');
   const slider = figure.root.getByRole('slider', { name: 'Load' });
+  /** Expects the share of requests that succeed at the newest load. */
+  const expectShare = (load: number, share: number) =>
+    expect
+      .poll(async () => (await replayFigure(figure)).state.points.at(-1))
+      .toMatchObject({ load, share });
   await slider.fill('5');
-  await expect(figure.caption).toContainText('At 50 % load everybody is answered');
+  await expectShare(50, 1);
   await slider.press('End');
-  await expect(figure.caption).toContainText('At 120 % nobody is answered');
+  await expectShare(120, 0);
   await slider.fill('5');
-  await expect(figure.caption).toContainText('Back at 50 %');
+  await expectShare(50, 0);
   await slider.press('Home');
-  await expect(figure.caption).toContainText('At 15 % it heals');
+  await expectShare(15, 1);
+  await expectShown(figure, { events: [{ kind: 'recovery' }] });
 });
 
 test('a picked cure replaces the oldest of five rows', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/overload/cures/?f=newest-first');
   await figure.root.getByLabel('Pick a cure', { exact: true }).last().selectOption('long-line');
-  await expect(figure.caption).toContainText('never back');
-  await expect(figure.root.locator('svg.picture .name')).toHaveText([
-    'No cure',
-    'Retry budget of 10 %',
-    'Skip who is nearly late',
-    'Newest first',
-    '200 places in line',
-  ]);
+  await expectShown(figure, { action: { cure: 'long-line' }, events: [{ kind: 'failure' }] });
+  const names = figure.root.locator('svg.picture .name');
+  await expect(names).toHaveCount(5);
+  await expect(names.last()).toHaveText(mentions(200));
+  await expect(names.nth(1)).toHaveText(mentions('budget'));
 });

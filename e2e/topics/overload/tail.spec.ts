@@ -1,14 +1,15 @@
+import { expectShown, mentions } from '../../support/facts.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 
 /** The settings in the pictures of the tail-latency figures. */
 
 test('a page of fewer calls meets fewer slow ones', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/overload/one-page/?f=all-pages');
-  await expect(figure.caption).toContainText('63 % of 1,000 pages');
+  await expect(figure.caption).toHaveText(mentions(63, '1,000'));
   const slider = figure.root.getByRole('slider', { name: 'Calls in a page' });
   await slider.press('Home');
-  await expect(figure.picture).toContainText('One page, one call');
-  await expect(figure.caption).toContainText(/^[01]\.\d\s% of 1,000 pages/);
+  await expectShown(figure, { state: { config: { calls: 1 } } });
+  await expect(figure.caption).toContainText(/\b[01]\.\d\s?%/);
   await expect(slider).toBeFocused();
 });
 
@@ -23,11 +24,11 @@ test('the first try wins the race if the question is slow', async ({ page }) => 
 
 test('a higher load starts a storm, which cancelling the loser prevents', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/overload/twenty-servers/?f=end');
-  await expect(figure.caption).toContainText('falls from 200 ms to 30 ms');
+  await expect(figure.caption).toHaveText(mentions('200 ms', '30 ms'));
   await figure.root.getByRole('slider', { name: 'Load' }).fill('70');
-  await expect(figure.caption).toContainText('Not one error');
+  await expect(figure.caption).toHaveText(mentions('3.6 s', '200 ms'));
   await figure.openSettings();
   await figure.press('leaves it');
-  await expect(figure.caption).toContainText('falls from 200 ms to 30 ms');
+  await expect(figure.caption).toHaveText(mentions('200 ms', '30 ms'));
   await expect(figure.picture).toContainText('70 % load');
 });

@@ -1,4 +1,6 @@
-import { expect, test } from '../../support/site.ts';
+import { mentions } from '../../support/facts.ts';
+import { expect, FigureView, test } from '../../support/site.ts';
+import { expectGoodput } from './support.ts';
 
 /** The grammar is fetched, and the service simulated, when there is a text. */
 const ANSWER_TIMEOUT = { timeout: 20_000 };
@@ -20,23 +22,19 @@ test('five numbers are answered, a remedy is played, and a link holds the case',
   await page.getByLabel('Callers use').selectOption('istio');
   const answer = page.locator('.answer');
   await expect(answer).toContainText('retryBudget', ANSWER_TIMEOUT);
-  await expect(answer).toContainText('A stop of 1.1 s drowns it.');
-  await expect(page.locator('.caption')).toContainText(
-    'The lower one has lost nobody.',
-    ANSWER_TIMEOUT,
-  );
+  await expect(answer).toHaveText(mentions('1.1 s'));
+  const figure = new FigureView(page);
+  await expectGoodput(figure, [false, true]);
 
   await page.getByLabel('What the lower one does').selectOption('retries-off-restart');
-  await expect(page.locator('.caption')).toContainText(
-    'The lower one answers everybody again.',
-    ANSWER_TIMEOUT,
-  );
+  await expect(page.getByLabel('What the lower one does')).toHaveValue('retries-off-restart');
+  await expectGoodput(figure, [false, true]);
 
   await page.getByRole('button', { name: 'Embed' }).click();
   const link = await page.locator('input[readonly]').first().inputValue();
   await page.evaluate(() => sessionStorage.clear());
   await page.goto(link);
-  await expect(answer).toContainText('A stop of 1.1 s drowns it.', ANSWER_TIMEOUT);
+  await expect(answer).toHaveText(mentions('1.1 s'), ANSWER_TIMEOUT);
   await expect(answer).toContainText('retryBudget');
   await expect(page.getByLabel('What the lower one does')).toHaveValue('retries-off-restart');
 });
@@ -48,10 +46,9 @@ test('a pasted policy sets tries and timeout, and the fields add the rest', asyn
     .getByRole('textbox')
     .fill('retries:\n  attempts: 1\n  perTryTimeout: 2s\n  retryOn: 5xx');
   const answer = page.locator('.answer');
-  await expect(answer).toContainText('One slow call can become 2.', ANSWER_TIMEOUT);
+  await expect(answer.locator('h2')).toHaveText(mentions(2), ANSWER_TIMEOUT);
   await expect(page.getByLabel('Timeout, ms')).toHaveValue('2000');
   await expect(page.getByLabel('Tries in all')).toBeDisabled();
   await page.getByRole('button', { name: 'Find its edge' }).click();
-  await expect(answer).toContainText('only a load below 50 %', ANSWER_TIMEOUT);
-  await expect(answer).toContainText('You run at 75 %.');
+  await expect(answer).toHaveText(mentions(50, 75), ANSWER_TIMEOUT);
 });

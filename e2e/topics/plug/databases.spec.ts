@@ -1,20 +1,21 @@
+import { mentions } from '../../support/facts.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 
 /** The switches and the slider of the database figures. */
 
 test('the bank offers recorded settings only, and names SQLite’s findings', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/plug/bank/?f=default');
-  await expect(figure.caption).toContainText('None of 97 disks is broken, but 2 have lost');
+  await expect(figure.caption).toHaveText(mentions(97, 2));
   await figure.press('WAL');
   await expect(figure.button('EXTRA')).toHaveCount(0);
   await figure.press('NORMAL');
   await expect(figure.picture.locator('rect.lost')).toHaveCount(129);
   await figure.press('MEMORY');
   await figure.press('Show a broken disk');
-  await expect(figure.root).toContainText('10 cents are gone: Ann 90, Bob 100, Eve 100');
+  await expect(figure.root).toHaveText(mentions('Ann 90', 'Bob 100', 'Eve 100'));
   const tile = (await figure.picture.locator('rect.broken').nth(2).boundingBox())!;
   await page.mouse.click(tile.x + tile.width / 2, tile.y + tile.height / 2);
-  await expect(figure.root).toContainText('10 cents come from nowhere');
+  await expect(figure.root).toHaveText(/\b110\b/);
 });
 
 test('the switches of the torn page change the end of the run', async ({ page }) => {
@@ -28,7 +29,7 @@ test('the switches of the torn page change the end of the run', async ({ page })
 
 test('the slider sets the checkpoint interval', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/plug/checkpoints/?f=often');
-  await expect(figure.caption).toContainText('PostgreSQL wrote 47,711 and 316 MB');
+  await expect(figure.caption).toHaveText(mentions('47,711', '316 MB'));
   await figure.root.getByRole('slider', { name: 'Checkpoint every' }).press('Home');
-  await expect(figure.caption).toContainText('PostgreSQL wrote 2,069 and 22 MB');
+  await expect(figure.caption).toHaveText(mentions('2,069', '22 MB'));
 });

@@ -1,4 +1,6 @@
 import type { Page } from '@playwright/test';
+import { expectShown, mentions } from '../../support/facts.ts';
+import { expectWonIn } from '../../support/game.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 
 async function play(page: Page, game: string, names: readonly string[]): Promise<void> {
@@ -29,9 +31,10 @@ test('the cut deals ten disks, of which ext4 leaves four, and leads to the game'
 
 test('another program’s fsync empties the file on XFS, and not on ext4', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/plug/stranger/?f=cut');
-  await expect(figure.caption).toContainText('an empty file');
+  await expect(figure.caption).toHaveText(mentions('empty'));
   await figure.press('ext4');
-  await expect(figure.caption).toContainText('the new text');
+  await expectShown(figure, { state: { fileSystem: 'ext4', phase: 'cut' } });
+  await expect(figure.caption).toHaveText(mentions('new'));
 });
 
 test('the recipe wins, with a forgotten call inserted in its place', async ({ page }) => {
@@ -43,9 +46,9 @@ test('the recipe wins, with a forgotten call inserted in its place', async ({ pa
     'rename',
     'fsync-folder',
   ]);
-  await expect(page.locator('.game-caption')).toContainText('6 hold neither');
+  await expect(page.locator('.game-caption')).toHaveText(mentions(6));
   for (const name of ['before-2', 'fsync-tmp']) await page.locator(`[data-name="${name}"]`).click();
-  await expect(page.getByText('Saved it in 5 moves', { exact: true })).toBeVisible();
+  await expectWonIn(page, 5);
 });
 
 test('the power cut needs one piece, one, none, and gives up at the recipe', async ({ page }) => {
@@ -56,5 +59,5 @@ test('the power cut needs one piece, one, none, and gives up at the recipe', asy
     ['concede'],
   ];
   await play(page, 'be-the-power-cut', rounds.flat());
-  await expect(page.getByText('Ruined three in 2 moves', { exact: true })).toBeVisible();
+  await expectWonIn(page, 2);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test';
+import { mentions } from '../../support/facts.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -11,20 +12,20 @@ test('a language leads to its mended code in two presses', async ({ page }) => {
 
   const answer = page.locator('.answer-summary');
   await page.getByRole('button', { name: 'ext4' }).click();
-  await expect(answer).toContainText('on ext4, 2 of 4 disks');
+  await expect(answer).toHaveText(mentions('ext4', 2, 4));
   await page.getByRole('button', { name: 'Any disk' }).click();
-  await expect(answer).toContainText('on any disk, 8 of 10 disks');
+  await expect(answer).toHaveText(mentions(8, 10));
   await page.getByRole('button', { name: /^Write beside it/ }).click();
-  await expect(page.locator('.worst')).toHaveText('This survives every cut.');
+  await expect(page.locator('.worst')).toHaveAttribute('data-worst', 'none');
 });
 
 test('picked calls and known programs are judged', async ({ page }) => {
   await page.goto('/embed/plug/your-save/');
   await page.locator('[data-ready]').waitFor();
   for (const id of ['write', 'fsync']) await page.getByLabel('Add a call').selectOption(id);
-  await expect(page.locator('.worst')).toHaveText('This can leave a half-written file.');
+  await expect(page.locator('.worst')).toHaveAttribute('data-worst', 'half-written');
   await page.getByLabel('Known programs').selectOption('npm write-file-atomic');
-  await expect(page.locator('.worst')).toHaveText('This can undo what was saved.');
+  await expect(page.locator('.worst')).toHaveAttribute('data-worst', 'not-durable');
 });
 
 test('/yours/ asks for the language of a described incident', async ({ page }) => {
@@ -34,5 +35,5 @@ test('/yours/ asks for the language of a described incident', async ({ page }) =
     .fill('my settings file was empty after a crash');
   await page.getByRole('button', { name: 'Go', exact: true }).click();
   await expect(page.locator('.answer code')).toContainText('f.Sync()');
-  await expect(page.locator('.worst')).toHaveText('This can leave an empty file.');
+  await expect(page.locator('.worst')).toHaveAttribute('data-worst', 'empty');
 });

@@ -1,3 +1,4 @@
+import { mentions } from '../../support/facts.ts';
 import { expect, FigureView, scrollTo, sharedPageTest as test } from '../../support/site.ts';
 import { expectNoLongTask } from '../../support/tasks.ts';
 import { getShareLink } from '../paxos/support.ts';
@@ -14,10 +15,7 @@ test('every position of three machines is checked, without a long task on the pa
   await figure.openSettings();
   await expectNoLongTask(page, async () => {
     await figure.press(CHECK);
-    await expect(verdict(figure)).toContainText(
-      'All 54,666 positions checked: none loses a saved entry.',
-      { timeout: 30_000 },
-    );
+    await expect(verdict(figure)).toHaveText(mentions('54,666', 'none'), { timeout: 30_000 });
   });
   expect(page.workers()).toHaveLength(1);
   await figure.press(CHECK);
@@ -33,14 +31,14 @@ test('with a rule off the shortest loss is there to step, and a link holds it', 
   await figure.press('Compare');
   await figure.openSettings();
   await figure.press(CHECK);
-  await expect(verdict(figure)).toContainText('After 18 moves, the fewest', { timeout: 30_000 });
+  await expect(verdict(figure)).toHaveText(mentions(18), { timeout: 30_000 });
   await expect(figure.root.locator('.opposite')).toHaveCount(0);
   await figure.expectFrame(18);
-  await expect(figure.notice).toContainText('leads without b, which is saved');
+  await expect(figure.notice).toHaveText(mentions('b'));
   const link = await getShareLink(figure);
   const reopened = await FigureView.open(await context.newPage(), link);
   await reopened.expectFrame(18);
-  await expect(reopened.notice).toContainText('leads without b, which is saved');
+  await expect(reopened.notice).toHaveText((await figure.notice.textContent())!);
 });
 
 for (const viewport of [
@@ -64,9 +62,7 @@ for (const viewport of [
       });
     await scrollTo(link, 0.95);
     await link.click();
-    await expect(result).toContainText('All 54,666 positions checked: none loses a saved entry.', {
-      timeout: 30_000,
-    });
+    await expect(result).toHaveText(mentions('54,666', 'none'), { timeout: 30_000 });
     expect(await isUncovered()).toBe(true);
 
     // A press on a sentence high in the window pins its figure below it, over the result.

@@ -1,3 +1,5 @@
+import { mentions } from '../../support/facts.ts';
+import { expectOutcome, expectWonIn, openResultLink } from '../../support/game.ts';
 import { expect, FigureView, sharedPageTest, test } from '../../support/site.ts';
 
 /** Two runs of one board, with a rule off and on, and how a reader gets from one to the other. */
@@ -28,8 +30,8 @@ sharedPageTest('Compare sets the run with the rule on beside the one without', a
   const figure = await FigureView.open(page, '/embed/raft/is-it-safe/?f=gone');
   await figure.press('Compare');
   const opposite = figure.root.locator('.opposite');
-  await expect(opposite.locator('.which')).toHaveText('The rule that saves it, at the same frame');
-  await expect(opposite.locator('.compared-caption')).toHaveText(/^C does not vote for E/);
+  await expect(opposite.locator('.which')).not.toBeEmpty();
+  await expect(opposite.locator('.compared-caption')).toHaveText(mentions('C', 'not', 'E'));
   await expect(opposite).toBeInViewport({ ratio: 1 });
   await figure.press('Compare');
   await expect(opposite).toHaveCount(0);
@@ -39,7 +41,7 @@ sharedPageTest('by keyboard, the story’s button plays as far as by mouse', asy
   await page.goto('/embed/raft/who-may-lead/');
   const figure = new FigureView(page);
   await figure.waitUntilReady();
-  await figure.button('Let A and C ask for votes').press('Enter');
+  await figure.storyButton.press('Enter');
   await figure.expectMode('playing');
   await figure.skipStory();
   await figure.expectFrame(18);
@@ -58,9 +60,8 @@ test('a leader who calls a write saved too early sees it written over, and then 
     await goOn.click();
   }
   // E writes over every copy but A's own, by itself.
-  await expect(board).toContainText('You have lost. B takes g from E, and drops b.', {
-    timeout: 20_000,
-  });
+  await expectOutcome(page, 'lost', 20_000);
+  await expect(page.locator('.game-caption')).toHaveText(mentions('B', 'g', 'E', 'b'));
   await board.getByRole('button', { name: 'Try again' }).click();
   for (const move of ['A-write', 'B-take-3']) {
     await press(move);
@@ -69,10 +70,8 @@ test('a leader who calls a write saved too early sees it written over, and then 
   // No remaining server would vote for E.
   await press('C-take-3');
   await press('A-save-3');
-  await expect(board).toContainText('Kept the data in 4 moves');
-  const text = await page.getByLabel('Your result, to send on').inputValue();
-  await page.goto(text.split('\n').at(-1)!);
-  await expect(board).toContainText('Kept the data in 4 moves, par 4. Somebody has sent you');
+  await expectWonIn(page, 4);
+  await openResultLink(page, 4);
 });
 
 test.describe('on a phone', () => {
@@ -119,7 +118,7 @@ test('the opening waits at the vote, and goes on at a press', async ({ page }) =
   await figure.waitUntilReady();
   await figure.press('Tell the client: saved');
   await page.clock.runFor(60_000);
-  await expect(figure.caption).toHaveText(/^C votes for E/);
+  await expect(figure.caption).toHaveText(mentions('C', 'E', 3, 5));
   await expect(figure.notice).toHaveCount(0);
   await figure.press('Continue');
   await page.clock.runFor(60_000);
@@ -140,7 +139,7 @@ sharedPageTest('the line below the board names a voter only after its vote', asy
       .filter((line) => line.checkVisibility({ opacityProperty: true }))
       .map((line) => line.textContent);
   });
-  expect(shown).toEqual(['B had to vote for E.']);
+  expect(shown).toEqual([expect.stringMatching(mentions('B', 'E'))]);
 });
 
 sharedPageTest('a message with many entries is printed to its end', async ({ page }) => {

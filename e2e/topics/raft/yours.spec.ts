@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
+import { expectShown, including, mentions } from '../../support/facts.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 import { getShareLink } from '../paxos/support.ts';
 
@@ -15,12 +16,13 @@ test('a trace of real servers is stepped, and sent nowhere', async ({ page }) =>
   const sent: string[] = [];
   page.on('request', (request) => request.method() !== 'GET' && sent.push(request.url()));
   await file(figure).setInputFiles(createUpload('mine.ndjson.gz', trace));
-  await expect(figure.root.getByRole('status')).toContainText('mine.ndjson.gz: all 300 steps');
-  await expect(figure.caption).toContainText('The timer of S3 runs out');
+  await expect(figure.root.getByRole('status')).toHaveText(mentions('mine.ndjson.gz', 300));
+  await expect(figure.caption).toHaveText(mentions('S3'));
   await figure.press('Step');
-  await expect(figure.caption).toContainText('S5 votes for S3');
+  await expect(figure.caption).toHaveText(mentions('S5', 'S3'));
   await figure.press('Embed');
-  await expect(figure.root).toContainText('no link can hold it');
+  await expect(figure.root.getByLabel(/link to frame/)).toHaveCount(0);
+  await expect(figure.button('Embed')).toHaveAttribute('aria-expanded', 'true');
   expect(sent).toEqual([]);
 });
 
@@ -29,12 +31,12 @@ test('a diverging run opens at the divergence, and an invalid line is named', as
   const lines = gunzipSync(trace).toString().split('\n');
   const changed = lines.with(118, lines[118]!.replace('"index":6', '"index":7'));
   await file(figure).setInputFiles(createUpload('other.ndjson', Buffer.from(changed.join('\n'))));
-  await expect(figure.caption).toContainText('At line 119 the two part.');
+  await expect(figure.caption).toHaveText(mentions(119, 'Log:0/7', 'Log:0/6'));
   await file(figure).setInputFiles(
     createUpload('torn.ndjson', Buffer.from(lines.join('\n').slice(0, 9_000))),
   );
-  await expect(figure.root.getByRole('alert')).toContainText(/^Line \d+ is no JSON/);
-  await expect(figure.caption).toContainText('At line 119 the two part.');
+  await expect(figure.root.getByRole('alert')).toHaveText(/^Line \d+ .*JSON/);
+  await expect(figure.caption).toHaveText(mentions(119));
 });
 
 test('a run may be dropped on the picture, and the page stays', async ({ page }) => {
@@ -54,54 +56,60 @@ test('a run may be dropped on the picture, and the page stays', async ({ page })
   await expect(figure.root.getByRole('status')).toContainText('campaign.txt: all');
 });
 
-const EXAMPLE = /10\.0\.0\.11 and 10\.0\.0\.13 both say that they lead|3 members were asked/;
+/** Any frame of the example, whose cluster has three members. */
+const EXAMPLE = /10\.0\.0\.11.*10\.0\.0\.13|^3 /;
 
 test('a pasted status is answered, and a link holds it', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/raft/your-cluster/');
   const field = figure.root.getByRole('textbox', { name: /^What etcdctl/ });
   await field.fill(readFileSync(`${COMPARED}/status/no-leader.txt`, 'utf8'));
-  await expect(figure.root.locator('.answer')).toContainText('Nobody leads');
-  await expect(figure.caption).toContainText('only 2 of 4 voters answer');
+  await expectShown(figure, { state: { findings: including({ id: 'no-leader' }), shownCount: 1 } });
+  await expect(figure.root.locator('.answer')).toHaveText(mentions(2, 4));
   await figure.press('Step');
-  await expect(figure.caption).toHaveText('10.0.0.11 and 10.0.0.12 did not answer.');
+  await expect(figure.caption).toHaveText(mentions('10.0.0.11', '10.0.0.12'));
   const opened = await FigureView.open(page, await getShareLink(figure));
-  await expect(opened.caption).toHaveText('10.0.0.11 and 10.0.0.12 did not answer.');
+  await expect(opened.caption).toHaveText(mentions('10.0.0.11', '10.0.0.12'));
 });
 
 test('a changed text leaves no picture of the old one', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/raft/your-cluster/');
   const field = figure.root.getByRole('textbox', { name: /^What etcdctl/ });
   await field.fill(readFileSync(`${COMPARED}/status/four.txt`, 'utf8'));
-  await expect(figure.caption).toContainText('4 voters answered');
+  await expect(figure.caption).toHaveText(mentions(4, 3));
   await field.fill('Error: etcdserver: mvcc: database space exceeded');
-  await expect(figure.root.locator('.answer')).toContainText('reached its quota');
+  await expect(figure.root.locator('.answer')).toHaveText(mentions('quota'));
   await expect(figure.caption).toHaveText(EXAMPLE);
 });
 
 test('a lease that the clocks allow makes the old leader ask first', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/raft/who-do-you-ask/read/');
-  await expect(figure.caption).toContainText('A answers b, the value of yesterday.');
+  await expectShown(figure, { state: { answer: 'old' } });
   await figure.press('Make the lease 9 s');
-  await expect(figure.caption).toContainText('it asks the others first');
+  await expectShown(figure, { state: { config: { lease: 9 }, answer: 'asks' } });
   await figure.root.getByRole('slider', { name: /^Clock error/ }).fill('20');
-  await expect(figure.caption).toContainText('A answers b, the value of yesterday.');
+  await expectShown(figure, { state: { config: { lease: 9, error: 20 }, answer: 'old' } });
   await expect(figure.root).toContainText('= 7.3 s');
 });
 
 test('with pre-vote a returning server does not depose the leader', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/raft/wanderer/answered/');
-  await expect(figure.caption).toContainText('its higher term unseats S1');
+  await expectShown(figure, { events: [{ kind: 'falls' }] });
   await figure.press('Ask first (PreVote)');
-  await expect(figure.caption).toContainText('gives up', { timeout: 15_000 });
-  await figure.root.getByRole('button', { name: 'Pull the cable of S1' }).click();
-  await expect(figure.caption).toContainText('The cable of S1 is out.');
+  const leader = expect.objectContaining({ id: 1, role: 'StateLeader' });
+  await expectShown(
+    figure,
+    { state: { config: { preVote: true }, nodes: expect.arrayContaining([leader]), messages: [] } },
+    15_000,
+  );
+  await expect(figure.button('Step')).toBeDisabled({ timeout: 15_000 });
+  await figure.press(/cable of S1/);
+  await expectShown(figure, { state: { disconnected: [1] } });
 });
 
 test('a leader that exits when it cannot write is replaced', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/raft/lame-duck/stuck/');
-  await expect(figure.caption).toContainText('nobody else was elected');
+  await expectShown(figure, { state: { lease: { rival: 'none' } } });
   await figure.press('Exit, as etcd does');
-  await expect(figure.caption).toHaveText(
-    'B leads, and takes writes again. Nobody could write for 10 seconds.',
-  );
+  await expectShown(figure, { state: { lease: { rival: 'leads' } } });
+  await expect(figure.caption).toHaveText(mentions('B', '10 seconds'));
 });

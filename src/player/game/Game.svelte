@@ -59,6 +59,15 @@ const finished = $derived(won && !player.isReplay);
 /** Whether a game with final answers is lost, which its last caption explains. */
 const isRefuted = $derived(challenge.answersAreFinal && player.status.outcome === 'lost');
 
+/** Whether a game from a link is announced, before its replay. */
+const isAnnounced = $derived(sharedMoves !== null && player.index === player.startIndex);
+const outcome = $derived.by(() => {
+  if (isAnnounced) return 'shared';
+  if (won) return 'won';
+  if (isRefuted) return 'lost';
+  return player.isLost ? 'unwinnable' : 'playing';
+});
+
 const remark = $derived.by(() => {
   if (challenge.answersAreFinal) return player.caption;
   if (moves > par) return `It can be done in ${par}.`;
@@ -177,6 +186,7 @@ onMount(async () => {
   class:over
   class:of-the-day={challenge.findDailyPositions}
   data-running={isHydrated || undefined}
+  data-outcome={outcome}
   bind:this={root}
   onclickcapture={(event) => !isHydrated && event.stopPropagation()}
 >
@@ -196,9 +206,9 @@ onMount(async () => {
       {#if player.notice}
         <p class="notice">{player.notice}</p>
         {#if player.isLost && !isRefuted}<p><strong>Nobody can do it from here.</strong></p>{/if}
-      {:else if sharedMoves !== null && player.index === player.startIndex}
+      {:else if isAnnounced}
         <p>
-          <strong>{goalPhrase.past} in {formatMoves(sharedMoves)}, par {par}.</strong> Somebody has sent
+          <strong>{goalPhrase.past} in {formatMoves(sharedMoves!)}, par {par}.</strong> Somebody has sent
           you this game. Watch it, or try it yourself first.
         </p>
       {:else if won && host}

@@ -1,5 +1,7 @@
 import { expectAccessible } from '#e2e/support/axe.ts';
 import { expect, FigureView, test } from '#e2e/support/site.ts';
+import { mentions } from '../../../../e2e/support/facts.ts';
+import { expectOutcome, locateResult } from '../../../../e2e/support/game.ts';
 
 test('an earlier start of Cleo’s read makes the history linearizable', async ({ page }) => {
   await page.goto('/pieces/linearizable/');
@@ -15,7 +17,7 @@ test('an earlier start of Cleo’s read makes the history linearizable', async (
 
 test('the link of a Monday’s result replays its history on another day', async ({ page }) => {
   const points = page.getByRole('button', { name: 'Next point' });
-  const result = page.getByLabel('Your result, to send on');
+  const result = locateResult(page);
   const picture = page.locator('.board svg.picture');
   await page.setViewportSize({ width: 390, height: 700 });
   await page.clock.setFixedTime('2027-01-04T12:00Z');
@@ -48,14 +50,15 @@ test('a no has to be shown, by keyboard alone', async ({ page }) => {
   await page.goto('/play/pieces/could-it-be/');
   await expect(page.locator('.game[data-running]')).toBeVisible();
   await page.getByRole('button', { name: 'No', exact: true }).press('Enter');
-  await expect(caption).toContainText('press two calls that clash');
+  await expect(caption).toContainText('two');
   await expect(call('').first()).toBeFocused();
   await call('Ben’s read of 1').press('Enter');
   await expect(call('Ben’s read of 1')).toHaveAttribute('aria-pressed', 'true');
   await call('Ben’s write of 2').press('Enter');
-  await expect(caption).toContainText('No clash: the 1 can come first, and the 2 after it.');
+  await expect(caption).toHaveText(mentions(1, 2));
+  await expectOutcome(page, 'playing');
   await expectAccessible(page, 'a refused pick');
   await call('Cleo’s read of 0').press('Space');
-  await expect(caption).toContainText('Ben saw 1 before Cleo asked and got 0.');
-  await expect(page.getByLabel('Your result, to send on')).toHaveValue(/Right at once ■/);
+  await expect(caption).toHaveText(mentions('Ben', 1, 'Cleo', 0));
+  await expect(locateResult(page)).toHaveValue(/ ■\n/);
 });

@@ -162,7 +162,12 @@ function startSearch(limit: number) {
     {/if}
   </div>
   <div class="right" class:stale-run={isStale}>
-    <div class="verdict" class:partial={current.verdict?.limit} role="status">
+    <div
+      class="verdict"
+      class:partial={current.verdict?.limit}
+      data-fate={verdict && current.verdict?.fate.kind}
+      role="status"
+    >
       {#if verdict}<strong>{verdict.title}</strong><span>{verdict.detail}</span>{/if}
     </div>
     <Stage

@@ -52,17 +52,30 @@ export const getShown = (state: YoursState): Omit<Remedy, 'id'> =>
     analysis: getAnalysis(state),
   };
 
-/** Names the worst that a cut can do, in at most seven words. */
-export function describeWorst(save: Save, analysis: Analysis): string {
+const WORST_OUTCOMES = {
+  'relies-on-ext4': 'Only ext4’s manual protects this.',
+  none: 'This survives every cut.',
+  'not-durable': 'This can undo what was saved.',
+  'torn-record': 'This can tear the last record.',
+  'lost-records': 'This can lose or tear records.',
+  empty: 'This can leave an empty file.',
+  gone: 'This can leave no file at all.',
+  'half-written': 'This can leave a half-written file.',
+} as const;
+
+/** Returns the worst that a crash can do to a save. */
+export function findWorst(save: Save, analysis: Analysis): keyof typeof WORST_OUTCOMES {
   const { counts, damagedCount, isDurable } = analysis;
-  if (analysis.reliesOnFlush) return 'Only ext4’s manual protects this.';
-  if (damagedCount === 0)
-    return isDurable ? 'This survives every cut.' : 'This can undo what was saved.';
-  if (isLog(save))
-    return isDurable ? 'This can tear the last record.' : 'This can lose or tear records.';
-  if (counts.empty > 0) return 'This can leave an empty file.';
-  return counts.gone > 0 ? 'This can leave no file at all.' : 'This can leave a half-written file.';
+  if (analysis.reliesOnFlush) return 'relies-on-ext4';
+  if (damagedCount === 0) return isDurable ? 'none' : 'not-durable';
+  if (isLog(save)) return isDurable ? 'torn-record' : 'lost-records';
+  if (counts.empty > 0) return 'empty';
+  return counts.gone > 0 ? 'gone' : 'half-written';
 }
+
+/** Names the worst outcome in at most seven words. */
+export const describeWorst = (save: Save, analysis: Analysis): string =>
+  WORST_OUTCOMES[findWorst(save, analysis)];
 
 export function describeDisks({ total, damagedCount, isDurable, reliesOnFlush }: Analysis): string {
   if (reliesOnFlush)

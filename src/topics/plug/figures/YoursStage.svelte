@@ -5,7 +5,13 @@ import type { StageProps } from '#player/stage.ts';
 import { type Call, formatCall } from '../engine/calls.ts';
 import { FILE_SYSTEM_IDS, FILE_SYSTEMS } from '../engine/file-systems.ts';
 import { findHarmfulCall, type RemedyId } from '../engine/remedies.ts';
-import { describeWorst, getRemedies, getShown, type yoursEngine } from '../engine/yours.ts';
+import {
+  describeWorst,
+  findWorst,
+  getRemedies,
+  getShown,
+  type yoursEngine,
+} from '../engine/yours.ts';
 import ControlRow from './ControlRow.svelte';
 import DiskTiles from './DiskTiles.svelte';
 import PagesLegend from './PagesLegend.svelte';
@@ -48,7 +54,9 @@ function toggleRemedy(id: RemedyId): void {
     </ol>
   </div>
   <div class="board">
-    <p class="worst">{yours.isCut ? describeWorst(save, analysis) : 'What can a cut leave?'}</p>
+    <p class="worst" data-worst={yours.isCut ? findWorst(save, analysis) : undefined}>
+      {yours.isCut ? describeWorst(save, analysis) : 'What can a cut leave?'}
+    </p>
     <Stage height={HEIGHT} panelWidth={340}>
       {#snippet picture()}
         {#if yours.isCut}<DiskTiles outcomes={analysis.outcomes} {grid} />{:else}<DiskTiles
