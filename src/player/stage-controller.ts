@@ -27,8 +27,9 @@ export function createStageController(player: Player, open: OpenScenario): AnySt
       else if (mode === 'through') player.playTimeLapse(player.last);
       else player.send({ type: 'LAST' });
     },
-    playTo: (frame) => {
-      if (frame > player.index) player.send({ type: 'PLAY_TO', frame, delayFirstStep: true });
+    playTo: (frame, durationsMs) => {
+      const passage = { frame, ...(durationsMs && { durationsMs }) };
+      if (frame > player.index) player.send({ type: 'PLAY_TO', ...passage, delayFirstStep: true });
     },
     get isPlaying() {
       return player.mode === 'playing';

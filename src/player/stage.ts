@@ -52,8 +52,11 @@ export interface StageController<E extends AnyEngine> {
   readonly createSharedBranch?: () => Promise<SharedBranch>;
   /** Advances to the branch's end: at reading pace, as a time-lapse, or at once. */
   readonly playToEnd: (mode: 'story' | 'through' | 'end') => void;
-  /** Plays to a later frame index within seconds, with the caption of each frame. */
-  readonly playTo?: (frame: number) => void;
+  /**
+   * Plays to a later frame index, with the caption of each frame: within seconds, or with the given
+   * display time for each frame index.
+   */
+  readonly playTo?: (frame: number, durationsMs?: Readonly<Record<number, number>>) => void;
   readonly isPlaying?: boolean;
   /** Goes to a frame index of the current branch. */
   readonly goToFrame: (frame: number) => void;
