@@ -3,7 +3,7 @@ import { simScenarios } from '../scenarios/sim.ts';
 import DecisionStage from './DecisionStage.svelte';
 
 export default {
-  title: 'Which files next',
+  title: 'Picking the next compaction',
   stage: DecisionStage,
   scenarios: simScenarios,
 } satisfies FigureSpec;

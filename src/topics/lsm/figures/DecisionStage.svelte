@@ -40,7 +40,7 @@ const MIN_LABELLED_WIDTH = 0.075;
   {#snippet picture()}
     {#each view.scores as bar, i (bar.level)}
       {@const y = 16 + i * BAR_STEP_PX}
-      <text class="lane" x="-12" y={y + 13} text-anchor="end">level {bar.level}</text>
+      <text class="lane" x="-12" y={y + 13} text-anchor="end">L{bar.level} score</text>
       <rect class="well" width={toPercent(BAR_WIDTH_FRACTION)} {y} height="18" rx="3" />
       <rect
         data-shared-id="score {bar.level}"
@@ -91,7 +91,7 @@ const MIN_LABELLED_WIDTH = 0.075;
     {/if}
     {#each view.lanes as lane, i (lane.level)}
       {@const y = laneY(i)}
-      <text class="lane" x="-12" y={y + 13} text-anchor="end">level {lane.level}</text>
+      <text class="lane" x="-12" y={y + 13} text-anchor="end">L{lane.level}</text>
       <text class="small what" x="-12" y={y + 28} text-anchor="end">{lane.label}</text>
       {#if lane.level !== 0}<rect
           class="well"
@@ -136,7 +136,7 @@ const MIN_LABELLED_WIDTH = 0.075;
           y={y - 6}
           text-anchor={isOnRight ? 'end' : 'start'}
         >
-          its last merge ended here
+          pointer: last compaction ended here
         </text>
       {/if}
     {/each}
@@ -150,7 +150,7 @@ const MIN_LABELLED_WIDTH = 0.075;
     <Legend
       colours={[
         ['active', 'picked for compaction'],
-        ['calm', 'not picked'],
+        ['calm', 'other SSTable, over its key range'],
       ]}
     />
   {/snippet}

@@ -1,6 +1,7 @@
 <script lang="ts">
 import Block from '#drawing/Block.svelte';
 import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -22,15 +23,16 @@ interface Props {
   extent: MapExtent;
   /** Tones to list in the legend. */
   tones?: readonly (keyof typeof LEGEND)[];
-  panelPlace?: StageParts['panelPlace'];
+  /** Parts that replace the gauges. */
+  parts?: StageParts;
 }
 const LEGEND = {
-  active: 'merging now',
-  calm: 'at rest',
-  fresh: 'being written',
+  active: 'compaction input',
+  calm: 'SSTable, over its key range',
+  fresh: 'new SSTable',
   danger: 'tombstone',
 } as const;
-const { view, extent, tones = ['active', 'calm', 'fresh', 'danger'], panelPlace }: Props = $props();
+const { view, extent, tones = ['calm', 'active', 'fresh', 'danger'], parts }: Props = $props();
 
 const layout = $derived(layOutLanes(extent));
 /** A file never vanishes, and leaves its neighbour a gap. */
@@ -93,10 +95,10 @@ const isNumberCovered = (file: MapFile) =>
   {/if}
 {/snippet}
 
-<Stage height={layout.height} hasLaneNames {panelPlace} panelWidth={250} panelHeight={PANEL_HEIGHT}>
+<Stage height={layout.height} hasLaneNames {legend} {...parts ?? { panel, panelWidth: 250, panelHeight: PANEL_HEIGHT }}>
   {#snippet picture()}
     {#each layout.memory as at, i (i)}
-      {@render name(i === 0 ? 'memtable' : 'immutable', view.memory[i]?.note ?? 'none', at)}
+      {@render name(i === 0 ? 'Memtable' : 'Immutable', view.memory[i]?.note ?? 'none', at)}
     {/each}
     {#each layout.levels as at, level (level)}
       <line class="rule" x2="100%" y1={at.y - 8} y2={at.y - 8} />
@@ -104,7 +106,7 @@ const isNumberCovered = (file: MapFile) =>
     {/each}
     {#if layout.merge}
       <line class="rule" x2="100%" y1={layout.merge.y - 8} y2={layout.merge.y - 8} />
-      {@render name('merge', view.merge?.note ?? 'nothing to do', layout.merge)}
+      {@render name('Output', view.merge?.note ?? 'no compaction', layout.merge)}
     {/if}
     {#each layout.memory as at, i (i)}
       <rect
@@ -119,6 +121,7 @@ const isNumberCovered = (file: MapFile) =>
     {#if layout.merge}
       <rect class="well" width="100%" y={layout.merge.y} height={layout.merge.height} rx="2" />
     {/if}
+    <text class="small" x="-12" y={layout.axisY + 8} text-anchor="end">Key</text>
     {#each view.ticks as tick, i (tick.at)}
       <text
         class="small mono"
@@ -220,6 +223,8 @@ const isNumberCovered = (file: MapFile) =>
       />
     {/if}
   {/snippet}
+</Stage>
+
   {#snippet panel()}
     <div class="gauges">
       {#each view.gauges as { name: what, value, series } (what)}
@@ -228,8 +233,17 @@ const isNumberCovered = (file: MapFile) =>
       {#if view.next}<p class="next"><span>{view.next.title}</span> {view.next.text}</p>{/if}
     </div>
   {/snippet}
-  {#snippet legend()}<Legend colours={tones.map((tone) => [tone, LEGEND[tone]])} />{/snippet}
-</Stage>
+
+{#snippet legend()}
+  <Legend colours={tones.map((tone) => [tone, LEGEND[tone]])}>
+    {#if extent.hasKeyLabel}
+      <LegendItem meaning="newest version of the key" width={14}>
+        <path class="spot" d="M0-6.500 6 0 0 6.500-6 0z" />
+      </LegendItem>
+      <LegendItem meaning="step of a lookup" width={14}><circle class="visit" r="6" /></LegendItem>
+    {/if}
+  </Legend>
+{/snippet}
 
 <style>
 .note {

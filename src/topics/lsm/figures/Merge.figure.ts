@@ -3,8 +3,8 @@ import { simScenarios } from '../scenarios/sim.ts';
 import MergeStage from './MergeStage.svelte';
 
 export default {
-  title: 'One merge',
-  extraHeight: 100,
+  title: 'Inside a compaction',
+  extraHeight: 30,
   stage: MergeStage,
   scenarios: simScenarios,
 } satisfies FigureSpec;

@@ -2,13 +2,11 @@
 import type { StageProps } from '#player/stage.ts';
 import type { simEngine } from '../engine/sim/engine.ts';
 import type { SimAction } from '../engine/sim/types.ts';
-import WriteStage from './WriteStage.svelte';
+import FlowStage from './store/FlowStage.svelte';
 
 const props: StageProps<typeof simEngine> = $props();
 const state = $derived(props.frame.state);
 
-/** Log, two memtables, and as many tables as a game fills. */
-const LANES = 6;
 const put: SimAction = {
   type: 'operate',
   operation: { kind: 'put', key: 0, bytes: 4, count: 0 },
@@ -18,12 +16,12 @@ const remove: SimAction = {
   operation: { kind: 'delete', key: 0, bytes: 0, count: 0 },
 };
 const MOVES: readonly (readonly [name: string, label: string, action: SimAction])[] = [
-  ['write', 'Write the key', put],
-  ['delete', 'Delete it', remove],
-  ['flush', 'Write the memtable to disk', { type: 'rotate' }],
-  ['merge', 'Merge', { type: 'compact' }],
+  ['write', 'Put key a', put],
+  ['delete', 'Delete key a', remove],
+  ['flush', 'Flush the memtable', { type: 'rotate' }],
+  ['merge', 'Run a whole compaction', { type: 'compact' }],
   ['snapshot', 'Take a snapshot', { type: 'snapshot' }],
-  ['crash', 'Pull the plug', { type: 'crash' }],
+  ['crash', 'Crash the process', { type: 'crash' }],
 ];
 const { rules } = $derived(state.config);
 /** Snapshots and crashes are offered only if the disabled rule concerns them. */
@@ -36,8 +34,8 @@ const offeredMoves = $derived(
 const isLegal = (action: SimAction) => props.scenario.engine.refusalReason(state, action) === null;
 </script>
 
-<WriteStage {...props} minLanes={LANES}>
-  {#snippet moves()}
+<FlowStage frame={props.frame} frames={props.frames} minLevels={3} minSlots={6} panelPlace="below" isPanelBrief>
+  {#snippet panel()}
     <div class="moves">
       {#each offeredMoves as [name, label, action] (name)}
         <button
@@ -52,7 +50,7 @@ const isLegal = (action: SimAction) => props.scenario.engine.refusalReason(state
       {/each}
     </div>
   {/snippet}
-</WriteStage>
+</FlowStage>
 
 <style>
 .moves {

@@ -4,7 +4,7 @@ import WriteStage from './WriteStage.svelte';
 
 export default {
   title: 'The write path',
-  extraHeight: 40,
+  extraHeight: 0,
   stage: WriteStage,
   scenarios: simScenarios,
 } satisfies FigureSpec;

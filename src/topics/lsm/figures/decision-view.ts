@@ -1,8 +1,9 @@
+import { getCompactionJob } from '../engine/sim/background.ts';
 import type { SimState, Table } from '../engine/sim/types.ts';
 import { type CompactionPick, computeScores } from '../engine/tree/picker.ts';
 import { getLevelBytes, maxBytesForLevel, sumFileBytes } from '../engine/tree/version.ts';
 import { formatBytes, formatFileUsage, formatUsage } from '../paste/units.ts';
-import { getCompactionJob, type SimFrame } from './sim-view.ts';
+import type { SimFrame } from './sim-view.ts';
 
 /** Role of a file in a compaction pick; `seed` is the start file. Also a CSS class. */
 export type FileRole =
@@ -139,8 +140,8 @@ function buildLanes(
       role: role(table),
     })),
   });
-  const lanes = [lane(level, 'highest score'), lane(level + 1, 'merged with')];
-  const below = lane(level + 2, 'further down');
+  const lanes = [lane(level, 'highest score'), lane(level + 1, 'next level')];
+  const below = lane(level + 2, 'level below that');
   return below.files.length > 0 ? [...lanes, below] : lanes;
 }
 
@@ -166,18 +167,18 @@ function describeIdleRules(scores: readonly ScoreBar[], state: SimState): Decisi
       name: 'Score',
       text:
         best.score >= 1
-          ? `L${best.level} leads with ${best.score.toFixed(2)} and will be compacted next.`
-          : `The highest is L${best.level}’s ${best.score.toFixed(2)}. Below 1 nothing is compacted.`,
+          ? `L${best.level} has the highest score, ${best.score.toFixed(2)}, so it is compacted next.`
+          : `The highest score is ${best.score.toFixed(2)}. Compaction starts at 1.`,
     },
     {
-      name: 'File',
-      text: 'In level 0 all that overlap; elsewhere the first that ends after the pointer.',
+      name: 'Start',
+      text: 'The first SSTable that ends after the pointer; in L0, also all that overlap it.',
     },
-    { name: 'Below', text: 'Every overlapping file of the next level, whole.' },
-    { name: 'Expansion', text: 'More files of the level, if that adds none below.' },
+    { name: 'Overlap', text: 'Every overlapping SSTable of the next level.' },
+    { name: 'Expansion', text: 'More SSTables of this level, if they add none from the next.' },
     {
       name: 'Output',
-      text: `Files of ${formatBytes(maxFileBytes)}, cut sooner over too much of the level beneath.`,
+      text: `SSTables of ${formatBytes(maxFileBytes)} at most.`,
     },
   ];
 }
@@ -193,20 +194,20 @@ function describeRules(
       name: 'Score',
       text: `L${level} has the highest score, ${scores[level]!.toFixed(2)}, and it is at least 1.`,
     },
-    { name: 'File', text: describeFileRule(level, seed, wrapped, pointer, overlapping) },
+    { name: 'Start', text: describeFileRule(level, seed, wrapped, pointer, overlapping) },
     {
-      name: 'Below',
+      name: 'Overlap',
       text:
         inputs[1].length === 0
-          ? `No file of L${level + 1} overlaps.`
-          : `Every overlapping file of L${level + 1}, whole: ${formatFileNumbers(inputs[1])}.`,
+          ? `No SSTable of L${level + 1} overlaps.`
+          : `Every overlapping SSTable of L${level + 1}: ${formatFileNumbers(inputs[1])}.`,
     },
     { name: 'Expansion', text: describeExpansionRule(decision) },
   ];
   if (boundary.length > 0) {
     rules.push({
       name: 'Boundary',
-      text: `${formatFileNumbers(boundary)} shares a key with an input, so it comes too.`,
+      text: `${formatFileNumbers(boundary)} shares a key with an input, so it is included.`,
     });
   }
   return [...rules, { name: 'Output', text: describeOutputRule(state, decision) }];
@@ -222,25 +223,25 @@ function describeFileRule(
   if (level === 0) {
     const others = overlapping.length - 1;
     return others === 0
-      ? `#${seed.number}, which overlaps no other file of level 0.`
-      : `#${seed.number}, then every file that overlaps what is chosen so far: ${others} more.`;
+      ? `#${seed.number}, which overlaps no other SSTable of L0.`
+      : `#${seed.number}, then every SSTable that overlaps those chosen so far: ${others} more.`;
   }
   if (pointer === null) return `#${seed.number}, the first: this level has no pointer yet.`;
   return wrapped
-    ? `No file ends after the pointer at key ${pointer}, so it wraps to the first, #${seed.number}.`
+    ? `No SSTable ends after the pointer at key ${pointer}, so it wraps to the first, #${seed.number}.`
     : `#${seed.number} is the first that ends after the pointer at key ${pointer}.`;
 }
 
 function describeExpansionRule({ expansion, expanded, level }: CompactionPick<Table>): string {
   switch (expansion) {
     case 'taken':
-      return `${formatFileNumbers(expanded)} of L${level} fits in without adding a file below.`;
+      return `${formatFileNumbers(expanded)} of L${level} can join without adding an SSTable of L${level + 1}.`;
     case 'too large':
-      return `More of L${level} would fit, but all inputs together would pass 25 file sizes.`;
+      return `More of L${level} would fit, but all inputs together would exceed the size of 25 SSTables.`;
     case 'needs more below':
-      return `More of L${level} would pull in another file of L${level + 1}, so it stays.`;
+      return `More of L${level} would pull in another SSTable of L${level + 1}, so none is added.`;
     case 'nothing to add':
-      return `No further file of L${level} lies in the range.`;
+      return `No further SSTable of L${level} lies in the range.`;
   }
 }
 
@@ -248,8 +249,8 @@ function describeOutputRule(state: SimState, decision: CompactionPick<Table>): s
   const { options } = state.config;
   const weight = formatBytes(sumFileBytes(decision.grandparents));
   if (decision.trivialMove) {
-    return `One file and nothing below it, with only ${weight} beneath: it moves unread.`;
+    return `None: the SSTable overlaps nothing in the next level and ${weight} below that, so this is a trivial move.`;
   }
   const limit = formatBytes(options.grandparentFactor * options.maxFileBytes);
-  return `Files of ${formatBytes(options.maxFileBytes)}, cut sooner if one would overlap ${limit} of L${decision.level + 2}.`;
+  return `SSTables of ${formatBytes(options.maxFileBytes)}, or smaller if one would overlap ${limit} of L${decision.level + 2}.`;
 }

@@ -168,5 +168,5 @@ export function sampleSeries<F>(
   return series;
 }
 
-/** Panel height that the key map and the merge view reserve, since they take turns in a figure. */
-export const PANEL_HEIGHT = { wide: 92, narrow: 144 } as const;
+/** Height of the panel with the gauges, at its highest. */
+export const PANEL_HEIGHT = { wide: 92, narrow: 110 } as const;

@@ -1,21 +1,21 @@
 import { sum, ticks } from 'd3-array';
 import type { Frame } from '#core/engine.ts';
 import {
-  readAmplification,
-  spaceAmplification,
-  writeAmplification,
+  countSortedRuns,
+  spaceAmplificationWithMemtables,
+  writeAmplificationWithLog,
 } from '../engine/sim/amplification.ts';
+import { getCompactionJob } from '../engine/sim/background.ts';
 import { findEntry, MAX_SEQ } from '../engine/sim/entries.ts';
 import type {
   CompactionJob,
-  Entry,
   MemTable,
+  SimAction,
   SimEvent,
   SimState,
   Table,
 } from '../engine/sim/types.ts';
-import { computeScores } from '../engine/tree/picker.ts';
-import { formatFileUsage, formatRatio, formatUsage } from '../paste/units.ts';
+import { formatFileUsage, formatUsage } from '../paste/units.ts';
 import {
   type Gauge,
   type LevelLane,
@@ -29,13 +29,7 @@ import {
   type Tone,
 } from './map-view.ts';
 
-export type SimFrame = Frame<SimState, unknown, SimEvent>;
-
-/** The merge that is running, also while a flush interrupts it. */
-export function getCompactionJob({ job }: SimState): CompactionJob | null {
-  if (job === null) return null;
-  return job.kind === 'compaction' ? job : job.pausedCompaction;
-}
+export type SimFrame = Frame<SimState, SimAction, SimEvent>;
 
 const toKeyFraction = (key: number, state: SimState) => key / state.config.keys;
 
@@ -187,59 +181,58 @@ function buildMergeLane(
   const progress = job.last
     ? toKeyFraction(job.last.entry.key + 1, state)
     : (outputs.at(-1)?.to ?? 0);
-  return { note: `L${level} → L${level + 1}`, outputs, progress, text: describeMerge(job, events) };
+  return { note: `to L${level + 1}`, outputs, progress, text: describeMerge(job) };
 }
 
-function describeMerge(job: CompactionJob, events: readonly SimEvent[]): string {
-  const merged = events.find((event) => event.kind === 'merged');
-  if (merged?.kind !== 'merged') return `${job.totalEntries} entries to merge`;
-  if (merged.entries === 1) return describeEntry(merged.last.entry, merged.kept === 1);
-  const dropped = merged.shadowed + merged.tombstones;
-  return `${merged.kept} kept, ${dropped} dropped`;
+function describeMerge({ readEntries, totalEntries }: CompactionJob): string {
+  return `${readEntries} of ${totalEntries} entries merged`;
 }
 
-function describeEntry(entry: Entry, kept: boolean): string {
-  return `key ${entry.key} · seq ${entry.seq} ${kept ? 'kept' : 'dropped'}`;
+interface Amplification {
+  readonly name: string;
+  readonly meaning: string;
+  readonly measure: (state: SimState) => number | null;
+  readonly format: (value: number | null) => string;
 }
+
+const formatFactor = (value: number | null): string => value?.toFixed(1) ?? '–';
+
+/** The three amplifications, as the figures define them. */
+export const AMPLIFICATIONS: readonly Amplification[] = [
+  {
+    name: 'write',
+    meaning: 'Bytes written to the WAL and to SSTables, per byte that the client wrote',
+    measure: ({ counters }) => writeAmplificationWithLog(counters),
+    format: formatFactor,
+  },
+  {
+    name: 'read',
+    meaning: 'Largest number of SSTables that one lookup may have to check',
+    measure: countSortedRuns,
+    format: String,
+  },
+  {
+    name: 'space',
+    meaning: 'Bytes in SSTables and memtables, per byte of live data',
+    measure: spaceAmplificationWithMemtables,
+    format: formatFactor,
+  },
+];
 
 function buildGauges(frame: SimFrame, frames: readonly SimFrame[]): readonly Gauge[] {
-  const all = [
-    ['write amp', writeAmplification],
-    ['space amp', spaceAmplification],
-    ['reads per get', readAmplification],
-  ] as const;
-  return all
-    .filter(([name]) => name !== 'reads per get' || (frames.at(-1)?.state.counters.gets ?? 0) > 0)
-    .map(([name, measure]) => {
-      const value = measure(frame.state.counters);
-      const text =
-        name === 'reads per get' ? (value === null ? '–' : value.toFixed(1)) : formatRatio(value);
-      return {
-        name,
-        value: text,
-        series: sampleSeries(frames, frame.index, (f) => measure(f.state.counters)),
-      };
-    });
-}
-
-/** Round keys, about five of them, the first named. */
-function keyTicks({ config }: SimState): MapView['ticks'] {
-  return ticks(0, config.keys, 4).map((key) => ({
-    at: key / config.keys,
-    text: key === 0 ? 'key 0' : String(key),
+  return AMPLIFICATIONS.map(({ name, measure, format }) => ({
+    name: `${name} amplification`,
+    value: format(measure(frame.state)),
+    series: sampleSeries(frames, frame.index, ({ state }) => measure(state)),
   }));
 }
 
-function describeNextStep(state: SimState): string {
-  if (state.isCrashed) return 'Recovery reads the log and rebuilds the memtable.';
-  const job = getCompactionJob(state);
-  if (job)
-    return `The merge has ${job.totalEntries - job.readEntries} of ${job.totalEntries} entries to go.`;
-  if (state.immutable) return 'The immutable memtable waits to be flushed.';
-  const scores = computeScores(state.version, state.config.options);
-  const best = scores.indexOf(Math.max(...scores));
-  const verdict = scores[best]! >= 1 ? 'so it is compacted' : 'so nothing is compacted';
-  return `The highest score is L${best}’s, ${scores[best]!.toFixed(2)}, ${verdict}.`;
+/** About five round keys. */
+function keyTicks({ config }: SimState): MapView['ticks'] {
+  return ticks(0, config.keys, 4).map((key) => ({
+    at: key / config.keys,
+    text: String(key),
+  }));
 }
 
 export function buildSimView(frame: SimFrame, frames: readonly SimFrame[]): MapView {
@@ -262,7 +255,7 @@ export function buildSimView(frame: SimFrame, frames: readonly SimFrame[]): MapV
         ? null
         : { at: toKeyFraction(highlight.key + 0.5, state), text: `key ${highlight.key}` },
     gauges: buildGauges(frame, frames),
-    next: { title: 'next step', text: describeNextStep(state) },
+    next: null,
   };
 }
 

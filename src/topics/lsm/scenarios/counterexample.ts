@@ -1,13 +1,20 @@
-import { type AnyScenario, createScriptedCourse, defineScenario } from '#core/engine.ts';
+import { type AnyScenario, createScriptedCourse } from '#core/engine.ts';
 import { type BreakableRule, createTinyConfig, RULE_EXPERIMENTS } from '../engine/sim/breakable.ts';
-import { simEngine } from '../engine/sim/engine.ts';
 import type { SimAction } from '../engine/sim/types.ts';
+import { defineSimScenario } from './define.ts';
 
 /** Actions that expose the violation: install the outputs, then get the key. */
 const FOLLOW_UP_ACTIONS: Readonly<Record<BreakableRule, readonly SimAction[]>> = {
   'drop-tombstones-early': [{ type: 'install' }, { type: 'get', key: 0 }],
   'skip-log': [{ type: 'get', key: 0 }],
   'ignore-snapshots': [{ type: 'install' }, { type: 'get', key: 0, snapshot: 1 }],
+};
+
+const PROMPTS: Readonly<Record<BreakableRule, string>> = {
+  'drop-tombstones-early':
+    'This store drops every tombstone in its first compaction. What happens to the deleted key?',
+  'skip-log': 'This store acknowledges writes without a WAL. What happens when it crashes?',
+  'ignore-snapshots': 'This store’s compactions ignore snapshots. What does a snapshot read afterwards?',
 };
 
 const put: SimAction = {
@@ -44,10 +51,10 @@ export function createCounterexampleScenario(
 ): AnyScenario {
   const { title, rules } = RULE_EXPERIMENTS[rule];
   const script = [...actions, ...FOLLOW_UP_ACTIONS[rule]];
-  return defineScenario(simEngine, {
+  return defineSimScenario({
     id,
-    title: `Rule off: ${title.toLowerCase()}`,
-    summary: `The shortest run in which a store that does this breaks a promise: ${actions.length} steps.`,
+    title: `Bug: ${title[0]!.toLowerCase()}${title.slice(1)}`,
+    summary: `The shortest run in which this bug violates an invariant has ${actions.length} steps.`,
     config: createTinyConfig(rules),
     maxFrames: script.length + 60,
     course: createScriptedCourse(script),
@@ -55,7 +62,8 @@ export function createCounterexampleScenario(
       broken: ({ index }) => index === actions.length,
       end: ({ events }) => events.some((e) => e.kind === 'read'),
     },
-    opening: { prompt: `${title}: this store does that. What comes of it?`, buttonLabel: 'Run it' },
+    phases: { writes: 0, violation: 'broken' },
+    opening: { prompt: PROMPTS[rule], buttonLabel: 'Show the failure' },
     figures: ['Breaker'],
     poster: 'broken',
   });

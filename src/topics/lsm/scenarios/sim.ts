@@ -1,11 +1,4 @@
-import {
-  type AnyScenario,
-  defineScenario,
-  type Frame,
-  type LabelPredicate,
-  type Question,
-} from '#core/engine.ts';
-import { simEngine } from '../engine/sim/engine.ts';
+import type { AnyScenario } from '#core/engine.ts';
 import {
   LOOKUPS,
   ONE_COMPACTION,
@@ -17,21 +10,20 @@ import {
   WRITE_PATH_CRASH,
   YCSB_A,
 } from '../engine/sim/presets.ts';
-import type { SimAction, SimEvent, SimState, Table } from '../engine/sim/types.ts';
+import type { SimState, Table } from '../engine/sim/types.ts';
 import type { CompactionPick } from '../engine/tree/picker.ts';
 import { findOverlappingFiles, sumFileBytes } from '../engine/tree/version.ts';
 import { resurrectionScenario } from './counterexample.ts';
+import {
+  defineSimScenario,
+  dropsTombstone,
+  hasEvent,
+  keepsTombstone,
+  type Label,
+  type SimQuestion,
+} from './define.ts';
+import { letterScenarios } from './letters.ts';
 import { workloadScenarios } from './workload.ts';
-
-type SimFrame = Frame<SimState, SimAction, SimEvent>;
-type Label = LabelPredicate<SimState, SimAction, SimEvent>;
-
-const hasEvent =
-  (kind: SimEvent['kind']): Label =>
-  (frame: SimFrame) =>
-    frame.events.some((e) => e.kind === kind);
-
-type SimQuestion = Question<SimState, SimAction, SimEvent>;
 
 /** A get of this key that looks into this many places, memtable included. */
 const readsKey =
@@ -74,9 +66,9 @@ function listCandidateFiles(state: SimState): readonly { number: number; label: 
   const oldest = files.reduce((a, b) => (b.number < a.number ? b : a));
   const next = files.find((f) => f.largest.user > pointer) ?? files[0]!;
   const candidates = [
-    { file: next, why: 'The one where its last merge ended' },
+    { file: next, why: 'The one where its last compaction ended' },
     { file: files[0]!, why: 'The leftmost' },
-    { file: cheapest, why: 'The one with the least under it' },
+    { file: cheapest, why: 'The one with the least overlap in L2' },
     { file: oldest, why: 'The oldest' },
     { file: files.at(-1)!, why: 'The rightmost' },
   ];
@@ -87,7 +79,7 @@ function listCandidateFiles(state: SimState): readonly { number: number; label: 
 }
 
 const nextFileQuestion: SimQuestion = {
-  text: 'Later, level 1 is too full again. Which of its files goes down this time?',
+  text: 'Later, L1 exceeds its size limit again. Which of its SSTables does LevelDB compact this time?',
   at: 'level-1-refilled',
   reveal: 'level-1-turn',
   choices: ({ state }) => listCandidateFiles(state).map((candidate) => candidate.label),
@@ -123,20 +115,20 @@ function pointersBefore(state: SimState, decision: CompactionPick<Table>): SimSt
 const meetsTombstone: Label = ({ events }) =>
   events.some((e) => e.kind === 'merged' && e.last.entry.type === 'delete');
 
-/** The merge drops a tombstone because no deeper level needs it. */
-const dropsTombstone: Label = ({ events }) =>
-  events.some(
-    (e) => e.kind === 'merged' && !e.last.fate.kept && e.last.fate.why === 'tombstone-at-base',
-  );
+const tombstoneQuestion: SimQuestion = {
+  text: 'The next entry is the tombstone for key v. L2 has one SSTable that ends at t, and one that starts at x. What does compaction do with the tombstone?',
+  at: 'before-last-tombstone',
+  reveal: 'tombstone-at-base',
+  choices: () => ['It keeps the tombstone', 'It drops the tombstone'],
+  answer: (frame) => (dropsTombstone(frame) ? 'It drops the tombstone' : 'It keeps the tombstone'),
+};
 
-/** Scenarios of the frame-by-frame store. Its figures import these alone, to keep other engines out. */
-export const simScenarios: readonly AnyScenario[] = [
-  defineScenario(simEngine, {
+const uniformScenario: AnyScenario = defineSimScenario({
     ...UNIFORM_OVERWRITES,
     id: 'uniform',
     title: 'Uniform overwrites',
     summary:
-      'Random overwrites over the whole key space: every level 0 compaction meets all of level 1.',
+      'Uniformly random keys: every compaction of L0 rewrites all of L1.',
     config: { ...UNIFORM_OVERWRITES.config, trackedKey: TRACKED_ENTRY.key },
     questions: { 'next-file': nextFileQuestion },
     phases: { 'L0→L1': 0, 'L1→L2': 'level-1-pick', 'L1→L2 again': 'level-1-turn' },
@@ -167,31 +159,54 @@ export const simScenarios: readonly AnyScenario[] = [
     },
     opening: {
       prompt:
-        'Four files are in level 0, and each covers nearly all keys. What has to be rewritten to move them into level 1?',
-      buttonLabel: 'Merge them',
+        'L0 has four SSTables, each spanning most of the keys. Which SSTables must a compaction rewrite?',
+      buttonLabel: 'Run the compaction',
+      from: 'fourth-file',
     },
-    figures: ['KeyMap', 'Decision', 'Merge'],
+    figures: ['KeyMap', 'Decision'],
     poster: 'half-merged',
-  }),
-  defineScenario(simEngine, {
+  });
+
+/** The run of `uniform`, with the picker's reasoning as its first figure. */
+const nextCompactionScenario: AnyScenario = {
+  ...uniformScenario,
+  id: 'next-compaction',
+  title: 'How LevelDB picks a compaction',
+  summary: 'The level with the highest score is compacted, starting where its last compaction ended.',
+  opening: {
+    from: 'level-0-installed',
+    prompt: 'Each bar is the score of a level. Which level is compacted next, and which of its SSTables?',
+    buttonLabel: 'Show the choice',
+  },
+  figures: ['Decision', 'Simulator'],
+  poster: 'level-1-pick',
+};
+
+/** Scenarios of the frame-by-frame store. Its figures import these alone, to keep other engines out. */
+export const simScenarios: readonly AnyScenario[] = [
+  uniformScenario,
+  ...letterScenarios,
+  defineSimScenario({
     ...WRITE_PATH,
     id: 'write-path',
     title: 'The write path, one write at a time',
-    summary: 'Log, memtable, answer; then a full memtable becomes a table.',
+    summary: 'Each write goes to the WAL and the memtable. A full memtable is flushed.',
+    phases: { writes: 0, flush: 'rotated', 'more writes': 'flushed' },
     labels: {
       'first-logged': hasEvent('logged'),
       'first-ack': hasEvent('acknowledged'),
       rotated: hasEvent('rotated'),
       flushed: hasEvent('flushed'),
     },
-    figures: ['WritePath', 'KeyMap'],
+    figures: ['WritePath'],
+    hasSettings: true,
     poster: 'rotated',
   }),
-  defineScenario(simEngine, {
+  defineSimScenario({
     ...WRITE_PATH_CRASH,
     id: 'crash',
-    title: 'The write-ahead log: a crash before the answer',
-    summary: 'The store dies with a write logged and not yet acknowledged, and recovers.',
+    title: 'A crash before the acknowledgement',
+    summary: 'The process crashes while a write is in the WAL but not yet acknowledged, and recovers.',
     phases: { writes: 0, flush: 'rotated', crash: 'crashed' },
     labels: {
       'first-logged': hasEvent('logged'),
@@ -204,18 +219,20 @@ export const simScenarios: readonly AnyScenario[] = [
     },
     opening: {
       prompt:
-        'A write is in the log, and the store’s process dies before it has answered. Is the write lost?',
-      buttonLabel: 'Kill the process',
+        'Put(c, 10) is in the WAL but not yet acknowledged. Is it lost if the process crashes now?',
+      buttonLabel: 'Crash the process',
+      from: 'unanswered',
     },
-    figures: ['WritePath', 'KeyMap'],
+    figures: ['WritePath'],
+    hasSettings: true,
     poster: 'crashed',
   }),
-  defineScenario(simEngine, {
+  defineSimScenario({
     ...LOOKUPS,
     id: 'lookups',
-    title: 'Reads through level 0',
-    summary: 'A get looks into every level 0 file that covers its key, then into one file a level.',
-    phases: { writes: 0, 'level 0 fills': 'one-file', compacted: 'level-0-merged' },
+    title: 'Reads among 64 keys (key ranges only)',
+    summary: 'A lookup checks every SSTable in L0 that covers its key, then one SSTable per level.',
+    phases: { writes: 0, 'L0 fills': 'one-file', compacted: 'level-0-merged' },
     labels: {
       'one-file': readsKey(50, 4),
       'two-files': readsKey(50, 5),
@@ -225,26 +242,26 @@ export const simScenarios: readonly AnyScenario[] = [
     },
     opening: {
       prompt:
-        'Three files in level 0 may each have key 50. How many places have to be asked for it?',
-      buttonLabel: 'Look it up',
+        'Three SSTables in L0 may each hold key 50. How many SSTables must a lookup check?',
+      buttonLabel: 'Look up key 50',
     },
     figures: ['KeyMap'],
     poster: 'three-files',
   }),
-  defineScenario(simEngine, {
+  defineSimScenario({
     ...ONE_COMPACTION,
     id: 'one-compaction',
     title: 'One compaction, entry by entry',
-    summary: 'Every entry of one merge: which version is kept, which is dropped, and why.',
+    summary: 'A compaction keeps the newest version of each key, and drops the others.',
+    questions: { tombstone: tombstoneQuestion },
     phases: { writes: 0, compaction: 'picked', installed: 'installed' },
     labels: {
       picked: hasEvent('picked'),
       'first-dropped': (frame) =>
         frame.events.some((e) => e.kind === 'merged' && !e.last.fate.kept),
-      'tombstone-kept': ({ events }) =>
-        events.some(
-          (e) => e.kind === 'merged' && e.last.fate.kept && e.last.entry.type === 'delete',
-        ),
+      'tombstone-kept': keepsTombstone,
+      'before-last-tombstone': ({ state }) =>
+        state.job?.kind === 'compaction' && state.job.dropped.shadowed === 15,
       'tombstone-at-base': dropsTombstone,
       middle: (frame) =>
         frame.state.job?.kind === 'compaction' &&
@@ -252,17 +269,19 @@ export const simScenarios: readonly AnyScenario[] = [
       installed: hasEvent('installed'),
     },
     opening: {
-      prompt: 'Five files hold several versions of the same keys. Which of them does a merge keep?',
-      buttonLabel: 'Merge them',
+      prompt: 'Five SSTables hold several versions of the same keys. Which versions does compaction keep?',
+      buttonLabel: 'Run the compaction',
+      from: 'picked',
     },
-    figures: ['Merge', 'Decision', 'KeyMap'],
+    figures: ['Merge'],
+    hasSettings: true,
     poster: 'middle',
   }),
-  defineScenario(simEngine, {
+  defineSimScenario({
     ...TOMBSTONES_AND_SNAPSHOT,
     id: 'tombstones',
-    title: 'Deletes under a snapshot',
-    summary: 'A snapshot holds old versions back; once it is released, the next merge drops them.',
+    title: 'Tombstones and a snapshot',
+    summary: 'Compaction keeps old versions for a snapshot, and drops them after its release.',
     phases: { snapshot: 'snapshot', compaction: 'picked', released: 'released' },
     labels: {
       snapshot: hasEvent('snapshot-taken'),
@@ -278,51 +297,54 @@ export const simScenarios: readonly AnyScenario[] = [
     },
     opening: {
       prompt:
-        'A reader took a snapshot, and then key 1 was deleted. May the merge drop key 1’s old value?',
-      buttonLabel: 'Merge them',
+        'A client took a snapshot, and then key b was deleted. May compaction drop the old value of b?',
+      buttonLabel: 'Run the compaction',
+      from: 'picked',
     },
-    figures: ['Merge', 'KeyMap', 'Decision'],
+    figures: ['Merge'],
+    hasSettings: true,
     poster: 'tombstone-dropped',
   }),
-  defineScenario(simEngine, {
+  defineSimScenario({
     ...SEQUENTIAL_LOAD,
     id: 'sequential',
     title: 'Writes in key order',
-    summary: 'Every table goes straight to level 2, and nothing is ever compacted.',
+    summary: 'No SSTables overlap, so each goes straight to L2 and nothing is compacted.',
     labels: {
       'first-flush': hasEvent('flushed'),
       late: (frame) => frame.state.version.levels[2]!.length >= 12,
     },
     opening: {
-      prompt: 'Every key is larger than the one before. How much is there to merge?',
-      buttonLabel: 'Write on',
+      prompt: 'Every key is larger than the one before. How much work does compaction have?',
+      buttonLabel: 'Keep writing',
     },
     figures: ['KeyMap', 'Decision'],
     poster: 'late',
   }),
-  defineScenario(simEngine, {
+  defineSimScenario({
     ...STALLS,
     id: 'stalls',
-    title: 'Write stalls: a client in a hurry',
+    title: 'Write stalls with a fast client',
     summary:
-      'Writes come faster than they can be merged: level 0 grows to 8 files, and writes are slowed.',
+      'Compaction falls behind the writes: L0 grows to 8 SSTables, and writes are delayed.',
     labels: { slowed: hasEvent('slowed'), stopped: hasEvent('waited') },
     opening: {
-      prompt: 'Writes come faster than they can be merged. What gives way?',
-      buttonLabel: 'Write on',
+      prompt: 'Writes arrive faster than compaction can process them. What does the store do?',
+      buttonLabel: 'Keep writing',
     },
     figures: ['KeyMap', 'Decision'],
     poster: 'slowed',
   }),
-  defineScenario(simEngine, {
+  defineSimScenario({
     ...YCSB_A,
     id: 'ycsb-a',
     title: 'YCSB A: half reads, a few hot keys',
-    summary: 'Half reads, half updates over a store just loaded, and a few keys get most of both.',
+    summary: 'Half reads and half updates on a freshly loaded store, mostly of a few hot keys.',
     labels: { 'first-read': hasEvent('read'), 'first-flush': hasEvent('flushed') },
     figures: ['KeyMap', 'Decision'],
     poster: 'first-flush',
   }),
+  nextCompactionScenario,
   ...workloadScenarios,
   resurrectionScenario,
 ];

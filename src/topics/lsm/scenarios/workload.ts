@@ -1,6 +1,6 @@
-import { type AnyScenario, defineScenario } from '#core/engine.ts';
-import { simEngine } from '../engine/sim/engine.ts';
+import type { AnyScenario } from '#core/engine.ts';
 import { createWorkloadPreset, WORKLOAD_KEYS } from '../engine/sim/presets.ts';
+import { defineSimScenario } from './define.ts';
 
 type GeneratedWorkload = Parameters<typeof createWorkloadPreset>[0];
 
@@ -50,20 +50,20 @@ const VARIANTS: readonly WorkloadVariant[] = [
   },
   {
     id: 'deletes',
-    title: '30 % deletes',
-    summary: 'Three writes of ten are tombstones, spread over all keys.',
+    title: '30% deletes',
+    summary: 'Three writes in ten are deletes, spread over all keys.',
     workload: writes('uniform', 0.3),
   },
   {
     id: 'clustered',
     title: 'Writes in clusters',
-    summary: 'Runs of writes near one place, then near another.',
+    summary: 'Bursts of writes to one narrow key range after another.',
     workload: writes('clustered', 0),
   },
   {
     id: 'ycsb-b',
     title: 'YCSB B: mostly reads',
-    summary: '95 % reads, 5 % updates, a few keys hot.',
+    summary: '95% reads, 5% updates, a few keys hot.',
     workload: ycsb('B'),
     batch: 1,
   },
@@ -76,15 +76,15 @@ const VARIANTS: readonly WorkloadVariant[] = [
   },
   {
     id: 'ycsb-d',
-    title: 'YCSB D: the latest',
-    summary: '95 % reads of what was inserted last, 5 % inserts.',
+    title: 'YCSB D: reads of recent keys',
+    summary: '95% reads of what was inserted last, 5% inserts.',
     workload: ycsb('D'),
     batch: 1,
   },
   {
     id: 'ycsb-e',
     title: 'YCSB E: short scans',
-    summary: '95 % scans of up to 100 keys, 5 % inserts.',
+    summary: '95% scans of up to 100 keys, 5% inserts.',
     workload: ycsb('E'),
     batch: 1,
   },
@@ -98,7 +98,7 @@ const VARIANTS: readonly WorkloadVariant[] = [
   {
     id: 'fillseq',
     title: 'db_bench fillseq',
-    summary: 'Keys in order: tables are placed, never merged.',
+    summary: 'Keys in order: SSTables never overlap, so nothing is compacted.',
     workload: bench('fillseq', WORKLOAD_KEYS),
   },
   {
@@ -110,7 +110,7 @@ const VARIANTS: readonly WorkloadVariant[] = [
   {
     id: 'overwrite',
     title: 'db_bench overwrite',
-    summary: 'Random keys over a full store, one operation a frame, for 2,000 frames.',
+    summary: 'Random keys over a full store, one operation per frame, for 2,000 frames.',
     workload: bench('overwrite'),
     frames: 2_000,
     batch: 1,
@@ -122,7 +122,7 @@ const DEFAULT_OPERATIONS_PER_FRAME = 5;
 /** Far enough into a run for every level to have something in it. */
 const POSTER_FRAME = 100;
 
-const FIGURES = ['KeyMap', 'Decision', 'Merge'];
+const FIGURES = ['KeyMap', 'Decision'];
 
 export const workloadScenarios: readonly AnyScenario[] = VARIANTS.map(
   ({
@@ -133,7 +133,7 @@ export const workloadScenarios: readonly AnyScenario[] = VARIANTS.map(
     frames = DEFAULT_MAX_FRAMES,
     batch = DEFAULT_OPERATIONS_PER_FRAME,
   }) =>
-    defineScenario(simEngine, {
+    defineSimScenario({
       ...createWorkloadPreset(workload, frames, batch),
       id,
       title,

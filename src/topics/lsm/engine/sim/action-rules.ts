@@ -1,22 +1,23 @@
 import { nextOperation } from '../workloads/generate.ts';
 import { hasBackgroundWork, isMergeComplete, needsCompaction } from './background.ts';
 import { countLevel0Files, isWrite, needsRotation } from './client.ts';
-import type { Operation, SimAction, SimState } from './types.ts';
+import { describeKeySpace } from './phrases.ts';
+import type { Command, Operation, SimAction, SimState } from './types.ts';
 
 /** Returns the rule that an action breaks, worded for the reader; `null` if it is legal. */
 export function getRefusalReason(state: SimState, action: SimAction): string | null {
   if (action.type === 'recover')
-    return state.isCrashed ? null : 'The store is running: there is nothing to recover from.';
-  if (state.isCrashed) return 'The store is down: it must recover first.';
+    return state.isCrashed ? null : 'The store is running, so there is nothing to recover.';
+  if (state.isCrashed) return 'The store has crashed. It must recover before it can do anything else.';
   switch (action.type) {
     case 'put':
       return checkKey(state, action.key) ?? checkValueBytes(action.bytes) ?? checkWritable(state);
     case 'delete':
       return checkKey(state, action.key) ?? checkWritable(state);
     case 'insert':
-      return state.pending?.stage === 'logged' ? null : 'No write waits in the log.';
+      return state.pending?.stage === 'logged' ? null : 'No write is waiting in the WAL.';
     case 'acknowledge':
-      return state.pending?.stage === 'inserted' ? null : 'No write waits for its answer.';
+      return state.pending?.stage === 'inserted' ? null : 'No write is waiting for its acknowledgement.';
     case 'get':
       return (
         checkKey(state, action.key) ??
@@ -38,8 +39,34 @@ export function getRefusalReason(state: SimState, action: SimAction): string | n
       return checkSnapshot(state, action.seq);
     case 'crash':
       return null;
+    case 'manual':
+      return checkCommand(state, action.command);
+    case 'write-randomly':
+      return state.manual?.writesLeft ? checkWritable(state) : 'No random writes are left.';
     default:
       return checkBackgroundAction(state, action);
+  }
+}
+
+function checkCommand(state: SimState, command: Command): string | null {
+  switch (command.kind) {
+    case 'put':
+    case 'delete':
+      return checkKey(state, command.key) ?? checkWritable(state);
+    case 'get':
+      return checkKey(state, command.key) ?? checkClientIdle(state);
+    case 'random-writes':
+      return checkWritable(state);
+    case 'flush':
+      return checkRotate(state);
+    case 'compact-all':
+      if (state.job !== null || state.immutable !== null)
+        return 'A flush or compaction is already running.';
+      if (state.memtable.entries.length > 0) return checkRotate(state);
+      if (state.counters.tableBytes > 0) return checkClientIdle(state);
+      return 'The store is empty, so there is nothing to compact. Put a key first.';
+    case 'crash':
+      return null;
   }
 }
 
@@ -55,7 +82,7 @@ function checkBackgroundAction(state: SimState, action: BackgroundAction): strin
       return checkRotate(state);
     case 'flush':
       if (state.immutable === null) return 'There is no immutable memtable to flush.';
-      return job?.kind === 'flush' ? 'The flush has been written and waits to be installed.' : null;
+      return job?.kind === 'flush' ? 'The flush has already written its SSTable.' : null;
     case 'pick':
       if (job !== null) return 'One background job runs at a time, and one is running.';
       if (state.immutable !== null)
@@ -64,55 +91,53 @@ function checkBackgroundAction(state: SimState, action: BackgroundAction): strin
     case 'merge':
       return checkMerge(state, action.entries);
     case 'install':
-      if (job === null) return 'Nothing to install: no job is running.';
+      if (job === null) return 'No flush or compaction is running.';
       if (job.kind === 'flush' || isMergeComplete(job)) return null;
-      return `The merge has ${job.totalEntries - job.readEntries} of ${job.totalEntries} entries left.`;
+      return `The compaction has ${job.totalEntries - job.readEntries} of ${job.totalEntries} entries left.`;
     case 'compact':
       if (hasBackgroundWork(state)) return null;
       if (needsRotation(state)) return checkRotate(state);
-      return 'No memtable waits for a flush, and no level needs a compaction.';
+      return 'No memtable needs a flush, and no level needs a compaction.';
   }
 }
 
 function checkMerge({ job, immutable }: SimState, entries: number | 'all'): string | null {
   if (entries !== 'all' && !(Number.isInteger(entries) && entries > 0))
-    return 'A merge handles a whole number of entries, at least one.';
-  if (job?.kind === 'flush') return 'The merge waits until the flush is installed.';
+    return 'A compaction merges a whole number of entries, at least one.';
+  if (job?.kind === 'flush') return 'The compaction waits until the flush is complete.';
   if (job === null) return 'Nothing to merge: no compaction has been picked.';
-  if (job.decision.trivialMove) return 'The file moves down unread, so there is nothing to merge.';
+  if (job.decision.trivialMove) return 'This compaction is a trivial move, so there is nothing to merge.';
   if (isMergeComplete(job)) return 'Every entry has been merged: the outputs wait to be installed.';
-  return immutable === null ? null : 'The immutable memtable is flushed before the merge goes on.';
+  return immutable === null ? null : 'The immutable memtable is flushed before the compaction continues.';
 }
 
 function checkRotate(state: SimState): string | null {
-  if (state.pending !== null) return 'The memtable cannot change while a write is on its way.';
-  if (state.memtable.entries.length === 0) return 'The memtable is empty.';
+  if (state.pending !== null) return 'The memtable cannot change while a write is in progress.';
+  if (state.memtable.entries.length === 0) return 'The memtable is empty, so there is nothing to flush. Put a key first.';
   if (state.immutable !== null)
-    return 'The previous memtable is still immutable: writes wait until it is flushed.';
+    return 'The previous memtable is still being flushed, so writes stall.';
   return checkLevel0Stop(state);
 }
 
 function checkLevel0Stop(state: SimState): string | null {
   const files = countLevel0Files(state);
   return files >= state.config.options.level0Stop
-    ? `Level 0 has ${files} files, so writes wait until a compaction finishes.`
+    ? `L0 has ${files} SSTables, so writes stall until a compaction finishes.`
     : null;
 }
 
 function checkClientIdle(state: SimState): string | null {
-  return state.pending === null ? null : 'The client waits for the answer to its write.';
+  return state.pending === null ? null : 'The client is waiting for an acknowledgement.';
 }
 
 function checkWritable(state: SimState): string | null {
   const waiting = checkClientIdle(state);
   if (waiting !== null || !needsRotation(state)) return waiting;
-  return checkRotate(state) ?? 'The memtable is full: it must become immutable first.';
+  return checkRotate(state) ?? 'The memtable is full, so it must be flushed first.';
 }
 
 function checkKey({ config }: SimState, key: number): string | null {
-  return Number.isInteger(key) && key >= 0 && key < config.keys
-    ? null
-    : `Keys are the whole numbers from 0 to ${config.keys - 1}.`;
+  return Number.isInteger(key) && key >= 0 && key < config.keys ? null : describeKeySpace(config);
 }
 
 function checkValueBytes(bytes: number): string | null {
@@ -125,11 +150,11 @@ function checkScanCount(count: number): string | null {
 
 function checkSnapshot(state: SimState, seq: number | undefined): string | null {
   if (seq === undefined || state.snapshots.includes(seq)) return null;
-  return `No snapshot is held at seq ${seq}.`;
+  return `No snapshot is held at sequence number ${seq}.`;
 }
 
 function describeDuplicateSnapshot(state: SimState): string {
-  return `A snapshot at seq ${state.seq} is held already.`;
+  return `A snapshot at sequence number ${state.seq} is already held.`;
 }
 
 function checkOperation(state: SimState, operation: Operation): string | null {

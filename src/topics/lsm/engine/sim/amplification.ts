@@ -1,5 +1,6 @@
 import { sum } from 'd3-array';
-import type { Counters } from './types.ts';
+import { mayOverlap } from './picks.ts';
+import type { Counters, SimState } from './types.ts';
 
 /**
  * The amplifications, from the counters alone. Every ratio is `null` while its
@@ -24,6 +25,20 @@ export function spaceAmplification(counters: Counters): number | null {
 /** Memtables and tables opened for each get. */
 export function readAmplification(counters: Counters): number | null {
   return ratio(counters.filesTouched, counters.gets);
+}
+
+/** Number of sorted runs, which is the largest number of tables that one get may have to check. */
+export function countSortedRuns({ version, config }: SimState): number {
+  return sum(version.levels, ({ length }, level) =>
+    mayOverlap(config, level) ? length : Math.min(1, length),
+  );
+}
+
+/** Bytes in tables and memtables for each byte of live data; `null` while the memtables are lost. */
+export function spaceAmplificationWithMemtables(state: SimState): number | null {
+  const { counters, memtable, immutable, isCrashed } = state;
+  const stored = counters.tableBytes + memtable.bytes + (immutable?.memtable.bytes ?? 0);
+  return isCrashed ? null : ratio(stored, counters.liveBytes);
 }
 
 /** Bytes of flushes and compaction outputs. */

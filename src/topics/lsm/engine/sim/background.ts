@@ -1,5 +1,4 @@
 import { sum } from 'd3-array';
-import { computeScores, pickCompaction } from '../tree/picker.ts';
 import { pickFlushLevel } from '../tree/placement.ts';
 import type { CompactPointers } from '../tree/types.ts';
 import { applyChanges } from '../tree/version.ts';
@@ -13,11 +12,12 @@ import {
   getLayoutRules,
 } from './entries.ts';
 import { createCompactionJob, listInputTables, mergeEntries } from './merge.ts';
+import { getScores, isLastManualPick, pickManual, pickNext } from './picks.ts';
 import type { CompactionJob, FlushJob, SimState } from './types.ts';
 
-/** Whether some level's score reaches 1 (`VersionSet::NeedsCompaction`). */
+/** Whether some level's score reaches 1 (`VersionSet::NeedsCompaction`), or the reader has asked. */
 export function needsCompaction(state: SimState): boolean {
-  return computeScores(state.version, state.config.options).some((score) => score >= 1);
+  return state.manual?.isCompactingAll || getScores(state).some((score) => score >= 1);
 }
 
 /** Whether the background thread has something to do (`DBImpl::MaybeScheduleCompaction`). */
@@ -28,6 +28,11 @@ export function hasBackgroundWork(state: SimState): boolean {
 /** Whether the background thread has work and its clock is not ahead of the client's. */
 export function isBackgroundDue(state: SimState): boolean {
   return state.backgroundClock <= state.clock && hasBackgroundWork(state);
+}
+
+/** Returns the running compaction, also while a flush interrupts it. */
+export function getCompactionJob({ job }: SimState): CompactionJob | null {
+  return job?.kind === 'flush' ? job.pausedCompaction : job;
 }
 
 export function isMergeComplete(job: CompactionJob): boolean {
@@ -80,14 +85,15 @@ export function startFlush(draft: StepDraft): void {
   };
 }
 
-/** `VersionSet::PickCompaction`. Requires a level with a score of at least 1. */
+/** `VersionSet::PickCompaction`. Requires `needsCompaction`. */
 export function startCompaction(draft: StepDraft): void {
   const { state } = draft;
-  const { version, pointers, config } = state;
-  const decision = pickCompaction(version, pointers, config.options, config.rules)!;
-  draft.events.push({ kind: 'picked', decision });
+  const manual = state.manual?.isCompactingAll ? state.manual : undefined;
+  const decision = manual ? pickManual(state) : pickNext(state);
+  draft.events.push({ kind: 'picked', decision, ...(manual && { isManual: true }) });
   draft.state = {
     ...state,
+    ...(manual && { manual: { ...manual, isCompactingAll: !isLastManualPick(state, decision) } }),
     decision,
     job: createCompactionJob(state, decision, state.backgroundClock),
   };

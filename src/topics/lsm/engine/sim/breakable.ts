@@ -13,7 +13,7 @@ export const RULE_EXPERIMENTS = {
     bounds: { writes: 3, snapshots: 0, crashes: false },
   },
   'skip-log': {
-    title: 'Skip the log',
+    title: 'Skip the WAL',
     rules: { skipLog: true },
     bounds: { writes: 2, snapshots: 0, crashes: true },
   },
@@ -46,6 +46,7 @@ const TINY_CONFIG = {
   grain: 'operation',
   timing: { writeMicros: 1, slowdownMicros: 1, backgroundBytesPerMicro: 1 },
   hasReferenceModel: true,
+  hasLetterKeys: true,
 } as const;
 
 /** Creates the configuration of a store small enough for exhaustive search. */

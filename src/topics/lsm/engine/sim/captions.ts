@@ -1,242 +1,238 @@
-import { UNTIL_FULL } from './client.ts';
-import { describeCompaction, describeFlush, describeMerge } from './compaction-captions.ts';
-import { formatMicros, formatUngroupedCount, joinWithAnd } from './phrases.ts';
+import { UNTIL_FULL, needsRotation } from './client.ts';
+import { describeBackgroundStep } from './compaction-captions.ts';
+import { getValue } from './entries.ts';
+import { RANDOM_WRITE_COUNT } from './manual.ts';
+import {
+  formatKey,
+  formatMicros,
+  formatUngroupedCount,
+  formatWrite,
+  joinWithAnd,
+  nameEntry,
+  nameKey,
+} from './phrases.ts';
 import type {
+  Command,
   Entry,
   Operation,
   ReadStep,
   ReadTrace,
   SimAction,
+  SimConfig,
   SimEvent,
   SimState,
 } from './types.ts';
 
+type Event<Kind extends SimEvent['kind']> = Extract<SimEvent, { kind: Kind }>;
+
 /** Returns an action's label in the what-if menu. */
 export function describeAction(state: SimState, action: SimAction): string {
+  const { config } = state;
   switch (action.type) {
     case 'put':
-      return `Put key ${action.key}`;
     case 'delete':
-      return `Delete key ${action.key}`;
+      return describeOperation(config, { kind: action.type, key: action.key, count: 0 });
     case 'insert':
       return 'Insert into the memtable';
     case 'acknowledge':
       return 'Acknowledge the write';
     case 'get':
-      return action.snapshot === undefined
-        ? `Get key ${action.key}`
-        : `Get key ${action.key} at the snapshot of seq ${action.snapshot}`;
+      return `Get ${nameKey(config, action.key)}${action.snapshot === undefined ? '' : ` in snapshot ${action.snapshot}`}`;
     case 'scan':
-      return `Scan ${formatUngroupedCount(action.count, 'key')} from ${action.key}`;
+      return describeOperation(config, { ...action, kind: 'scan' });
     case 'operate':
-      return describeOperation(action.operation);
+      return describeOperation(config, action.operation);
     case 'next':
       return describeNext(action.operations ?? 1);
     case 'snapshot':
       return 'Take a snapshot';
     case 'release':
-      return `Release the snapshot at seq ${action.seq}`;
+      return `Release snapshot ${action.seq}`;
     case 'crash':
-      return 'Crash now';
+      return 'Crash the process';
     case 'recover':
-      return 'Recover from the log';
+      return 'Recover from the WAL';
+    case 'manual':
+      return describeCommand(config, action.command);
+    case 'write-randomly':
+      return 'Continue the random writes';
     default:
       return describeBackground(state, action);
   }
 }
 
-function describeNext(operations: number): string {
-  if (operations === 1) return 'Next operation';
-  if (operations >= UNTIL_FULL) return 'Operations until the memtable is full';
-  return `Next ${operations} operations`;
+function describeCommand(config: SimConfig, command: Command): string {
+  if ('key' in command) return describeOperation(config, { ...command, count: 0 });
+  return {
+    'random-writes': `${RANDOM_WRITE_COUNT} random writes`,
+    flush: 'Flush the memtable',
+    'compact-all': 'Compact all levels',
+    crash: 'Crash the process',
+  }[command.kind];
 }
 
-function describeOperation({ kind, key, count: keys }: Operation): string {
-  if (kind === 'scan') return `Scan ${formatUngroupedCount(keys, 'key')} from ${key}`;
-  if (kind === 'read-modify-write') return `Read, modify and write key ${key}`;
-  return `${kind === 'put' ? 'Put' : kind === 'get' ? 'Get' : 'Delete'} key ${key}`;
+function describeNext(operations: number): string {
+  if (operations === 1) return 'Run the next operation';
+  if (operations >= UNTIL_FULL) return 'Write until the memtable is full';
+  return `Run the next ${operations} operations`;
+}
+
+function describeOperation(
+  config: SimConfig,
+  { kind, key, count }: Omit<Operation, 'bytes'>,
+): string {
+  const name = nameKey(config, key);
+  if (kind === 'scan') return `Scan ${formatUngroupedCount(count, 'key')} from ${name}`;
+  if (kind === 'read-modify-write') return `Read, modify and write ${name}`;
+  return `${kind === 'put' ? 'Put' : kind === 'get' ? 'Get' : 'Delete'} ${name}`;
 }
 
 function describeBackground({ job, immutable }: SimState, action: SimAction): string {
   switch (action.type) {
     case 'rotate':
-      return 'Make the memtable immutable';
+      return 'Flush the memtable';
     case 'flush':
-      return 'Start the flush';
+      return 'Write the SSTable';
     case 'pick':
-      return 'Pick a compaction';
+      return 'Start a compaction';
     case 'merge':
-      if (action.entries === 'all') return 'Merge everything that is left';
+      if (action.entries === 'all') return 'Merge all remaining entries';
       return action.entries === 1 ? 'Merge one entry' : `Merge ${action.entries} entries`;
     case 'install':
-      if (job?.kind === 'flush') return 'Install the flushed table';
-      return job?.decision.trivialMove ? 'Move the file down' : 'Install the outputs';
+      if (job?.kind === 'flush') return 'Finish the flush';
+      return job?.decision.trivialMove ? 'Move the SSTable down' : 'Finish the compaction';
     default:
       return immutable !== null || job?.kind === 'flush'
-        ? 'Flush in one step'
-        : 'Run a background step at once';
+        ? 'Run the whole flush'
+        : 'Run a whole compaction';
   }
 }
 
-/** One or two sentences on what happened in a frame, and why. */
+/** Describes a frame by its last client event, or else by its background step. */
 export function formatCaption(state: SimState, events: readonly SimEvent[]): string {
   if (events.length === 0) return describeInitialState(state);
-  const wholeWrite = events.some(({ kind }) => kind === 'acknowledged') && events.length > 1;
-  const sentences = wholeWrite
-    ? describeWrite(events)
-    : events.flatMap((event) => describeEvent(state, event, events));
-  return sentences.join(' ');
-}
-
-function describeInitialState(state: SimState): string {
-  if (state.seq === 0)
-    return `An empty store: log ${state.wal.number} and a memtable wait for the first write.`;
-  const levels = state.version.levels.flatMap((files, level) =>
-    files.length === 0 ? [] : [`${formatUngroupedCount(files.length, 'file')} in level ${level}`],
-  );
-  const tree = levels.length === 0 ? 'the tree is empty' : `the tree has ${joinWithAnd(levels)}`;
-  return `After ${formatUngroupedCount(state.seq, 'write')}, ${tree}.`;
-}
-
-/** A write in one frame, with what came before it in the same frame. */
-function describeWrite(events: readonly SimEvent[]): string[] {
-  const sentences: string[] = [];
-  let entry: Entry | null = null;
-  let logged = false;
-  for (const event of events) {
-    if (event.kind === 'slowed') sentences.push(describeSlowdown(event.files, event.micros));
-    if (event.kind === 'read') sentences.push(describeRead(event.trace));
-    if (event.kind === 'logged') logged = true;
-    if (event.kind === 'acknowledged') entry = event.entry;
-  }
-  if (entry === null) return sentences;
-  const stages = logged
-    ? 'is logged, enters the memtable and is acknowledged'
-    : 'enters the memtable and is acknowledged without having been logged';
-  const what = entry.type === 'put' ? '' : ', a tombstone,';
-  return [...sentences, `${getVerb(entry)} ${entry.key}: seq ${entry.seq}${what} ${stages}.`];
-}
-
-function getVerb(entry: Entry): string {
-  return entry.type === 'put' ? 'Put' : 'Delete';
-}
-
-function describeSlowdown(files: number, micros: number): string {
-  return `Level 0 has ${formatUngroupedCount(files, 'file')}, so the write first sleeps for ${formatMicros(micros)}.`;
-}
-
-function describeEvent(state: SimState, event: SimEvent, events: readonly SimEvent[]): string[] {
+  const { config } = state;
+  const slowed = events.find((event) => event.kind === 'slowed');
+  if (slowed)
+    return `Write stall: L0 has ${slowed.files} SSTables, so the store delays this write by ${formatMicros(slowed.micros)}.`;
+  const event = events.at(-1)!;
   switch (event.kind) {
     case 'logged':
-      return [describeLogAppend(event.entry, state.wal.number)];
+      return `${formatWrite(config, event.entry)} first appends ${event.entry.type === 'put' ? 'a record' : 'a tombstone'} to the write-ahead log (WAL), which survives a crash.`;
     case 'inserted':
-      return [describeInsert(event.entry, events)];
+      return `The store inserts ${nameEntry(config, event.entry)} into the memtable, which is sorted by key.`;
     case 'acknowledged':
-      return [
-        `Seq ${event.entry.seq} is acknowledged: readers see it from now on, and the client may rely on it.`,
-      ];
-    case 'slowed':
-      return [describeSlowdown(event.files, event.micros)];
+      return events.length > 1
+        ? describeWholeWrite(state, event.entry)
+        : `The store acknowledges ${formatWrite(config, event.entry)} to the client. Reads now see this write.`;
     case 'waited':
-      return [`Writes had waited ${formatMicros(event.micros)} for this.`];
+      return `The ${events.some(({ kind }) => kind === 'flushed') ? 'flush' : 'compaction'} is complete, which ends a write stall of ${formatMicros(event.micros)}.`;
     case 'read':
-      return [describeRead(event.trace)];
+      return describeRead(config, event.trace);
     case 'batch':
-      return [describeBatch(event)];
+      return describeBatch(event);
     case 'snapshot-taken':
-      return [
-        `A snapshot is taken at seq ${event.seq}: until it is released, the newest versions up to there stay readable.`,
-      ];
+      return `A client takes a snapshot after write ${event.seq}. Compaction must keep every version that this snapshot sees.`;
     case 'snapshot-released':
-      return [
-        `The snapshot at seq ${event.seq} is released. The versions it held back go when a compaction next meets them.`,
-      ];
+      return 'The client releases its snapshot. Later compactions may drop the old versions that it needed.';
     case 'crashed':
-      return [describeCrash(event.lost, event.logged)];
+      return describeCrash(event);
     case 'recovered':
-      return describeRecovery(event);
-    case 'rotated':
-    case 'flush-started':
-    case 'flushed':
-      return [describeFlush(state, event)];
-    case 'merged':
-    case 'cut':
-      return describeMerge(state, event, events);
+      return describeRecovery(config, event);
     default:
-      return [describeCompaction(state, event)];
+      return describeBackgroundStep(state, events);
   }
 }
 
-function describeLogAppend(entry: Entry, log: number): string {
-  const record = entry.type === 'put' ? 'the write' : 'a tombstone';
-  return `${getVerb(entry)} ${entry.key}: ${record}, seq ${entry.seq}, goes to log ${log} first, so that a crash cannot lose it.`;
+function describeInitialState({ seq, version }: SimState): string {
+  if (seq === 0)
+    return 'The store is empty. Each write will go to the write-ahead log (WAL) and to the memtable.';
+  const tables = formatUngroupedCount(version.levels.flat().length, 'SSTable');
+  return `After ${formatUngroupedCount(seq, 'write')}, the store has ${tables} on disk. New writes go to the WAL and the memtable.`;
 }
 
-function describeInsert(entry: Entry, events: readonly SimEvent[]): string {
-  const unlogged = !events.some(({ kind }) => kind === 'logged') && events.length > 1;
-  if (unlogged) return `Key ${entry.key}, seq ${entry.seq}, enters the memtable unlogged.`;
-  return `Key ${entry.key}, seq ${entry.seq}, enters the memtable in key order. Readers do not see it before it is acknowledged.`;
+/** Counts the values of an entry's key that are older than the entry. */
+function countHiddenValues({ memtable, immutable, version }: SimState, entry: Entry): number {
+  return [memtable, ...(immutable ? [immutable.memtable] : []), ...version.levels.flat()]
+    .flatMap(({ entries }) => entries)
+    .filter(({ key, seq, type }) => key === entry.key && seq < entry.seq && type === 'put').length;
 }
 
-function describeBatch(event: Extract<SimEvent, { kind: 'batch' }>): string {
-  const done = [
-    event.puts > 0 ? formatUngroupedCount(event.puts, 'put') : null,
-    event.deletes > 0 ? formatUngroupedCount(event.deletes, 'delete') : null,
-    event.reads > 0 ? formatUngroupedCount(event.reads, 'read') : null,
-  ].filter((part) => part !== null);
-  const slept =
-    event.slowdowns > 0
-      ? ` Level 0 is near its limit, so ${formatUngroupedCount(event.slowdowns, 'write')} slept first.`
-      : '';
-  const why = {
-    count: 'are done',
-    full: 'are done, and the memtable is full',
-    background: 'are done by the time the background thread is ready for its next step',
-    over: 'are done, and the workload is over',
-  }[event.ended];
-  return `${joinWithAnd(done)} ${why}.${slept}`;
+/** Describes a write that takes one frame, from its log record to its acknowledgement. */
+function describeWholeWrite(state: SimState, entry: Entry): string {
+  const call = formatWrite(state.config, entry);
+  if (state.config.rules.skipLog)
+    return `${call} goes only to the memtable. The store acknowledges it without writing to the WAL.`;
+  const hidden = countHiddenValues(state, entry);
+  const older = formatUngroupedCount(hidden, 'older value');
+  if (entry.type === 'delete') {
+    const effect =
+      hidden > 0
+        ? `. It hides ${older} until compaction removes the key`
+        : ', without checking whether the key exists';
+    return `${call} writes a tombstone to the WAL and the memtable${effect}.`;
+  }
+  if (needsRotation(state))
+    return `${call} goes to the WAL and the memtable, and is acknowledged. The memtable is now full.`;
+  return `${call} goes to the WAL and the memtable, and is acknowledged.${hidden > 0 ? ` It hides ${older} of this key.` : ''}`;
 }
 
-function describeRead(trace: ReadTrace): string {
-  const places = formatUngroupedCount(trace.steps.length, 'place');
-  const at = trace.snapshot === null ? '' : ` at the snapshot of seq ${trace.snapshot}`;
+function describeBatch({ puts, deletes, reads, slowdowns, ended }: Event<'batch'>): string {
+  const counts = [
+    [puts, 'put'],
+    [deletes, 'delete'],
+    [reads, 'read'],
+  ] as const;
+  const done = counts.flatMap(([n, noun]) => (n > 0 ? [formatUngroupedCount(n, noun)] : []));
+  const full = ended === 'full' ? ', and the memtable is now full' : '';
+  const stall =
+    slowdowns > 0 ? ` A write stall delays ${formatUngroupedCount(slowdowns, 'write')}.` : '';
+  return `The client sends ${joinWithAnd(done)}${full}.${stall}`;
+}
+
+function describeRead(config: SimConfig, trace: ReadTrace): string {
+  const tables = trace.steps.filter(({ place }) => place === 'table');
+  const skipped = tables.filter(({ outcome }) => outcome === 'filtered').length;
+  const read = formatUngroupedCount(tables.length - skipped, 'SSTable');
   if (trace.kind === 'scan')
-    return `Scan from ${trace.key}: ${formatUngroupedCount(trace.result.length, 'key')} from ${places}, passing over ${formatUngroupedCount(trace.skipped, 'hidden entry')}.`;
-  const last = trace.steps.at(-1);
-  if (last === undefined || last.outcome === 'absent')
-    return `Get ${trace.key}${at}: not found after ${places}.`;
-  const where = describeReadSource(last);
-  return last.outcome === 'tombstone'
-    ? `Get ${trace.key}${at}: a tombstone in ${where} says that it was deleted, so the search ends after ${places}.`
-    : `Get ${trace.key}${at}: found in ${where}, seq ${trace.result[0]!.seq}, after looking in ${places}.`;
+    return `A range scan from ${nameKey(config, trace.key)} reads ${read}, returns ${formatUngroupedCount(trace.result.length, 'key')} and skips ${formatUngroupedCount(trace.skipped, 'obsolete entry')}.`;
+  const call = `Get(${formatKey(config, trace.key)})${trace.snapshot === null ? '' : ' in the snapshot'}`;
+  const outcome = describeOutcome(config, trace);
+  if (skipped > 0)
+    return `${call} ${outcome}. Bloom filters let it skip ${formatUngroupedCount(skipped, 'SSTable')}.`;
+  if (tables.length > 0) return `${call} checks the memtable and ${read}. It ${outcome}.`;
+  return trace.steps.at(-1)!.outcome === 'absent'
+    ? `${call} finds nothing in the memtable, and no SSTable’s key range includes this key.`
+    : `${call} ${outcome}. It reads no SSTable.`;
 }
 
-function describeReadSource(step: ReadStep): string {
-  if (step.place === 'memtable') return 'the memtable';
-  if (step.place === 'immutable') return 'the immutable memtable';
-  return `file ${step.file} of level ${step.level}`;
+function describeOutcome(config: SimConfig, { steps, result: [entry] }: ReadTrace): string {
+  const last = steps.at(-1)!;
+  if (last.outcome === 'tombstone')
+    return `finds a tombstone in ${nameSource(last)} and returns “not found”`;
+  if (entry === undefined) return 'returns “not found”';
+  return `finds the ${config.hasLetterKeys ? `value ${getValue(entry)}` : 'key'} in ${nameSource(last)}`;
 }
 
-function describeCrash(lost: number, logged: number): string {
-  const memory =
-    lost === 0
-      ? 'The store crashes with empty memtables'
-      : `The store crashes: the memtables and their ${formatUngroupedCount(lost, 'write')} are gone`;
-  const log = logged === 0 ? 'the log holds nothing to replay' : `the log still holds ${logged}`;
-  return `${memory}; ${log}. Tables that were installed remain.`;
+function nameSource({ place, level }: ReadStep): string {
+  if (place === 'table') return `L${level}`;
+  return place === 'memtable' ? 'the memtable' : 'the immutable memtable';
 }
 
-function describeRecovery(event: Extract<SimEvent, { kind: 'recovered' }>): string[] {
-  const tables = event.tables.map(({ number }) => number);
-  if (tables.length === 0) return ['Recovery finds nothing in the log; a new log is started.'];
-  const files =
-    tables.length === 1 ? `file ${tables[0]}` : `files ${joinWithAnd(tables.map(String))}`;
-  const unanswered = event.unacknowledged.map(
-    ({ key, seq }) =>
-      `Seq ${seq} of key ${key} comes back too: it was logged, though never acknowledged.`,
-  );
-  return [
-    `Recovery replays ${formatUngroupedCount(event.replayed, 'write')} from the log and flushes them as ${files} of level 0.`,
-    ...unanswered,
-  ];
+function describeCrash({ lost, logged }: Event<'crashed'>): string {
+  if (logged > 0)
+    return `The process crashes and loses its memtable. The WAL on disk still holds ${formatUngroupedCount(logged, 'write')} for recovery.`;
+  return lost > 0
+    ? `The process crashes and loses ${formatUngroupedCount(lost, 'write')} in its memtable. The WAL has no copy.`
+    : 'The process crashes while its memtable is empty. Every acknowledged write is already in an SSTable.';
+}
+
+function describeRecovery(config: SimConfig, event: Event<'recovered'>): string {
+  const { tables, replayed, unacknowledged } = event;
+  if (tables.length === 0) return 'Recovery finds no writes in the WAL, and the store restarts.';
+  const target = tables.length === 1 ? `SSTable ${tables[0]!.number}` : `${tables.length} SSTables`;
+  const replay = `Recovery replays ${formatUngroupedCount(replayed, 'write')} from the WAL into ${target}`;
+  return unacknowledged[0]
+    ? `${replay}, including the unacknowledged ${formatWrite(config, unacknowledged[0])}.`
+    : `${replay}. No acknowledged write is lost.`;
 }

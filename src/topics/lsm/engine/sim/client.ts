@@ -84,7 +84,7 @@ export function insertPending(draft: StepDraft): void {
   };
 }
 
-/** Last step of a write: its sequence number is published, and the client has its answer. */
+/** Last step of a write: its sequence number is published, and the client gets its acknowledgement. */
 export function acknowledgeWrite(draft: StepDraft): void {
   const { state } = draft;
   const { config, counters } = state;
@@ -135,11 +135,12 @@ export function recordRead(draft: StepDraft, trace: ReadTrace): void {
 
 function countRead(counters: Counters, trace: ReadTrace): Counters {
   if (trace.kind === 'scan') return { ...counters, scans: counters.scans + 1 };
-  const tables = trace.steps.filter((step) => step.place === 'table').length;
+  const searched = trace.steps.filter((step) => step.outcome !== 'filtered');
+  const tables = searched.filter((step) => step.place === 'table').length;
   return {
     ...counters,
     gets: counters.gets + 1,
-    filesTouched: counters.filesTouched + trace.steps.length,
+    filesTouched: counters.filesTouched + searched.length,
     tablesRead: counters.tablesRead + tables,
   };
 }
@@ -159,6 +160,11 @@ export function isWrite(operation: Operation): boolean {
 /** Runs one operation up to its acknowledgement. */
 export function runOperation(draft: StepDraft, operation: Operation): void {
   startOperation(draft, operation);
+  finishWrite(draft);
+}
+
+/** Takes a pending write, if there is one, up to its acknowledgement. */
+export function finishWrite(draft: StepDraft): void {
   if (draft.state.pending?.stage === 'logged') insertPending(draft);
   if (draft.state.pending !== null) acknowledgeWrite(draft);
 }

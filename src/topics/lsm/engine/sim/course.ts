@@ -35,7 +35,7 @@ export function simCourse(state: SimState, _context?: CourseContext): SimAction 
 }
 
 /** Returns the background thread's next action. Requires pending background work. */
-function getBackgroundAction(state: SimState): SimAction | null {
+export function getBackgroundAction(state: SimState): SimAction | null {
   const { config, job } = state;
   if (config.grain === 'compaction') return { type: 'compact' };
   if (job?.kind === 'flush') return { type: 'install' };

@@ -2,6 +2,7 @@ import { getRefusalReason } from './action-rules.ts';
 import { isMergeComplete } from './background.ts';
 import { createNextEntry, peekOperation } from './client.ts';
 import { getMergeBatchSize } from './course.ts';
+import { getValueBytes } from './entries.ts';
 import type { Operation, SimAction, SimState } from './types.ts';
 
 /** Key spaces up to this size are enumerated in full. */
@@ -78,8 +79,7 @@ function listMerges(state: SimState): SimAction[] {
 function getMenuValueBytes({ config, memtable }: SimState): number {
   const { workload } = config;
   if (workload.kind !== 'list') return workload.valueBytes;
-  const last = memtable.entries.find((entry) => entry.type === 'put');
-  return last?.bytes ?? workload.operations.find(({ op }) => op === 'put')?.bytes ?? 1;
+  return memtable.entries.find((entry) => entry.type === 'put')?.bytes ?? getValueBytes(config);
 }
 
 /** Every key of a tiny space; else the one that is followed, the workload's next, the last written, and some in tables. */

@@ -37,6 +37,7 @@ import { NO_COUNTERS } from './counters.ts';
 import { listEnabledActions } from './enabled.ts';
 import { createLog, createMemTable } from './entries.ts';
 import { invariants } from './invariants.ts';
+import { applyCommand, writeRandomly } from './manual.ts';
 import { getMarkKind, getStepSize, MARK_KINDS, STEP_SIZES } from './marks.ts';
 import { crash, recover } from './recovery.ts';
 import {
@@ -176,6 +177,12 @@ function applyAction(draft: StepDraft, action: SimAction): void {
       return;
     case 'recover':
       recover(draft);
+      return;
+    case 'manual':
+      applyCommand(draft, action.command);
+      return;
+    case 'write-randomly':
+      writeRandomly(draft);
       return;
   }
 }

@@ -40,6 +40,14 @@ export function getLiveBytes(config: SimConfig, entry: Entry | null): number {
   return entry === null || entry.type === 'delete' ? 0 : config.keyBytes + entry.bytes;
 }
 
+/** Returns the length of the values that a configuration's workload writes. */
+export function getValueBytes({ workload }: SimConfig): number {
+  if (workload.kind !== 'list') return workload.valueBytes;
+  return workload.operations.find(({ op }) => op === 'put')?.bytes ?? 1;
+}
+
+export const getValue = ({ value, seq }: Entry): number => value ?? seq;
+
 export function createMemTable(config: SimConfig): MemTable {
   if (config.sizing === 'logical') return { entries: [], bytes: 0, arena: null };
   const { bytes, remaining, random } = createArena();

@@ -1,8 +1,10 @@
 import { sum } from 'd3-array';
 import { compareInternalKeys } from '../tree/keys.ts';
 import { checkVersionOrder, sumFileBytes } from '../tree/version.ts';
+import { getCompactionJob } from './background.ts';
 import { compareEntries, computeTableBytes, getLayoutRules, toInternalKey } from './entries.ts';
-import { listInputTables } from './merge.ts';
+import { listInputTables, listOlderTables } from './merge.ts';
+import { nameKey } from './phrases.ts';
 import { lookUp } from './read.ts';
 import { countLiveBytes } from './recovery.ts';
 import type { CompactionJob, Entry, SimConfig, SimState, Table } from './types.ts';
@@ -17,11 +19,11 @@ export const invariants: Readonly<Record<string, (state: SimState) => string | n
 };
 
 /**
- * Levels are sorted, and disjoint below level 0; tables are sorted and have their recorded size.
- * Two files may share a user key whose versions a snapshot kept.
+ * Leveled levels are sorted, and disjoint below level 0; tables are sorted and have their recorded
+ * size. Two files may share a user key whose versions a snapshot kept.
  */
 function checkStructure(state: SimState): string | null {
-  const disorder = checkVersionOrder(state.version);
+  const disorder = state.config.strategy === 'tiered' ? null : checkVersionOrder(state.version);
   if (disorder !== null) return disorder;
   for (const files of state.version.levels) {
     for (const table of files) {
@@ -68,7 +70,7 @@ function checkSnapshots(state: SimState): string | null {
       state,
       state.snapshotModels[i]!,
       seq,
-      ` at the snapshot of seq ${seq}`,
+      ' in a snapshot',
     );
     if (violation !== null) return violation;
   }
@@ -84,7 +86,7 @@ function compareWithModel(
   for (const [key, expected] of model.entries()) {
     const found = lookUp(state, key, seq);
     if (visibleSeq(found) !== visibleSeq(expected))
-      return `${describeWrongRead(key, found, expected)}${when}`;
+      return `${describeWrongRead(nameKey(state.config, key), found, expected)}${when}`;
   }
   return null;
 }
@@ -94,11 +96,11 @@ function visibleSeq(entry: Entry | null): number {
   return entry === null || entry.type === 'delete' ? 0 : entry.seq;
 }
 
-function describeWrongRead(key: number, found: Entry | null, expected: Entry | null): string {
-  if (visibleSeq(found) === 0) return `key ${key} is lost`;
-  if (expected === null) return `key ${key} is found before it was written`;
-  if (expected.type === 'delete') return `deleted key ${key} is back`;
-  return `key ${key} has the value of seq ${visibleSeq(found)} instead of seq ${expected.seq}`;
+function describeWrongRead(key: string, found: Entry | null, expected: Entry | null): string {
+  if (visibleSeq(found) === 0) return `${key} is lost`;
+  if (expected === null) return `${key} is found before it was written`;
+  if (expected.type === 'delete') return `deleted ${key} is back`;
+  return `${key} has the value of write ${visibleSeq(found)} instead of write ${expected.seq}`;
 }
 
 /** Bytes are conserved: what is on disk is what was written less what was removed. */
@@ -124,7 +126,7 @@ function checkByteCounts(state: SimState): string | null {
  * tombstone with nothing beneath it may go.
  */
 function checkMerge(state: SimState): string | null {
-  const job = state.job?.kind === 'flush' ? state.job.pausedCompaction : state.job;
+  const job = getCompactionJob(state);
   if (job === null || job.readEntries === 0) return null;
   if (job.readEntries !== job.keptEntries + job.dropped.shadowed + job.dropped.tombstones)
     return 'the merge has lost count of its entries';
@@ -132,7 +134,7 @@ function checkMerge(state: SimState): string | null {
   const written = new Set(outputEntries(job).map(({ seq }) => seq));
   if (written.size !== job.keptEntries) return 'the outputs do not hold what was kept';
   for (const readSeq of [...state.snapshots, state.seq]) {
-    const violation = findLostEntry(readSeq, read, written, job);
+    const violation = findLostEntry(readSeq, read, written, job, state.config);
     if (violation !== null) return violation;
   }
   return null;
@@ -154,21 +156,21 @@ function findLostEntry(
   read: readonly Entry[],
   written: ReadonlySet<number>,
   job: CompactionJob,
+  config: SimConfig,
 ): string | null {
   let previousKey = -1;
   for (const entry of read) {
     if (entry.seq > readSeq || entry.key === previousKey) continue;
     previousKey = entry.key;
     if (written.has(entry.seq)) continue;
-    if (entry.type === 'delete' && !isKeyInDeeperLevel(job, entry.key)) continue;
-    return `the merge dropped seq ${entry.seq} of key ${entry.key}, which a reader at seq ${readSeq} needs`;
+    if (entry.type === 'delete' && !isKeyInOlderTable(job, entry.key, config)) continue;
+    const lost = entry.type === 'delete' ? 'the tombstone for' : 'a version of';
+    return `compaction dropped ${lost} ${nameKey(config, entry.key)}, which a read still needs`;
   }
   return null;
 }
 
-/** Whether a level beneath the merge's output held the key when the merge was picked. */
-function isKeyInDeeperLevel({ version, decision }: CompactionJob, key: number): boolean {
-  return version.levels
-    .slice(decision.level + 2)
-    .some((files) => files.some(({ entries }) => entries.some((entry) => entry.key === key)));
+/** Whether an older table held the key when the compaction was picked. */
+function isKeyInOlderTable(job: CompactionJob, key: number, config: SimConfig): boolean {
+  return listOlderTables(job, config).some(({ entries }) => entries.some((e) => e.key === key));
 }

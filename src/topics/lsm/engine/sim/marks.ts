@@ -4,8 +4,8 @@ import type { SimEvent } from './types.ts';
 /** Kinds of mark under the scrubber, in ascending priority. */
 export const MARK_KINDS: readonly MarkKind[] = [
   { id: 'flush', label: 'Flush', tone: 'ink' },
-  { id: 'compaction', label: 'Compaction installed', tone: 'active' },
-  { id: 'stall', label: 'Writes waited', tone: 'danger' },
+  { id: 'compaction', label: 'Compaction complete', tone: 'active' },
+  { id: 'stall', label: 'Write stall', tone: 'danger' },
   { id: 'snapshot', label: 'Snapshot taken or released', tone: 'accent' },
   { id: 'crash', label: 'Crash', tone: 'danger' },
   { id: 'recovery', label: 'Recovery', tone: 'fresh' },
@@ -46,7 +46,7 @@ export function getMarkKind(events: readonly SimEvent[]): string | null {
 export const STEP_SIZES: readonly StepSize[] = [
   { id: 'entry', label: 'Entry' },
   { id: 'operation', label: 'Operation' },
-  { id: 'pick', label: 'Flush or pick' },
+  { id: 'pick', label: 'Flush' },
   { id: 'compaction', label: 'Compaction' },
 ];
 

@@ -197,9 +197,28 @@ function decideOutcome(job: JobDraft, entry: Entry, config: SimConfig): EntryOut
   const obsolete =
     entry.type === 'delete' &&
     entry.seq <= job.oldestSnapshot &&
-    (config.rules.dropTombstonesEarly ||
-      isBaseLevelForKey(job.version, job.decision.level, entry.key));
+    (config.rules.dropTombstonesEarly === true || !mayRemainElsewhere(job, entry.key, config));
   return obsolete ? { kept: false, why: 'tombstone-at-base' } : { kept: true };
+}
+
+/** Lists the tables outside a compaction that can hold older versions of its keys. */
+export function listOlderTables(
+  { version, decision }: CompactionJob,
+  { strategy }: SimConfig,
+): readonly Table[] {
+  const first = decision.level + (strategy === 'tiered' ? 1 : 2);
+  return version.levels
+    .slice(first)
+    .flat()
+    .filter((table) => !decision.inputs[1].includes(table));
+}
+
+/** Whether the key range of an older table includes the key, so that its tombstone has to stay. */
+export function mayRemainElsewhere(job: CompactionJob, key: number, config: SimConfig): boolean {
+  if (config.strategy !== 'tiered') return !isBaseLevelForKey(job.version, job.decision.level, key);
+  return listOlderTables(job, config).some(
+    ({ smallest, largest }) => smallest.user <= key && key <= largest.user,
+  );
 }
 
 function keepEntry(merge: MergeContext, entry: Entry): void {

@@ -1,3 +1,34 @@
+import { getValue } from './entries.ts';
+import type { Entry, SimConfig } from './types.ts';
+
+export const KEY_LETTERS = 'abcdefghijklmnopqrstuvwxyz';
+
+export const formatKey = ({ hasLetterKeys }: SimConfig, key: number): string =>
+  hasLetterKeys ? KEY_LETTERS[key]! : String(key);
+
+export const nameKey = (config: SimConfig, key: number): string => `key ${formatKey(config, key)}`;
+
+/** Names one entry: “c = 4” or “the tombstone for key c”. Large stores do not show values. */
+export function nameEntry(config: SimConfig, entry: Entry): string {
+  if (entry.type === 'delete') return `the tombstone for ${nameKey(config, entry.key)}`;
+  if (!config.hasLetterKeys) return `a version of ${nameKey(config, entry.key)}`;
+  return `${formatKey(config, entry.key)}\u00a0=\u00a0${getValue(entry)}`;
+}
+
+/** Formats the call that wrote an entry: “Put(c, 4)” or “Delete(c)”. */
+export function formatWrite(config: SimConfig, entry: Entry): string {
+  const key = formatKey(config, entry.key);
+  if (entry.type === 'delete') return `Delete(${key})`;
+  return config.hasLetterKeys ? `Put(${key},\u00a0${getValue(entry)})` : `Put(${key})`;
+}
+
+/** Says which keys a store has, as the reason to reject any other. */
+export function describeKeySpace(config: SimConfig): string {
+  const [first, last] = [formatKey(config, 0), formatKey(config, config.keys - 1)];
+  if (config.keys === 1) return `This store has only the key ${first}.`;
+  return `The key must be ${config.hasLetterKeys ? 'one letter' : 'a whole number'} from ${first} to ${last}.`;
+}
+
 /** Joins a count and its noun, without separating thousands: "1 file", "2 entries", "1200 files". */
 export function formatUngroupedCount(amount: number, noun: string): string {
   const plural = noun.endsWith('try') ? `${noun.slice(0, -1)}ies` : `${noun}s`;

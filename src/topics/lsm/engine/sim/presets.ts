@@ -73,7 +73,7 @@ function uniform(operations: number, deletes: number): SimConfig['workload'] {
   };
 }
 
-/** One write at a time: log, memtable, answer; then a full memtable becomes a table. */
+/** One write at a time: log, memtable, acknowledgement; then a full memtable becomes a table. */
 export const WRITE_PATH: ScenarioPreset = {
   seed: 1,
   maxFrames: 80,
@@ -81,6 +81,7 @@ export const WRITE_PATH: ScenarioPreset = {
   config: {
     ...BASE,
     keys: 10,
+    hasLetterKeys: true,
     grain: 'entry',
     options: createScaledOptions(6, 4, 16),
     workload: {
@@ -167,6 +168,7 @@ export const ONE_COMPACTION: ScenarioPreset = {
   config: {
     ...BASE,
     keys: 26,
+    hasLetterKeys: true,
     grain: 'entry',
     options: createScaledOptions(7, 6, 20),
     workload: uniform(400, 0.15),
@@ -213,13 +215,14 @@ export const TOMBSTONES_AND_SNAPSHOT: ScenarioPreset = {
       const held = snapshots[0];
       if (held === undefined && state.seq === WRITES_BEFORE_SNAPSHOT && counters.gets === 0)
         return { type: 'snapshot' };
-      if (held !== undefined && counters.compactions === 1) return { type: 'release', seq: held };
+      if (held !== undefined && counters.compactions > 0 && counters.gets > 0) return { type: 'release', seq: held };
     }
     return simCourse(state, context);
   },
   config: {
     ...BASE,
     keys: 16,
+    hasLetterKeys: true,
     grain: 'operation',
     mergeFrames: 1000,
     options: createScaledOptions(4, 4, 12),

@@ -1,15 +1,17 @@
+import { type BloomFilter, createBloomFilter, mayContain } from '../filter/bloom.ts';
 import { compareInternalKeys } from '../tree/keys.ts';
 import type { InternalKey } from '../tree/types.ts';
 import { findPartitionPoint } from '../tree/version.ts';
 import { compareEntries, findEntry, seek } from './entries.ts';
+import { mayOverlap } from './picks.ts';
 import type { Entry, ReadStep, ReadTrace, SimState, Table } from './types.ts';
 
-type Store = Pick<SimState, 'memtable' | 'immutable' | 'version'>;
+type Store = Pick<SimState, 'config' | 'memtable' | 'immutable' | 'version'>;
 
 /**
  * Tables that a get may have to open, in the order it opens them
  * (db/version_set.cc, `Version::Get`): in level 0 every file whose range holds
- * the key, newest first; below, at most one file a level.
+ * the key, newest first; below, at most one file a level. A tiered level is searched like level 0.
  */
 export function findCandidateTables(
   store: Store,
@@ -19,14 +21,15 @@ export function findCandidateTables(
   const target: InternalKey<number> = { user: key, seq, type: 'put' };
   const { levels } = store.version;
   const candidates: { level: number; table: Table }[] = [];
-  for (const table of levels[0]!) {
-    if (table.smallest.user <= key && key <= table.largest.user)
-      candidates.push({ level: 0, table });
-  }
-  if (candidates.length > 1) candidates.sort((a, b) => b.table.number - a.table.number);
-  for (let level = 1; level < levels.length; level += 1) {
+  for (let level = 0; level < levels.length; level += 1) {
     const files = levels[level]!;
     if (files.length === 0) continue;
+    if (mayOverlap(store.config, level)) {
+      const covering = files.filter((f) => f.smallest.user <= key && key <= f.largest.user);
+      for (const table of covering.sort((a, b) => b.number - a.number))
+        candidates.push({ level, table });
+      continue;
+    }
     const table =
       files[findPartitionPoint(files, (f) => compareInternalKeys(f.largest, target) >= 0)];
     if (table !== undefined && table.smallest.user <= key) candidates.push({ level, table });
@@ -47,9 +50,23 @@ export function lookUp(store: Store, key: number, seq: number): Entry | null {
   return null;
 }
 
+/** The size that LevelDB's documentation recommends. */
+const FILTER_BITS_PER_KEY = 10;
+const filters = new WeakMap<Table, BloomFilter>();
+
+function isRuledOutByFilter(table: Table, key: number): boolean {
+  let filter = filters.get(table);
+  if (filter === undefined) {
+    const keys = table.entries.map((entry) => String(entry.key));
+    filter = createBloomFilter(keys, FILTER_BITS_PER_KEY);
+    filters.set(table, filter);
+  }
+  return !mayContain(filter, String(key));
+}
+
 /**
- * Runs a get and traces each memtable and table probed, up to the first that holds the key. Two
- * features of LevelDB are omitted: Bloom filters, and seek compactions (`Version::UpdateStats`).
+ * Runs a get and traces each memtable and table probed, up to the first that holds the key.
+ * LevelDB's seek compactions (`Version::UpdateStats`) are omitted.
  */
 export function get(store: Store, key: number, seq: number, snapshot: number | null): ReadTrace {
   const steps: ReadStep[] = [];
@@ -67,7 +84,10 @@ export function get(store: Store, key: number, seq: number, snapshot: number | n
     );
   if (entry === null) {
     for (const { level, table } of findCandidateTables(store, key, seq)) {
-      entry = probe({ place: 'table', file: table.number, level }, table.entries);
+      const step = { place: 'table', file: table.number, level } as const;
+      if (store.config.readsUseFilters && isRuledOutByFilter(table, key))
+        steps.push({ ...step, outcome: 'filtered' });
+      else entry = probe(step, table.entries);
       if (entry !== null) break;
     }
   }
@@ -141,7 +161,7 @@ function createCursorChains(store: Store, key: number): ScanCursor[][] {
     const tables = files.map((table) =>
       source({ place: 'table', file: table.number, level }, table.entries),
     );
-    if (level === 0) chains.push(...tables.map((table) => [table]));
+    if (mayOverlap(store.config, level)) chains.push(...tables.map((table) => [table]));
     else chains.push(tables.filter((table) => table.next < table.entries.length));
   }
   return chains;

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
-import { type ActionOf, actionSchema, nonNegativeInteger } from '#core/action.ts';
+import { type ActionOf, actionSchema, integerBetween, nonNegativeInteger } from '#core/action.ts';
 import type { LabEvent } from '#core/engine.ts';
+import type { RandomState } from '#core/random.ts';
 import type { DisabledRules, TreeOptions } from '../tree/options.ts';
 import type { CompactionPick } from '../tree/picker.ts';
 import type { CompactPointers, EntryType, FileMeta, Version } from '../tree/types.ts';
@@ -13,7 +14,12 @@ export interface Entry {
   readonly seq: number;
   readonly type: EntryType;
   readonly bytes: number;
+  /** Value that a reader has chosen. Any other put stores its sequence number. */
+  readonly value?: number;
 }
+
+/** Largest value of a put: three digits fit a cell of the picture. */
+export const MAX_VALUE = 999;
 
 /** An SSTable: its metadata and its entries in internal-key order. */
 export interface Table extends FileMeta<number> {
@@ -69,6 +75,12 @@ export interface SimConfig {
   readonly hasReferenceModel: boolean;
   /** Key that figures highlight and the what-if menu offers. */
   readonly trackedKey?: number;
+  /** Whether the keys are named a to z. Such a store is small enough to draw every entry. */
+  readonly hasLetterKeys?: boolean;
+  /** Whether a get skips the tables whose Bloom filter rules its key out. */
+  readonly readsUseFilters?: boolean;
+  /** Default: LevelDB's leveled compaction. `picks.ts` describes the tiered strategy. */
+  readonly strategy?: 'leveled' | 'tiered';
 }
 
 /**
@@ -202,8 +214,8 @@ export interface ReadStep {
   /** File number and level for tables, else `null`. */
   readonly file: number | null;
   readonly level: number | null;
-  /** For scans, 'found' if anything returned came from here. */
-  readonly outcome: 'found' | 'tombstone' | 'absent';
+  /** For scans, 'found' if anything returned came from here. A 'filtered' table was not read. */
+  readonly outcome: 'found' | 'tombstone' | 'absent' | 'filtered';
 }
 
 export interface ReadTrace {
@@ -215,6 +227,16 @@ export interface ReadTrace {
   readonly result: readonly Entry[];
   /** Entries a scan passed over: tombstones, hidden versions, versions too new. */
   readonly skipped: number;
+}
+
+/** Progress of the reader's last command. */
+export interface ManualControl {
+  readonly command: Command['kind'];
+  /** Number of random writes that are still to come. */
+  readonly writesLeft: number;
+  /** Whether compactions go on until all tables are in one level. */
+  readonly isCompactingAll: boolean;
+  readonly random: RandomState;
 }
 
 export interface SimState {
@@ -248,7 +270,21 @@ export interface SimState {
   readonly acknowledged: readonly (Entry | null)[] | null;
   /** Copy of `acknowledged` for each of `snapshots`; `null` unless `hasReferenceModel`. */
   readonly snapshotModels: readonly (readonly (Entry | null)[])[] | null;
+  /** Present from the reader's first command on, which ends the scenario's own workload. */
+  readonly manual?: ManualControl;
 }
+
+/** Schema of the commands that the simulator's controls give. */
+const commands = v.variant('kind', [
+  v.strictObject({
+    kind: v.literal('put'),
+    key: nonNegativeInteger,
+    value: integerBetween(0, MAX_VALUE),
+  }),
+  v.strictObject({ kind: v.picklist(['get', 'delete']), key: nonNegativeInteger }),
+  v.strictObject({ kind: v.picklist(['random-writes', 'flush', 'compact-all', 'crash']) }),
+]);
+export type Command = ActionOf<typeof commands>;
 
 /** Schema of all actions: client operations and snapshots, background steps, crash and recovery. */
 export const simActions = v.variant('type', [
@@ -285,6 +321,9 @@ export const simActions = v.variant('type', [
   actionSchema('compact'),
   actionSchema('crash'),
   actionSchema('recover'),
+  actionSchema('manual', { command: commands }),
+  /** The next random writes of the reader's command, until the memtable is full. */
+  actionSchema('write-randomly'),
 ]);
 export type SimAction = ActionOf<typeof simActions>;
 
@@ -313,7 +352,8 @@ export type SimEvent = LabEvent &
     | { readonly kind: 'rotated'; readonly entries: number; readonly log: number }
     | { readonly kind: 'flush-started'; readonly table: Table; readonly level: number }
     | { readonly kind: 'flushed'; readonly table: Table; readonly level: number }
-    | { readonly kind: 'picked'; readonly decision: CompactionPick<Table> }
+    /** `isManual`: the reader asked for the compaction, whatever the scores. */
+    | { readonly kind: 'picked'; readonly decision: CompactionPick<Table>; readonly isManual?: true }
     | {
         readonly kind: 'merged';
         readonly entries: number;

@@ -1,0 +1,10 @@
+import type { FigureSpec } from '#player/stage.ts';
+import { simScenarios } from '../scenarios/sim.ts';
+import SimulatorStage from './simulator/SimulatorStage.svelte';
+
+export default {
+  title: 'LSM tree simulator',
+  extraHeight: 30,
+  stage: SimulatorStage,
+  scenarios: simScenarios,
+} satisfies FigureSpec;

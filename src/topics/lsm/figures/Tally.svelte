@@ -1,0 +1,42 @@
+<script lang="ts">
+/** Titled list of names and values in a panel. */
+interface Props {
+  title: string;
+  rows: readonly (readonly [name: string, value: string | number, isCurrent?: boolean])[];
+  /** Text in place of an empty list. */
+  placeholder?: string;
+}
+const { title, rows, placeholder }: Props = $props();
+</script>
+
+<h3>{title}</h3>
+{#if rows.length === 0}
+  <p>{placeholder}</p>
+{:else}
+  <table>
+    <tbody>
+      {#each rows as [name, value, isCurrent] (name)}
+        <tr class:current={isCurrent}><td>{name}</td><td>{value}</td></tr>
+      {/each}
+    </tbody>
+  </table>
+{/if}
+
+<style>
+h3 {
+  margin: 0 0 4px;
+}
+p {
+  color: var(--soft);
+}
+td {
+  padding: 3px 4px;
+}
+td:last-child {
+  font-weight: 700;
+  text-align: right;
+}
+.current {
+  background: var(--active-wash);
+}
+</style>

@@ -1,0 +1,197 @@
+import type { AnyScenario } from '#core/engine.ts';
+import { peekOperation } from '../engine/sim/client.ts';
+import { getPendingAction } from '../engine/sim/manual.ts';
+import { KEY_LETTERS } from '../engine/sim/phrases.ts';
+import type { SimAction, SimConfig, SimState } from '../engine/sim/types.ts';
+import { LEVELDB_OPTIONS, type TreeOptions } from '../engine/tree/options.ts';
+import type { ListedOperation } from '../engine/workloads/types.ts';
+import { defineSimScenario, dropsTombstone, hasEvent, keepsTombstone, type Label } from './define.ts';
+
+/** Small stores with the keys a to z. Every entry has size 1, and every flush goes to level 0. */
+
+/** Parses a script: a letter is a put of that key, `-a` is a delete and `?a` is a get. */
+function parseScript(script: string): readonly ListedOperation[] {
+  return [...script.matchAll(/([-?]?)([a-z])/g)].map(([, sign, letter]) => ({
+    op: sign === '-' ? 'delete' : sign === '?' ? 'get' : 'put',
+    key: KEY_LETTERS.indexOf(letter!),
+    bytes: 0,
+  }));
+}
+
+function createOptions(entries: number, ratio: number, level0Trigger: number): TreeOptions {
+  return {
+    ...LEVELDB_OPTIONS,
+    writeBufferBytes: entries - 1,
+    maxFileBytes: entries,
+    level0Trigger,
+    level1Bytes: ratio * entries,
+    levelMultiplier: ratio,
+    maxFlushLevel: 0,
+  };
+}
+
+/** Creates a store that has run `warmUp` before its first frame. */
+function createConfig(warmUp: string, script: string): SimConfig {
+  return {
+    options: createOptions(4, 2, 2),
+    rules: {},
+    keys: KEY_LETTERS.length,
+    hasLetterKeys: true,
+    workload: { kind: 'list', operations: parseScript(warmUp + script) },
+    warmUpOperations: parseScript(warmUp).length,
+    sizing: 'logical',
+    keyBytes: 1,
+    grain: 'operation',
+    // More frames than any compaction has entries, so that each entry gets its own.
+    mergeFrames: 1000,
+    timing: { writeMicros: 1000, slowdownMicros: 1000, backgroundBytesPerMicro: 256 },
+    hasReferenceModel: true,
+  };
+}
+
+/** Runs the script, and finishes all background work before each operation. */
+function course(state: SimState): SimAction | null {
+  const pending = getPendingAction(state);
+  if (pending !== null || peekOperation(state) === null) return pending;
+  return state.config.grain === 'entry' ? { type: 'next' } : { type: 'next', operations: 1 };
+}
+
+const MAX_FRAMES = 400;
+
+const picksLevel =
+  (level: number): Label =>
+  ({ events }) =>
+    events.some((event) => event.kind === 'picked' && event.decision.level === level);
+
+const installsLevel =
+  (level: number): Label =>
+  ({ events }) =>
+    events.some((event) => event.kind === 'installed' && event.decision.level === level);
+
+/** Matches the frame of the nth get. */
+const isNthGet =
+  (nth: number): Label =>
+  ({ state }) =>
+    state.counters.gets === nth;
+
+const isUnacknowledged: Label = ({ state }) => state.pending?.entry.seq === 4;
+
+export const letterScenarios: readonly AnyScenario[] = [
+  defineSimScenario({
+    id: 'empty',
+    title: 'An empty store',
+    summary: 'An empty LSM tree for your own writes. Step plays an example.',
+    config: { ...createConfig('', 'mcta kdmw ?c fr-dp gczt ?d'), readsUseFilters: true },
+    course,
+    maxFrames: MAX_FRAMES,
+    phases: { writes: 0, 'L0→L1': 'picked', 'more writes': 'installed' },
+    labels: {
+      flushed: hasEvent('flushed'),
+      picked: hasEvent('picked'),
+      installed: hasEvent('installed'),
+      'tombstone-dropped': dropsTombstone,
+    },
+    opening: {
+      from: 0,
+      prompt: 'The store is empty. Put keys of your own, or play an example.',
+      buttonLabel: 'Play an example',
+    },
+    figures: [],
+    hasSettings: true,
+    poster: 'tombstone-dropped',
+  }),
+  defineSimScenario({
+    id: 'store',
+    title: 'A flush and two compactions',
+    summary: 'A delete and a put fill the memtable. Its flush triggers two compactions.',
+    config: createConfig('gmza tkfr tdfc rkgp dfza rwzc fakd pdct zfrd tm', '-dc'),
+    course,
+    maxFrames: MAX_FRAMES,
+    phases: { flush: 0, 'compaction to L1': 'picked', 'compaction to L2': 'second-pick' },
+    labels: {
+      deleted: hasEvent('acknowledged'),
+      full: ({ state }) => state.memtable.entries.length === 4,
+      flushed: hasEvent('flushed'),
+      picked: picksLevel(0),
+      'tombstone-kept': keepsTombstone,
+      installed: installsLevel(0),
+      'second-pick': picksLevel(1),
+      'tombstone-dropped': dropsTombstone,
+      end: installsLevel(1),
+    },
+    opening: {
+      from: 0,
+      prompt: 'Two more writes will fill the memtable. How much data does the store then write to disk?',
+      buttonLabel: 'Write two keys',
+    },
+    figures: ['Store'],
+    hasSettings: true,
+    poster: 'tombstone-kept',
+  }),
+  defineSimScenario({
+    id: 'recovery',
+    title: 'Four writes, a crash and recovery',
+    summary: 'Recovery replays the WAL, so no acknowledged write is lost in a crash.',
+    config: { ...createConfig('', 'mctf ?c'), grain: 'entry', options: createOptions(6, 2, 2) },
+    course: (state, { hasDeviated }) =>
+      state.pending?.entry.seq === 4 && !hasDeviated ? { type: 'crash' } : course(state),
+    maxFrames: MAX_FRAMES,
+    phases: { writes: 0, crash: 'unacknowledged' },
+    labels: {
+      logged: hasEvent('logged'),
+      inserted: hasEvent('inserted'),
+      acknowledged: hasEvent('acknowledged'),
+      unacknowledged: isUnacknowledged,
+      crashed: hasEvent('crashed'),
+      recovered: hasEvent('recovered'),
+      end: hasEvent('read'),
+    },
+    questions: {
+      survivors: {
+        text: 'Three writes are acknowledged. A fourth is in the WAL, but not yet in the memtable. If the process crashes now, how many writes does the store have after recovery?',
+        at: 'unacknowledged',
+        reveal: 'recovered',
+        choices: () => ['0 writes', '3 writes', '4 writes'],
+        answer: ({ state }) => `${state.seq} writes`,
+      },
+    },
+    opening: {
+      from: 'unacknowledged',
+      prompt: 'Put(f, 4) is in the WAL but not yet acknowledged. Which writes survive a crash now?',
+      buttonLabel: 'Crash and recover',
+    },
+    figures: ['WritePath'],
+    hasSettings: true,
+    poster: 'recovered',
+  }),
+  defineSimScenario({
+    id: 'reads',
+    title: 'Reads before and after a compaction',
+    summary: 'A lookup checks the memtable, each SSTable in L0, and one SSTable per deeper level.',
+    config: {
+      ...createConfig('rmf amg rzp tdk tcr cgr fcm dcr rga mdp rzp wpm dwp twa ctr g', '?g?p?k az ?k'),
+      options: createOptions(3, 3, 4),
+    },
+    course(state) {
+      const action = course(state);
+      return action?.type === 'rotate' || action?.type === 'pick' ? { type: 'compact' } : action;
+    },
+    maxFrames: MAX_FRAMES,
+    phases: { reads: 0, 'flush and compaction': 'in-level-2' },
+    labels: {
+      'in-memtable': isNthGet(1),
+      'in-level-0': isNthGet(2),
+      'in-level-2': isNthGet(3),
+      compacted: installsLevel(0),
+      end: isNthGet(4),
+    },
+    opening: {
+      from: 0,
+      prompt: 'The client will read keys g, p and k. How many SSTables must each lookup check?',
+      buttonLabel: 'Read the three keys',
+    },
+    figures: ['Lookup'],
+    hasSettings: true,
+    poster: 'in-level-2',
+  }),
+];
