@@ -33,7 +33,7 @@ export function createCsvScenario(workload: CsvWorkload): AnyScenario {
     id: 'local-csv',
     title: 'Your operations',
     summary: 'Operations from a file of your own.',
-    figures: ['KeyMap', 'Decision', 'Merge'],
+    figures: ['KeyMap', 'Decision'],
     poster: 0,
   });
 }
