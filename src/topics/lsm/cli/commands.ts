@@ -53,7 +53,7 @@ import { isMetadataFile, type NamedFile, openStore, replayDirectory } from './re
 
 const replayCommand: CliCommand = {
   name: 'replay',
-  summary: 'Replays a LevelDB directory and compares every compaction with what our picker takes.',
+  summary: 'Replay a LevelDB directory, and compare each compaction with the simulation’s choice.',
   arguments: [
     { name: 'dir', summary: 'a LevelDB directory; only MANIFEST, CURRENT and LOG are read' },
   ],
@@ -61,7 +61,7 @@ const replayCommand: CliCommand = {
     {
       flag: '--max-file-size',
       value: 'bytes',
-      summary: 'the store’s max_file_size, where its tables do not tell',
+      summary: 'the store’s max_file_size (default: inferred from its SSTables)',
     },
   ],
   async run(input, context) {
@@ -89,10 +89,10 @@ function assertManifest(
 
 const explainCommand: CliCommand = {
   name: 'explain',
-  summary: 'Says what a store is, which level is nearest to its limit, and what that will rewrite.',
+  summary: 'Describe a store, its fullest level, and what its next compaction will rewrite.',
   arguments: replayCommand.arguments,
   options: [
-    { flag: '--count', value: null, summary: 'read its tables too, and say what of it is alive' },
+    { flag: '--count', value: null, summary: 'also read the SSTables, and measure the live data' },
   ],
   async run(input, context) {
     const dir = input.arguments.dir!;
@@ -145,7 +145,7 @@ const LOADS: Readonly<Record<string, SimConfig>> = {
 
 const runCommand: CliCommand = {
   name: 'run',
-  summary: 'Runs a scenario to its end and prints counters, amplifications and levels.',
+  summary: 'Run a scenario to its end, and print counters, amplifications and levels.',
   arguments: [],
   options: [
     {
@@ -156,18 +156,18 @@ const runCommand: CliCommand = {
     {
       flag: '--csv',
       value: 'file',
-      summary: 'operations of your own (op,key,valueBytes), in a LevelDB with nothing set',
+      summary: 'operations of your own (op,key,valueBytes), run with LevelDB’s default options',
     },
     {
       flag: '--strategy',
       value: 'name',
-      summary: `one of ${STORE_NAMES.join(', ')}; LevelDB’s is leveled`,
+      summary: `one of ${STORE_NAMES.join(', ')} (default: leveled)`,
     },
-    { flag: '--seed', value: 'n', summary: 'another seed than the scenario’s own' },
+    { flag: '--seed', value: 'n', summary: 'random seed (default: the scenario’s)' },
     {
       flag: '--operations',
       value: 'n',
-      summary: 'another length of its workload, run to its end on the fast engine',
+      summary: 'number of operations (default: the scenario’s)',
     },
   ],
   async run(input, context) {
@@ -266,7 +266,7 @@ function withOperationCount(config: SimConfig, input: CommandInput): SimConfig {
 
 const exploreCommand: CliCommand = {
   name: 'explore',
-  summary: 'Visits every state that a tiny store can reach, with or without one rule broken.',
+  summary: 'Check every state that a tiny store can reach, optionally with one rule switched off.',
   arguments: [],
   options: [
     {
@@ -274,10 +274,14 @@ const exploreCommand: CliCommand = {
       value: 'rule',
       summary: `one of ${BREAKABLE_RULES.join(', ')}`,
     },
-    { flag: '--keys', value: 'n', summary: 'keys, 1 unless told' },
-    { flag: '--writes', value: 'n', summary: 'writes at most, 3 unless told' },
-    { flag: '--snapshots', value: 'n', summary: 'snapshots held at once, 1 unless told' },
-    { flag: '--without-crashes', value: null, summary: 'leave crashes out' },
+    { flag: '--keys', value: 'n', summary: 'number of keys (default: 1)' },
+    { flag: '--writes', value: 'n', summary: 'maximum number of writes (default: 3)' },
+    {
+      flag: '--snapshots',
+      value: 'n',
+      summary: 'maximum number of snapshots held at once (default: 1)',
+    },
+    { flag: '--without-crashes', value: null, summary: 'do not explore crashes' },
   ],
   async run(input, context) {
     const rule = parseChoiceOption(input, 'break', BREAKABLE_RULES);

@@ -3,7 +3,8 @@ import { writeCostScenarios } from '../scenarios/write-cost.ts';
 import BillStage from './BillStage.svelte';
 
 export default {
-  title: 'The bill',
+  title: 'Write amplification',
+  extraHeight: 30,
   stage: BillStage,
   scenarios: writeCostScenarios,
 } satisfies FigureSpec;

@@ -1,7 +1,9 @@
 <script lang="ts">
-import { sum } from 'd3-array';
+import { range, sum } from 'd3-array';
 import { formatInteger } from '#core/format.ts';
 import Block from '#drawing/Block.svelte';
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Slider from '#drawing/Slider.svelte';
@@ -33,6 +35,8 @@ const isDeep = $derived(scenario.id === deeperBillScenario.id);
 const levels = $derived(isDeep ? [0, 1, 2, 3] : [0, 1, 2]);
 const entryY = $derived(getEntryY(step));
 const lines = $derived(layOutReceipt(entryWrites));
+/** Ruled lines of the list that are still unused. */
+const emptyLines = $derived(range(BODY.top + 30 * (lines.length + 1), BODY.bottom, 30));
 const hasNewLine = $derived(['log', 'flush', 'descent', 'rewrite'].includes(kind));
 const offersLevel = $derived(controller !== undefined && !isDeep && kind !== 'start');
 
@@ -58,10 +62,10 @@ function followKey(key: number): void {
 </script>
 
 {#snippet tree()}
-  <text class="small" y="22">{formatInteger(config.keys)} keys</text>
+  <text class="small" y="22">Keys 0 to {formatInteger(config.keys - 1)} →</text>
   {#each [-1, ...levels] as level (level)}
     {@const y = getLaneTop(level)}
-    <text class="lane" y={y + 14}>{level < 0 ? 'memtable' : `level ${level}`}</text>
+    <text class="lane" y={y + 14}>{level < 0 ? 'Memtable' : `L${level}`}</text>
     <rect
       class="well"
       width={toPercent(TREE_WIDTH)}
@@ -70,7 +74,7 @@ function followKey(key: number): void {
       rx="2"
     />
     {#if level >= 0}<text class="small" x={toPercent(TREE_WIDTH)} y={y + 14} text-anchor="end">
-        {formatUngroupedCount(step.levels[level]!.length, 'file')}
+        {formatUngroupedCount(step.levels[level]!.length, 'SSTable')}
       </text>{/if}
   {/each}
   {#each levels as level (level)}
@@ -98,7 +102,7 @@ function followKey(key: number): void {
   {/if}
   {#if kind === 'start'}
     <text class="strong" x={toPercent(TREE_WIDTH - 0.03)} dx="-16" y="23" text-anchor="end">
-      your kilobyte
+      1 KB
     </text>
   {/if}
   {#if kind === 'start' || entryY !== null}
@@ -131,10 +135,10 @@ function followKey(key: number): void {
 {/snippet}
 
 {#snippet average()}
-  {@render slip(0, TREE_WIDTH, 'Average bill', sum(averages).toFixed(1))}
+  {@render slip(0, TREE_WIDTH, 'Average entry', sum(averages).toFixed(1))}
   {#each averages as kilobytes, i (i)}
     {@const y = BODY.top + i * LANE_STEP}
-    <text x="2%" y={y + 20}>{['log', 'flush'][i] ?? `level ${i - 1}`}</text>
+    <text x="2%" y={y + 20}>{['WAL', 'flush'][i] ?? `into L${i - 1}`}</text>
     <text class="number" x={toPercent(TREE_WIDTH - 0.02)} y={y + 20} text-anchor="end">
       {kilobytes.toFixed(1)} KB
     </text>
@@ -151,8 +155,11 @@ function followKey(key: number): void {
 
 <Stage height={HEIGHT} panelPlace="below" panel={controller && keyPicker}>
   {#snippet picture()}
-    {@render slip(RECEIPT_LEFT, 1, 'Your bill', String(entryWrites.length))}
+    {@render slip(RECEIPT_LEFT, 1, 'This entry', String(entryWrites.length))}
     {#if kind === 'average'}{@render average()}{:else}{@render tree()}{/if}
+    {#each emptyLines as y (y)}
+      <line class="rule" x1={toPercent(RECEIPT_LEFT + 0.02)} x2="98%" y1={y} y2={y} />
+    {/each}
     {#each lines as { id, label, note, kilobytes, y, height } (id)}
       {@const isNew = hasNewLine && id === entryWrites.length - 1}
       <g
@@ -202,6 +209,19 @@ function followKey(key: number): void {
         ></button>
       </div>
     {/if}
+  {/snippet}
+  {#snippet legend()}
+    <Legend
+      colours={[
+        ['calm', 'SSTable'],
+        ['fresh', 'new SSTable'],
+      ]}
+    >
+      <LegendItem meaning="the entry"><path class="entry" d="M0-7 7 0 0 7-7 0z" /></LegendItem>
+      <LegendItem meaning="compaction input">
+        <rect class="trail" x="-8" y="-6" width="16" height="12" rx="2" />
+      </LegendItem>
+    </Legend>
   {/snippet}
 </Stage>
 

@@ -32,13 +32,13 @@ function describeResult(result: ExploreResult<SimAction>, isRuleDisabled: boolea
   const stateCount = `${formatInteger(result.distinct)} states`;
   if (result.violation) {
     const steps = result.violation.actions.length;
-    return `Broken after ${steps} steps, the fewest there can be: ${result.violation.message}. The search saw ${stateCount}.`;
+    return `Broken after ${steps} steps, the fewest possible: ${result.violation.message}. The search visited ${stateCount}.`;
   }
   const kept = isRuleDisabled
-    ? 'No promise is broken'
-    : 'With every rule kept, no promise is broken';
+    ? 'No invariant is violated'
+    : 'With every rule kept, no invariant is violated';
   return result.complete
-    ? `${kept} in any of the ${stateCount} there are.`
+    ? `${kept} in any of the ${stateCount} that the store can reach.`
     : `${result.stopped} Until then: ${stateCount}.`;
 }
 </script>
@@ -55,7 +55,7 @@ function describeResult(result: ExploreResult<SimAction>, isRuleDisabled: boolea
     <button type="button" onclick={() => job.cancel()}>Cancel</button>
   {:else}
     <button type="button" class="main" onclick={() => search(true)}>
-      Find the shortest way to fail
+      Find the shortest failure
     </button>
     <button type="button" onclick={() => search(false)}>Search with the rule kept</button>
   {/if}

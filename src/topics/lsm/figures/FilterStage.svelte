@@ -32,8 +32,7 @@ let comparisonText = $state<string | null>(null);
 const TOP = 38;
 const STEP = 40;
 const HEIGHT = 24;
-/** The rest of the width holds the probe result. */
-const BITS_WIDTH_FRACTION = 0.84;
+const RESULTS = { no: 'skipped', found: 'found', 'in vain': 'false positive' } as const;
 
 const countBits = ({ array }: BloomFilter) => array.length * 8;
 /** All bits that are set, or all that are not, as one shape: one unit of width for each bit. */
@@ -43,7 +42,7 @@ function buildBitsPath(filter: BloomFilter, set: boolean): string {
   ).join('');
 }
 const formatPercent = (part: number) =>
-  `${part >= 0.1 ? Math.round(100 * part) : Number((100 * part).toPrecision(2))} %`;
+  `${part >= 0.1 ? Math.round(100 * part) : Number((100 * part).toPrecision(2))}%`;
 
 /** Fetched when they are asked for: few readers compare filters. */
 async function compare() {
@@ -51,7 +50,7 @@ async function compare() {
     await import('../engine/filter/alternative-filters.ts');
   const line = createBlockedBloomFilter(SAMPLE_KEYS, Math.max(1, filterState.bitsPerKey));
   const fuse = createBinaryFuseFilter(SAMPLE_KEYS);
-  comparisonText = `With all bits of a key in one line of the processor’s cache, as in RocksDB, it is ${formatPercent(measureFalsePositiveRate(line.mayContain))}. A binary fuse filter takes ${fuse.bitsPerKey.toFixed(0)} bits for each key, and errs for ${formatPercent(measureFalsePositiveRate(fuse.mayContain))}.`;
+  comparisonText = `With all bits of a key in one cache line, as in RocksDB, the rate is ${formatPercent(measureFalsePositiveRate(line.mayContain))}. A binary fuse filter with ${fuse.bitsPerKey.toFixed(0)} bits per key has a rate of ${formatPercent(measureFalsePositiveRate(fuse.mayContain))}.`;
 }
 
 function rebuild(bits: number) {
@@ -62,16 +61,17 @@ function rebuild(bits: number) {
 
 <Stage height={TOP + filterState.filters.length * STEP - 8} hasLaneNames panelPlace="below">
   {#snippet picture()}
-    <text class="key" x="0" y="16">{key}?</text>
+    <text class="key" x="0" y="18">Get({key})</text>
+    <text class="small" x="100%" y="18" text-anchor="end">One bit array per row</text>
     {#each filterState.filters as filter, i (i)}
       {@const y = TOP + i * STEP}
       {@const answer = filterState.probeResults[i]}
       {@const asked = i === filterState.probeResults.length - 1}
-      <text class="lane" x="-12" y={y + 17} text-anchor="end">file {i + 1}</text>
+      <text class="lane" x="-12" y={y + 10} text-anchor="end">SSTable {i + 1}</text>
       {#if filter}
         <svg
           {y}
-          width={toPercent(BITS_WIDTH_FRACTION)}
+          width="100%"
           height={HEIGHT}
           viewBox="0 0 {countBits(filter)} 1"
           preserveAspectRatio="none"
@@ -86,8 +86,8 @@ function rebuild(bits: number) {
               class="probe"
               class:full
               class:asked
-              x={toPercent((BITS_WIDTH_FRACTION * bit) / countBits(filter))}
-              width={toPercent((BITS_WIDTH_FRACTION * 0.8) / countBits(filter))}
+              x={toPercent(bit / countBits(filter))}
+              width={toPercent(0.8 / countBits(filter))}
               y={y - 5}
               height={HEIGHT + 10}
             />
@@ -98,18 +98,18 @@ function rebuild(bits: number) {
       {/if}
       {#if answer}<text
           class={answer === 'no' ? 'small' : answer === 'found' ? 'found' : 'vain'}
-          x="100%"
-          y={y + 17}
+          x="-12"
+          y={y + 25}
           text-anchor="end"
         >
-          {answer}
+          {RESULTS[answer]}
         </text>{/if}
     {/each}
   {/snippet}
   {#snippet panel()}
     <div class="dial">
       <Slider
-        label="Bits for each key"
+        label="Bits per key"
         min={0}
         max={MAX_BITS_PER_KEY}
         value={filterState.bitsPerKey}
@@ -117,14 +117,15 @@ function rebuild(bits: number) {
         onchange={rebuild}
       />
       <p>
-        Of 10,000 keys that no file has, {formatPercent(falsePositiveRate)} would open a file in vain.
+        False positive rate: <b>{formatPercent(falsePositiveRate)}</b>, measured with 10,000 absent
+        keys.
       </p>
       {#if comparisonText}<p role="status">{comparisonText}</p>{:else}<button
           type="button"
           class="button"
           onclick={compare}
         >
-          Other filters
+          Compare other filters
         </button>{/if}
     </div>
   {/snippet}
@@ -133,8 +134,8 @@ function rebuild(bits: number) {
       colours={[
         ['calm', 'set bit'],
         ['well', 'unset bit'],
-        ['ink', 'probed and set'],
-        ['danger', 'probed and unset'],
+        ['ink', 'tested and set'],
+        ['danger', 'tested and unset'],
       ]}
     />
   {/snippet}
@@ -159,10 +160,12 @@ function rebuild(bits: number) {
 }
 .vain {
   fill: var(--danger-ink);
+  font-size: 13px;
   font-weight: 700;
 }
 .found {
   fill: var(--fresh-ink);
+  font-size: 13px;
   font-weight: 700;
 }
 .dial {

@@ -3,7 +3,7 @@ import { spaceGrowthScenarios } from '../scenarios/space-growth.ts';
 import GrowthStage from './GrowthStage.svelte';
 
 export default {
-  title: 'The store that grows while it is empty',
+  title: 'Deletes that free no space',
   extraHeight: 70,
   stage: GrowthStage,
   scenarios: spaceGrowthScenarios,

@@ -20,7 +20,7 @@ const growthState = $derived(frame.state);
 const keys = $derived(growthState.growth.rounds.length * growthState.growth.records);
 
 /** Geometry of the disk curve and the level lanes, in CSS pixels. */
-const CURVE = { height: 96, maxBytes: 230e6 };
+const CURVE = { top: 42, height: 60, maxBytes: 230e6 };
 const LANES = { top: 118, step: 46, height: 26 };
 const LEVELS = [0, 1, 2, 3];
 /** The grid shows one round's records before the first round. */
@@ -68,7 +68,7 @@ function formatLevelFill(level: number): string {
   const limit = growthState.growth.limits[level]!;
   if (level === 0) return `${levelFiles.length} of ${limit} files`;
   const share = levelFiles.reduce((sum, { bytes }) => sum + bytes, 0) / limit;
-  return `${Math.round(100 * share)} % full`;
+  return `${Math.round(100 * share)}% full`;
 }
 </script>
 
@@ -107,9 +107,9 @@ function formatLevelFill(level: number): string {
   panel={controller && remedies}
 >
   {#snippet picture()}
-    <text class="lane" x="-12" y="24" text-anchor="end">on disk</text>
+    <text class="lane" x="-12" y="24" text-anchor="end">On disk</text>
     {#if growthState.round === 0}
-      <text class="sum" data-shared-id="sum" x="0" y="40">?</text>
+      <text class="sum" data-shared-id="sum" x="0" y="30">?</text>
       <text x="0" y={LANES.top - 8}>
         one round: {formatInteger(growthState.growth.records)} records, {formatDecimalBytes(
           growthState.growth.records * growthState.growth.recordBytes,
@@ -136,6 +136,7 @@ function formatLevelFill(level: number): string {
       </svg>
     {:else}
       <svg
+        y={CURVE.top}
         width="100%"
         height={CURVE.height}
         viewBox="0 0 100 {CURVE.height}"
@@ -144,13 +145,14 @@ function formatLevelFill(level: number): string {
         <path class="area" d="M{curve.join('L')}V{CURVE.height}z" />
         <path class="curve" d="M{curve.join('L')}" />
       </svg>
-      <text class="sum" data-shared-id="sum" x="0" y="40">
+      <text class="sum" data-shared-id="sum" x="0" y="30">
         {formatDecimalBytes(getDiskBytes(growthState))}
       </text>
-      <text class="small alive" x="0" y="60">for 9 KB alive</text>
+      <text class="small" x="100%" y="14" text-anchor="end">for 9 KB of live data</text>
+      <text class="small" x="-12" y={CURVE.top + CURVE.height} text-anchor="end">over time →</text>
       {#each LEVELS as level (level)}
         <line class="rule" x2="100%" y1={getLaneY(level) - 10} y2={getLaneY(level) - 10} />
-        <text class="lane" x="-12" y={getLaneY(level) + 11} text-anchor="end">level {level}</text>
+        <text class="lane" x="-12" y={getLaneY(level) + 11} text-anchor="end">L{level}</text>
         <text class="small note" x="-12" y={getLaneY(level) + 27} text-anchor="end">
           {formatLevelFill(level)}
         </text>
@@ -159,10 +161,10 @@ function formatLevelFill(level: number): string {
       {#if labelledFile}
         <text
           class="deletes-label"
-          x={toPercent(Math.min(0.8, labelledFile.from / keys))}
+          x={toPercent(Math.min(0.7, labelledFile.from / keys))}
           y={getLaneY(labelledFile.level) + 5}
         >
-          deletes
+          tombstones
         </text>
       {/if}
     {/if}
@@ -175,7 +177,7 @@ function formatLevelFill(level: number): string {
             type="button"
             data-name="deletes-{each.number}"
             aria-pressed={each === selectedFile}
-            aria-label="Show what the deletes in file {each.number} would erase"
+            aria-label="Show what the tombstones in SSTable {each.number} hide"
             style:left={toPercent(each.from / keys)}
             style:width={toPercent((each.to - each.from + 1) / keys)}
             style:top="{getLaneY(each.level) - 6}px"
@@ -194,9 +196,9 @@ function formatLevelFill(level: number): string {
             ['active', 'record that is kept'],
           ]
         : [
-            ['calm', 'file of records'],
-            ['danger', `file of deletes${controller ? '; press one' : ''}`],
-            ...(selectedFile ? [['active', 'what it would erase'] as const] : []),
+            ['calm', 'SSTable of records, over its key range'],
+            ['danger', `SSTable of tombstones${controller ? ' (select one)' : ''}`],
+            ...(selectedFile ? [['active', 'records that it hides'] as const] : []),
           ]}
     />
   {/snippet}
@@ -221,7 +223,7 @@ function formatLevelFill(level: number): string {
           memtable === SMALL_MEMTABLE_MB ? LARGE_MEMTABLE_MB : SMALL_MEMTABLE_MB,
         )}
     >
-      A memtable of {memtable === SMALL_MEMTABLE_MB ? LARGE_MEMTABLE_MB : SMALL_MEMTABLE_MB} MB
+      Use a memtable of {memtable === SMALL_MEMTABLE_MB ? LARGE_MEMTABLE_MB : SMALL_MEMTABLE_MB} MB
     </button>
     <button
       type="button"
@@ -229,7 +231,7 @@ function formatLevelFill(level: number): string {
         growthState.round === growthState.lastFullCompactionRound}
       onclick={() => controller?.act({ type: 'merge-all' })}
     >
-      Merge everything by hand
+      Run a manual compaction
     </button>
   </div>
 {/snippet}
@@ -272,8 +274,7 @@ function formatLevelFill(level: number): string {
   fill: var(--danger-ink);
 }
 @container (max-width: 559px) {
-  .note,
-  .alive {
+  .note {
     display: none;
   }
 }

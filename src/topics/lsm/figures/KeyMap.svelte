@@ -95,7 +95,12 @@ const isNumberCovered = (file: MapFile) =>
   {/if}
 {/snippet}
 
-<Stage height={layout.height} hasLaneNames {legend} {...parts ?? { panel, panelWidth: 250, panelHeight: PANEL_HEIGHT }}>
+<Stage
+  height={layout.height}
+  hasLaneNames
+  {legend}
+  {...parts ?? { panel, panelWidth: 250, panelHeight: PANEL_HEIGHT }}
+>
   {#snippet picture()}
     {#each layout.memory as at, i (i)}
       {@render name(i === 0 ? 'Memtable' : 'Immutable', view.memory[i]?.note ?? 'none', at)}
@@ -225,14 +230,14 @@ const isNumberCovered = (file: MapFile) =>
   {/snippet}
 </Stage>
 
-  {#snippet panel()}
-    <div class="gauges">
-      {#each view.gauges as { name: what, value, series } (what)}
-        <Sparkline label={what} {value} points={series} />
-      {/each}
-      {#if view.next}<p class="next"><span>{view.next.title}</span> {view.next.text}</p>{/if}
-    </div>
-  {/snippet}
+{#snippet panel()}
+  <div class="gauges">
+    {#each view.gauges as { name: what, value, series } (what)}
+      <Sparkline label={what} {value} points={series} />
+    {/each}
+    {#if view.next}<p class="next"><span>{view.next.title}</span> {view.next.text}</p>{/if}
+  </div>
+{/snippet}
 
 {#snippet legend()}
   <Legend colours={tones.map((tone) => [tone, LEGEND[tone]])}>

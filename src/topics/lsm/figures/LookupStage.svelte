@@ -13,7 +13,11 @@ const isReading = $derived(frame.events.some(({ kind }) => kind === 'read'));
 const rows = $derived(
   (lastRead?.steps ?? []).map((step, i, { length }) => {
     const name = step.place === 'table' ? `L${step.level}, SSTable ${step.file}` : 'Memtable';
-    return [`${i + 1}. ${name}`, describeProbe(step, config), isReading && i === length - 1] as const;
+    return [
+      `${i + 1}. ${name}`,
+      describeProbe(step, config),
+      isReading && i === length - 1,
+    ] as const;
   }),
 );
 </script>
@@ -21,7 +25,9 @@ const rows = $derived(
 <FlowStage {frame} {frames} panelWidth={250} panelHeight={{ wide: 197, narrow: 197 }}>
   {#snippet panel()}
     <Tally
-      title={lastRead ? `Last lookup: Get(${formatKey(config, lastRead.key)})` : 'Steps of a lookup'}
+      title={lastRead
+        ? `Last lookup: Get(${formatKey(config, lastRead.key)})`
+        : 'Steps of a lookup'}
       {rows}
       placeholder="A lookup checks the newest data first: the memtable, then L0 from left to right, then one SSTable in each deeper level."
     />

@@ -3,7 +3,7 @@ import { raceScenarios } from '../scenarios/race.ts';
 import RaceStage from './RaceStage.svelte';
 
 export default {
-  title: 'The same writes, side by side',
+  title: 'Compaction strategies compared',
   extraHeight: 40,
   stage: RaceStage,
   scenarios: raceScenarios,

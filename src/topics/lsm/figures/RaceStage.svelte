@@ -1,4 +1,6 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
@@ -23,28 +25,36 @@ const highest = $derived(Math.max(...lanes.map((lane) => lane[metric])));
 let bet = $state<number | null>(null);
 
 /** Lane geometry, in CSS pixels. */
-const TOP = 24;
-const STEP = $derived(Math.min(60, Math.floor((338 - TOP) / lanes.length)));
+const TOP = 38;
+const STEP = $derived(Math.min(60, Math.floor((328 - TOP) / lanes.length)));
 const HEIGHT = $derived(STEP - 14);
 /** A longer table has no room for explanations. */
 const MAX_EXPLAINED_STORES = 5;
-const FILES_WIDTH_FRACTION = 0.2;
+const FILES_WIDTH_FRACTION = 0.17;
 const ceiling = $derived(
   1.1 * Math.max(...raceState.race.lanes.map(({ counters }) => counters.peakBytes)),
 );
+
+/** Columns of numbers: two lines of heading, and the right edge in the wide and narrow layouts. */
+const COLUMNS = [
+  { id: 'written', heading: ['Write', 'amp.'], wide: '73%', narrow: '57%' },
+  { id: 'read', heading: ['Read', 'amp.'], wide: '84%', narrow: '75%' },
+  { id: 'peak', heading: ['Peak', 'disk'], wide: '100%', narrow: '100%' },
+] as const;
+const WIDTHS = ['wide', 'narrow'] as const;
 
 const id = $props.id();
 const toX = (at: number) => at / raceState.race.bytes;
 const toY = (bytes: number) => HEIGHT * (1 - bytes / ceiling);
 const formatWriteAmplification = ({ written }: LaneSnapshot) =>
-  `${(written / Math.max(1, raceState.userBytes)).toFixed(1)}×`;
+  (written / Math.max(1, raceState.userBytes)).toFixed(1);
 const buildCurvePath = ({ diskHistory }: LaneSnapshot) =>
   `M${diskHistory.map(([at, disk]) => `${(100 * toX(at)).toFixed(2)} ${toY(disk).toFixed(1)}`).join('L')}`;
 
 /** Returns the text under a lane's name. */
 function formatLaneNote({ store, lostKeys }: LaneSnapshot, lane: number): string {
-  if (lostKeys > 0) return `${Math.round((100 * lostKeys) / raceState.race.keys)} % lost`;
-  return bet === lane ? 'your bet' : STORE_DESCRIPTIONS[store].origin;
+  if (lostKeys > 0) return `${Math.round((100 * lostKeys) / raceState.race.keys)}% lost`;
+  return bet === lane ? 'your choice' : STORE_DESCRIPTIONS[store].origin;
 }
 
 /** Goes to the frame nearest to a count of client bytes. */
@@ -59,23 +69,34 @@ function betOn(lane: number): void {
 <Stage
   height={TOP + lanes.length * STEP}
   hasLaneNames
-  panelWidth={350}
+  panelWidth={290}
   settings={controller && workload}
 >
   {#snippet picture()}
     {#if started}
-      <text class="small wide" y="12">files, newest on top</text>
-      <text class="small wide" x="23%" y="12">bytes on disk; dashed: what is alive</text>
-      <text class="small wide" x="86%" y="12" text-anchor="end">each byte written</text>
-      <text class="small wide" x="100%" y="12" text-anchor="end">most disk</text>
-      <text class="small narrow" x="100%" y="12" text-anchor="end">
-        {metric === 'peak' ? 'most disk' : 'each byte written'}
-      </text>
+      <text class="small wide" y="26">SSTables</text>
+      {#each WIDTHS as width (width)}
+        <text class="small {width}" x={width === 'wide' ? '20%' : 0} y="11">Disk usage</text>
+        <text class="small {width}" x={width === 'wide' ? '20%' : 0} y="26">over time →</text>
+        {#each COLUMNS as column (column.id)}
+          {#each column.heading as word, line (line)}
+            <text class="small {width}" x={column[width]} y={11 + 15 * line} text-anchor="end">
+              {word}
+            </text>
+          {/each}
+        {/each}
+      {/each}
+    {:else}
+      <text class="small" x="8" y="16">How each one works</text>
     {/if}
     {#each lanes as lane, i (lane.store)}
       {@const y = TOP + i * STEP}
       {@const isWorst = highest > 0 && lane[metric] === highest}
-      {@const [peak, written] = [formatDecimalBytes(lane.peak), formatWriteAmplification(lane)]}
+      {@const numbers = {
+        written: formatWriteAmplification(lane),
+        read: STORE_DESCRIPTIONS[lane.store].countFilesPerLookup(lane),
+        peak: formatDecimalBytes(lane.peak),
+      }}
       {#if !started}<line
           class="choice"
           stroke-width={STEP - 16}
@@ -125,45 +146,25 @@ function betOn(lane: number): void {
               d="M{100 * toX(lane.peakAt)} {toY(lane.peak)}h0"
             />{/if}
         </symbol>
-        <use class="wide" href="#{id}-{i}" x="23%" {y} width="50%" height={HEIGHT} />
-        <use class="narrow" href="#{id}-{i}" {y} width="70%" height={HEIGHT} />
-        <text
-          class="number wide"
-          class:worst={isWorst && metric === 'written'}
-          x="86%"
-          y={y + HEIGHT / 2 + 5}
-          text-anchor="end"
-        >
-          {written}
-        </text>
-        <text
-          class="number wide"
-          class:worst={isWorst && metric === 'peak'}
-          x="100%"
-          y={y + HEIGHT / 2 + 5}
-          text-anchor="end"
-        >
-          {peak}
-        </text>
-        <text
-          class="number narrow"
-          class:worst={isWorst}
-          x="100%"
-          y={y + HEIGHT / 2 + 5}
-          text-anchor="end"
-        >
-          {metric === 'peak' ? peak : written}
-        </text>
-        {#if STEP >= 50}<text
-            class="small narrow"
-            x="100%"
-            y={y + HEIGHT / 2 + 21}
-            text-anchor="end"
-          >
-            {metric === 'peak' ? `writes ${written}` : `disk ${peak}`}
-          </text>{/if}
+        <use class="wide" href="#{id}-{i}" x="20%" {y} width="42%" height={HEIGHT} />
+        <use class="narrow" href="#{id}-{i}" {y} width="38%" height={HEIGHT} />
+        {#each WIDTHS as width (width)}
+          {#each COLUMNS as column (column.id)}
+            <text
+              class="number {width}"
+              class:worst={isWorst && metric === column.id}
+              x={column[width]}
+              y={y + HEIGHT / 2 + 5}
+              text-anchor="end"
+            >
+              {numbers[column.id]}
+            </text>
+          {/each}
+        {/each}
       {:else}
-        <text x="14" y={y + HEIGHT / 2 - 3}>{STORE_DESCRIPTIONS[lane.store].tagline}</text>
+        <text class="tagline" x="8" y={y + HEIGHT / 2 - 3}>
+          {STORE_DESCRIPTIONS[lane.store].tagline}
+        </text>
       {/if}
     {/each}
   {/snippet}
@@ -174,7 +175,7 @@ function betOn(lane: number): void {
           <button
             type="button"
             data-name="bet-{lane.store}"
-            aria-label="Bet that {STORE_TITLES[lane.store].toLowerCase()} {metric === 'peak'
+            aria-label="Predict that {STORE_TITLES[lane.store].toLowerCase()} {metric === 'peak'
               ? 'needs the most disk'
               : 'writes the most'}"
             style:left="-112px"
@@ -202,13 +203,25 @@ function betOn(lane: number): void {
       </div>
     {/if}
   {/snippet}
+  {#snippet legend()}
+    <Legend
+      colours={[
+        ['calm', 'SSTable'],
+        ['active', 'compaction input'],
+        ['fresh', 'output'],
+      ]}
+    >
+      <LegendItem meaning="live data"><path class="alive" d="M-9 0H9" /></LegendItem>
+      <LegendItem meaning="peak" width={10}><path class="peak" d="M0 0h0" /></LegendItem>
+    </Legend>
+  {/snippet}
   {#snippet panel()}
     <table>
       <thead>
         <tr>
-          <th scope="col">Store</th><th scope="col">Largest merge</th><th scope="col">
-            Writes waited
-          </th><th scope="col">Files per lookup</th>
+          <th scope="col">Strategy</th><th scope="col">Largest compaction</th><th scope="col">
+            Write stalls
+          </th>
         </tr>
       </thead>
       <tbody>
@@ -224,11 +237,10 @@ function betOn(lane: number): void {
                 </button>{:else}{formatDecimalBytes(lane.largestCompactionBytes)}{/if}
             </td>
             <td>{formatStalls(lane.stalls)}</td>
-            <td>{STORE_DESCRIPTIONS[lane.store].countFilesPerLookup(lane)}</td>
           </tr>
           {#if lanes.length <= MAX_EXPLAINED_STORES}
             <tr>
-              <td class="explanation" colspan="4">{STORE_DESCRIPTIONS[lane.store].explanation}</td>
+              <td class="explanation" colspan="3">{STORE_DESCRIPTIONS[lane.store].explanation}</td>
             </tr>
           {/if}
         {/each}
@@ -319,10 +331,9 @@ thead th {
   white-space: normal;
 }
 thead th:first-child {
-  width: 29%;
+  width: 36%;
 }
 thead th:last-child {
-  width: 18%;
   padding-right: 0;
 }
 tbody th {
@@ -356,6 +367,12 @@ td button {
 @container (max-width: 559px) {
   .lane {
     letter-spacing: -0.04em;
+  }
+  .number {
+    font: 700 14px var(--sans);
+  }
+  .tagline {
+    font-size: 14px;
   }
   .wide {
     display: none;

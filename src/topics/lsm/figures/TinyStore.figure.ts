@@ -2,7 +2,7 @@ import type { FigureSpec } from '#player/stage.ts';
 import TinyStoreStage from './TinyStoreStage.svelte';
 
 export default {
-  title: 'A tiny store, one rule off',
+  title: 'A tiny store with a bug',
   stage: TinyStoreStage,
   scenarios: [],
 } satisfies FigureSpec;

@@ -34,7 +34,14 @@ const offeredMoves = $derived(
 const isLegal = (action: SimAction) => props.scenario.engine.refusalReason(state, action) === null;
 </script>
 
-<FlowStage frame={props.frame} frames={props.frames} minLevels={3} minSlots={6} panelPlace="below" isPanelBrief>
+<FlowStage
+  frame={props.frame}
+  frames={props.frames}
+  minLevels={3}
+  minSlots={6}
+  panelPlace="below"
+  isPanelBrief
+>
   {#snippet panel()}
     <div class="moves">
       {#each offeredMoves as [name, label, action] (name)}

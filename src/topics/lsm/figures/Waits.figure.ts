@@ -4,8 +4,8 @@ import WaitsControls from './WaitsControls.svelte';
 import WaitsStage from './WaitsStage.svelte';
 
 export default {
-  title: 'Why writes wait',
-  extraHeight: 220,
+  title: 'Write stalls',
+  extraHeight: 250,
   stage: WaitsStage,
   controls: WaitsControls,
   scenarios: [stallScenario],

@@ -53,7 +53,7 @@ function show(answer: Answer | null) {
       <select onchange={(event) => slowDown(Number(event.currentTarget.value))}>
         <option selected disabled>…</option>
         {#each DISK_SLOWDOWNS as times (times)}<option value={times}>
-            {times === 1 ? 'as fast as ours' : `${times} times slower`}
+            {times === 1 ? 'as fast as the sample’s' : `${times} times slower`}
           </option>{/each}
       </select>
     </label>

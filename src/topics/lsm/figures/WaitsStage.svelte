@@ -5,6 +5,7 @@ import type { StageProps } from '#player/stage.ts';
 import {
   clipSpans,
   countStallsByCause,
+  findCompactionDuring,
   formatDuration,
   getCurrentStall,
   type stallEngine,
@@ -18,12 +19,12 @@ const { timeline } = $derived(state);
 const stall = $derived(getCurrentStall(state));
 const causes = $derived(countStallsByCause(timeline));
 
-/** Overview of the whole LOG, in pixels. It fills the figure until lanes appear below it. */
-const OVERVIEW = { y: 22, height: 34, fullHeight: 196 };
-const LANES = { top: 104, step: 46, height: 26 };
-/** Lanes are of the time around the wait, or of the whole LOG where no write waited. */
-const hasLanes = $derived(stall !== undefined || timeline.waits.length === 0);
-const height = $derived(hasLanes ? OVERVIEW.height : OVERVIEW.fullHeight);
+/** Geometry of the overview and of the lanes below it, in CSS pixels. */
+const OVERVIEW = { y: 4, height: 30 };
+const LANES = { top: 80, step: 38, height: 28 };
+const AXIS_Y = LANES.top + 3 * LANES.step - 6;
+const TICKS = [0, 0.25, 0.5, 0.75, 1];
+const compaction = $derived(stall && findCompactionDuring(timeline, stall));
 /**
  * Length of the zoomed interval as a multiple of the stall's, and its minimum fraction of the LOG.
  */
@@ -42,9 +43,9 @@ const zoom = $derived.by(() => {
   return { from: start, to: start + length };
 });
 const lanes = $derived([
-  { name: 'waits', tone: 'danger', spans: timeline.waits },
-  { name: 'flushes', tone: 'fresh', spans: timeline.flushes },
-  { name: 'merges', tone: 'calm', spans: timeline.merges },
+  { name: 'Stalls', tone: 'danger', spans: timeline.waits },
+  { name: 'Flushes', tone: 'fresh', spans: timeline.flushes },
+  { name: 'Compactions', tone: 'calm', spans: timeline.merges },
 ]);
 const overviewSpans = $derived(clipSpans(timeline.waits, { from: 0, to: timeline.micros }));
 const toFraction = (at: number) => at / Math.max(1, timeline.micros);
@@ -61,27 +62,25 @@ function layOutSpans(spans: readonly Span[]) {
 </script>
 
 <Stage
-  height={LANES.top + lanes.length * LANES.step - 16}
+  height={AXIS_Y + 40}
   hasLaneNames
   panelPlace="below"
   panel={causes.length > 0 ? advice : undefined}
 >
   {#snippet picture()}
-    <text class="lane" x="-12" y={OVERVIEW.y + OVERVIEW.height / 2 + 5} text-anchor="end">
-      all waits
+    <text class="lane name" x="-8" y={OVERVIEW.y + OVERVIEW.height / 2 + 5} text-anchor="end">
+      All stalls
     </text>
-    <rect class="well" width="100%" y={OVERVIEW.y} {height} />
+    <rect class="well" width="100%" {...OVERVIEW} />
     {#each overviewSpans as { i, from, to } (i)}
       <rect
         class="danger"
         x={toPercent(toFraction(from))}
         width={toPercent(Math.max(0.0015, toFraction(to - from)))}
-        y={OVERVIEW.y}
-        {height}
+        {...OVERVIEW}
       />
     {/each}
-    <text class="small" x="0" y="14">0</text>
-    <text class="small" x="100%" y="14" text-anchor="end">{formatDuration(timeline.micros)}</text>
+    {@render axis(OVERVIEW.y + OVERVIEW.height, timeline.micros)}
     {#if stall}
       <rect
         class="lens"
@@ -90,48 +89,80 @@ function layOutSpans(spans: readonly Span[]) {
         y={OVERVIEW.y - 4}
         height={OVERVIEW.height + 8}
       />
-      <text class="small" x="0" y={LANES.top - 14}>
-        {formatDuration(zoom.to - zoom.from)} of it
-      </text>
     {/if}
-    {#if hasLanes}
-      {#each lanes as { name, tone, spans }, lane (name)}
-        {@const y = LANES.top + lane * LANES.step}
-        <text class="lane" x="-12" y={y + 18} text-anchor="end">{name}</text>
-        <rect class="well" width="100%" {y} height={LANES.height} />
-        {#each layOutSpans(spans) as { i, from, width } (i)}
-          <rect
-            class={tone}
-            data-shared-id="{name}-{i}"
-            x={toPercent(from)}
-            width={toPercent(width)}
-            {y}
-            height={LANES.height}
-            rx="2"
-          />
-        {/each}
+    {#each lanes as { name, tone, spans }, lane (name)}
+      {@const y = LANES.top + lane * LANES.step}
+      <text class="lane name" x="-8" y={y + 18} text-anchor="end">{name}</text>
+      <rect class="well" width="100%" {y} height={LANES.height} />
+      {#each layOutSpans(spans) as { i, from, width } (i)}
+        <rect
+          class={tone}
+          data-shared-id={stall && `${name}-${i}`}
+          x={toPercent(from)}
+          width={toPercent(width)}
+          {y}
+          height={LANES.height}
+          rx="2"
+        />
       {/each}
-    {/if}
+    {/each}
+    {@render axis(AXIS_Y, zoom.to - zoom.from)}
+    <text class="small" x="50%" y={AXIS_Y + 36} text-anchor="middle">
+      Time since the start of the {stall ? 'outlined interval' : 'LOG'}
+    </text>
   {/snippet}
 </Stage>
+
+{#snippet axis(y: number, micros: number)}
+  {#each TICKS as at (at)}
+    <line class="tick" x1={toPercent(at)} x2={toPercent(at)} y1={y} y2={y + 5} />
+    <text
+      class="small"
+      class:minor={at === 0.25 || at === 0.75}
+      x={toPercent(at)}
+      y={y + 18}
+      text-anchor={at === 0 ? 'start' : at === 1 ? 'end' : 'middle'}
+    >
+      {at === 0 ? 0 : formatDuration(at * micros)}
+    </text>
+  {/each}
+{/snippet}
 
 {#snippet advice()}
   {#each causes as [cause, count] (cause)}
     <p>
       <strong>
         {count}
-        {count === 1 ? 'wait' : 'waits'} for {cause === 'memtable'
+        {count === 1 ? 'stall' : 'stalls'} caused by {cause === 'memtable'
           ? 'a full memtable'
           : cause === 'level 0'
-            ? 'level 0'
-            : 'merges that are behind'}{scenario.hasCustomConfig ? '' : ' in this sample'}.
+            ? 'too many SSTables in L0'
+            : 'pending compaction bytes'}{scenario.hasCustomConfig ? '' : ' in this sample'}.
       </strong>
       {STALL_ADVICE[timeline.maker][cause][0]}
     </p>
   {/each}
+  <p class="compaction">
+    {#if compaction}Running compaction: {compaction.words}.{/if}
+  </p>
 {/snippet}
 
 <style>
+.tick {
+  stroke: var(--edge);
+}
+.compaction {
+  min-height: 1lh;
+}
+@container (max-width: 559px) {
+  .minor {
+    display: none;
+  }
+  text.lane.name.name {
+    font-size: 13px;
+    letter-spacing: -0.02em;
+  }
+}
 .danger {
   fill: var(--danger);
 }

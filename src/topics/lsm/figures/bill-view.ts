@@ -88,13 +88,13 @@ const MAX_LINES = Math.floor((BODY.bottom - BODY.top) / LINE_HEIGHT.min);
 function describeWrite({ kind, level }: EntryWrite): Pick<ReceiptLine, 'label' | 'note'> {
   switch (kind) {
     case 'log':
-      return { label: 'log', note: 'in case of a crash' };
+      return { label: 'WAL', note: 'for crash recovery' };
     case 'flush':
-      return { label: 'flush', note: 'its memtable was full' };
+      return { label: 'flush', note: 'memtable was full' };
     case 'descent':
-      return { label: `level ${level}`, note: 'it moved down' };
+      return { label: `into L${level}`, note: 'moved down a level' };
     case 'rewrite':
-      return { label: `level ${level} again`, note: 'it lay in the way' };
+      return { label: `L${level} again`, note: 'other keys merged in' };
   }
 }
 

@@ -30,71 +30,70 @@ const countOverlappingFiles = ({ files }: LaneSnapshot): number =>
 export const STORE_DESCRIPTIONS: Readonly<Record<StoreName, StoreDescription>> = {
   leveled: {
     origin: 'LevelDB',
-    tagline: 'merges a few files at a time',
-    explanation: 'Merges one file at a time with what lies under it.',
+    tagline: 'merges a few SSTables at a time',
+    explanation: 'Merges one SSTable at a time with those that it overlaps in the next level.',
     countFilesPerLookup: countSortedRuns,
   },
   lazy: {
     origin: 'lsm-tree',
-    tagline: 'merges fours into one large file',
-    explanation: 'Merges four new files into one large file that holds the rest.',
+    tagline: 'tiered, with a leveled last level',
+    explanation: 'Merges four new SSTables into one large SSTable that holds all older data.',
     countFilesPerLookup: countAllFiles,
   },
   universal: {
     origin: 'RocksDB',
-    tagline: 'merges neighbours of like size',
-    explanation: 'Merges new files with older ones of like size, at times with all.',
+    tagline: 'merges adjacent sorted runs',
+    explanation: 'Merges new SSTables with older ones of similar size, and sometimes all of them.',
     countFilesPerLookup: countAllFiles,
   },
   'size-tiered': {
     origin: 'Cassandra',
-    tagline: 'merges any four of like size',
-    explanation: 'Waits until there are four files of like size, and merges those.',
+    tagline: 'merges four of similar size',
+    explanation: 'Waits for four SSTables of similar size, and merges them.',
     countFilesPerLookup: countAllFiles,
   },
   fifo: {
     origin: 'RocksDB',
-    tagline: 'never merges: drops the oldest',
-    explanation: 'Never merges. When there is no room, the oldest go.',
+    tagline: 'deletes the oldest SSTables',
+    explanation: 'Never compacts. Deletes the oldest SSTables when it reaches a size limit.',
     countFilesPerLookup: countAllFiles,
   },
   incremental: {
     origin: 'ScyllaDB',
-    tagline: 'frees files during a merge',
-    explanation: 'Size-tiered in fragments, each deleted as soon as the merge has passed it.',
+    tagline: 'frees inputs during compaction',
+    explanation: 'Size-tiered in fragments, each deleted as soon as it has been merged.',
     countFilesPerLookup: countOverlappingFiles,
   },
   'unified-t4': {
     origin: 'Cassandra 5',
-    tagline: 'merges fours, shard by shard',
-    explanation: 'Merges when four files of a level overlap, one range of keys at a time.',
+    tagline: 'merges four per key range',
+    explanation: 'Merges when four SSTables of a level overlap, one range of keys at a time.',
     countFilesPerLookup: countOverlappingFiles,
   },
   'unified-l10': {
     origin: 'Cassandra 5',
     tagline: 'merges any two that overlap',
-    explanation: 'Merges when two files of a level overlap. Each level is ten times the last.',
+    explanation: 'Merges when two SSTables of a level overlap. Each level is ten times the last.',
     countFilesPerLookup: countOverlappingFiles,
   },
   'b-tree': {
     origin: 'LMDB',
     tagline: 'changes records in their page',
-    explanation:
-      'Keeps records sorted in pages of 4 KB, and writes each page anew in which one has changed.',
+    explanation: 'Keeps records sorted in pages of 4 KB, and rewrites each page that has changed.',
     countFilesPerLookup: () => 1,
   },
   bitcask: {
     origin: 'Riak',
     tagline: 'a log, and an index in memory',
     explanation:
-      'Appends each record, and remembers the place of every key. All keys have to fit into memory.',
+      'Appends each record, and keeps an index of all keys. All keys have to fit into memory.',
     countFilesPerLookup: () => 1,
   },
   jungle: {
     origin: 'eBay',
     tagline: 'appends to B-trees in levels',
     explanation:
-      'Has levels, as an LSM tree, and appends to a table until two thirds of it are dead.',
+      'Has levels, as an LSM tree, and appends to a table until two thirds of it are obsolete.',
     countFilesPerLookup: ({ files }) => new Set(files.map(({ level }) => level)).size,
   },
 };
@@ -113,12 +112,14 @@ export function summarizeWinners(lanes: readonly LaneSnapshot[]): string {
   const title = ({ store }: LaneSnapshot) => STORE_TITLES[store];
   const leastStalled = minBy(({ stalls }) => stalls.all);
   const parts = [
-    `${title(minBy(({ written }) => written))} has written least`,
-    `${title(minBy(({ peak }) => peak))} needed the least disk`,
+    `${title(minBy(({ written }) => written))} wrote the least`,
+    `${title(minBy(({ peak }) => peak))} needed the least disk space`,
     // Stalls are omitted if some store had none.
-    ...(leastStalled.stalls.all > 0 ? [`${title(leastStalled)} made its client wait least`] : []),
+    ...(leastStalled.stalls.all > 0
+      ? [`${title(leastStalled)} had the shortest write stalls`]
+      : []),
   ];
-  return `For this load, ${formatList(parts)}.`;
+  return `For this workload, ${formatList(parts)}.`;
 }
 
 export interface FileBlock {

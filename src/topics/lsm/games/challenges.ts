@@ -44,7 +44,7 @@ function createChallenge({ rule, ...options }: ChallengeOptions): Challenge<SimS
     isWon: (state) => findViolation(simEngine, state) !== null,
     par: pars[options.id],
     refusalReason: ({ seq, snapshots }, { type }) => {
-      if (!moves.includes(type)) return 'That is no move of this game.';
+      if (!moves.includes(type)) return 'That move is not part of this game.';
       if (type === 'operate' && seq >= maxWrites) return 'This game has no more writes.';
       return type === 'snapshot' && snapshots.length > 0 ? 'One snapshot is enough.' : null;
     },
@@ -69,46 +69,47 @@ function shareText({ version }: SimState): string {
 export const challenges: readonly Challenge<SimState, SimAction>[] = [
   createChallenge({
     id: 'lost-answer',
-    title: 'A store without a log',
+    title: 'A store without a write-ahead log',
     rule: 'skip-log',
-    goal: 'Make the store lose a write that it has answered.',
-    rules: 'This store keeps new writes in memory, and writes no log. It has one key.',
-    goalPhrase: { imperative: 'Lose an answered write', past: 'Lost an answered write' },
+    goal: 'Make the store lose a write that it has acknowledged.',
+    rules:
+      'This store keeps new writes only in its memtable, and has no write-ahead log (WAL). Its only key is a.',
+    goalPhrase: { imperative: 'Lose an acknowledged write', past: 'Lost an acknowledged write' },
     debrief: {
-      lesson: 'Answer only what is in the log.',
+      lesson: 'Acknowledge a write only after it is in the WAL.',
       explanation:
-        'Memory does not survive a crash. A record at the end of a file does, and costs little.',
-      section: 'the-memtable-and-the-moment-of-the-answer',
+        'A crash loses the memtable. A record in the WAL survives it, and appending one is cheap.',
+      section: 'writes-the-write-ahead-log',
     },
   }),
   createChallenge({
     id: 'changed-past',
-    title: 'A merge that forgets its readers',
+    title: 'A compaction that ignores snapshots',
     rule: 'ignore-snapshots',
-    goal: 'Change what a reader sees, though it holds a snapshot.',
+    goal: 'Make a snapshot lose the value that it should see.',
     rules:
-      'A snapshot promises a reader that the store stays as it is. Merges of this store do not ask who is reading. It has one key.',
-    goalPhrase: { imperative: 'Change the past', past: 'Changed the past' },
+      'A snapshot is a fixed view of the store, but this store’s compactions ignore snapshots. Its only key is a.',
+    goalPhrase: { imperative: 'Break a snapshot', past: 'Broke a snapshot' },
     debrief: {
-      lesson: 'A merge may drop only what no snapshot can see.',
+      lesson: 'Compaction may drop only the versions that no snapshot sees.',
       explanation:
-        'That is why one forgotten snapshot makes a store grow: everything behind it has to stay.',
-      section: 'snapshots-deletes-under-a-reader',
+        'This is why a forgotten snapshot makes a store grow: the old versions have to stay.',
+      section: 'compaction-and-tombstones',
     },
   }),
   createChallenge({
     id: 'key-returns',
-    title: 'A delete that is dropped too early',
+    title: 'A tombstone that is dropped too early',
     rule: 'drop-tombstones-early',
     goal: 'Delete the key, and make it come back.',
     rules:
-      'A delete is an entry that hides older ones. This store drops it in its first merge, whatever lies further down. It has one key.',
+      'A delete writes a tombstone, which hides older values. This store drops a tombstone in its first compaction, without checking deeper levels. Its only key is a.',
     goalPhrase: { imperative: 'Bring a key back', past: 'Brought a key back' },
     debrief: {
-      lesson: 'A delete has to stay until nothing is left that it hides.',
+      lesson: 'A tombstone must stay until no older value of its key remains.',
       explanation:
-        'Older versions can lie several levels below. Redpanda and others have met this in their own stores.',
-      section: 'merging-entry-by-entry',
+        'Older values can be several levels below the tombstone. Redpanda’s storage engine had this bug.',
+      section: 'compaction-and-tombstones',
     },
   }),
 ];

@@ -17,10 +17,11 @@ export function getActivityFacts({
 
 const GREP_HINTS: Readonly<Record<StoreEvidence['implementation'], string>> = {
   RocksDB:
-    'Whether writes waited at other times: lines with “Stalling” or “Stopping” (grep "writes because" LOG*).',
-  LevelDB: 'Whether writes waited at other times: lines with “waiting” (grep waiting LOG LOG.old).',
+    'Whether writes stalled at other times: lines with “Stalling” or “Stopping” (grep "writes because" LOG*).',
+  LevelDB:
+    'Whether writes stalled at other times: lines with “waiting” (grep waiting LOG LOG.old).',
   goleveldb:
-    'Whether writes waited at other times: lines with “was delayed” (grep delayed LOG LOG.old).',
+    'Whether writes stalled at other times: lines with “was delayed” (grep delayed LOG LOG.old).',
 };
 
 /** Diagnosis for lines in which RocksDB only increases its compaction threads. */
@@ -28,14 +29,14 @@ const MORE_THREADS_DIAGNOSIS: Diagnosis = {
   heading: 'Nothing is wrong yet.',
   causeLines: NO_CAUSE_LINES,
   summary:
-    'No write waits here: RocksDB only lets more threads merge, because level 0 fills up. It is the step before writes are slowed down.',
+    'No write stalls here. RocksDB only starts more compaction threads, because level 0 is filling up. It is the step before writes are delayed.',
   isHealthy: true,
   advice: [
     'If this comes often, raise max_background_jobs (2 by default): it is the number of threads that may help, and they take processor and disk.',
   ],
   facts: { waits: 0 },
   missing: [
-    'Whether writes were slowed down later: lines with “Stalling” (grep "writes because" LOG).',
+    'Whether writes were delayed later: lines with “Stalling” (grep "writes because" LOG).',
   ],
 };
 
@@ -50,20 +51,20 @@ export function diagnoseActivity(store: StoreEvidence): Diagnosis | null {
   const wrote = bytes ? ` and wrote ${formatSize(bytes)}` : '';
   const counts = [
     ...(flushes.length > 0 ? [formatCount(flushes.length, 'flush', 'flushes')] : []),
-    ...(compactions.length > 0 ? [formatCount(compactions.length, 'merge')] : []),
+    ...(compactions.length > 0 ? [formatCount(compactions.length, 'compaction')] : []),
   ];
-  const opened = store.hasRecoveredLog ? 'The store was opened, and read its log back. ' : '';
+  const opened = store.hasRecoveredLog ? 'The store was opened, and replayed its WAL. ' : '';
   const done =
     compactions.length === 1 && merge!.inputsText && durationMicros > 0
-      ? `A merge of ${merge!.inputsText} took ${formatDuration(durationMicros)}${wrote}.`
-      : `They tell of ${formatList(counts)}.`;
+      ? `A compaction of ${merge!.inputsText} took ${formatDuration(durationMicros)}${wrote}.`
+      : `They report ${formatList(counts)}.`;
   const maker = store.hasMillisecondStamp
     ? 'LevelDB, as Chromium writes its log (or Node on Windows)'
     : store.implementation;
   return {
     heading: 'These lines look healthy.',
     causeLines: NO_CAUSE_LINES,
-    summary: `No write had to wait in these lines of a ${maker}. ${opened}${done}`,
+    summary: `No write stalled in these lines of a ${maker}. ${opened}${done}`,
     isHealthy: true,
     advice: [],
     facts: {

@@ -4,22 +4,22 @@ import type { StoreEvidence } from './store.ts';
 type Advice = Readonly<Record<StallCause, readonly string[]>>;
 
 const MORE_JOBS =
-  'Raise max_background_jobs (2 by default), so that more threads merge, if the processor and the disk have room for them.';
+  'Raise max_background_jobs (2 by default), so that more threads run compactions, if CPU and disk have spare capacity.';
 
 /** Options of `rocksdb::Options`, with their defaults. */
 const ROCKSDB: Advice = {
   'level 0': [
     MORE_JOBS,
-    'Raise write_buffer_size, so that fewer and larger files come to level 0. It takes memory for each column family, and a restart has more log to read.',
-    'level0_slowdown_writes_trigger and level0_stop_writes_trigger can be raised for a short burst only: reads get slower with every file in level 0.',
+    'Raise write_buffer_size, so that fewer and larger files come to level 0. It takes memory for each column family, and recovery has a longer WAL to replay.',
+    'Raise level0_slowdown_writes_trigger and level0_stop_writes_trigger only for a short burst, because every file in level 0 makes reads slower.',
   ],
   memtable: [
-    'Raise max_write_buffer_number or write_buffer_size to take longer bursts; both cost memory, and a restart has more log to read.',
-    'If it goes on for minutes, flushes are too slow for what is written: raise max_background_jobs, a quarter of which flush, if the disk has room for them. Else only a faster disk or fewer writes help.',
+    'Raise max_write_buffer_number or write_buffer_size to take longer bursts; both cost memory, and recovery has a longer WAL to replay.',
+    'If it goes on for minutes, flushes cannot keep up with the writes: raise max_background_jobs, a quarter of which flush, if the disk has room for them. Otherwise only a faster disk or fewer writes help.',
   ],
   backlog: [
     MORE_JOBS,
-    'soft_pending_compaction_bytes_limit (64 GB by default) can be raised for a load that ends soon; the backlog then takes more disk, and has to be merged all the same.',
+    'Raise soft_pending_compaction_bytes_limit (64 GB by default) only for a load that ends soon. The backlog then takes more disk space, and still has to be compacted.',
   ],
 };
 
@@ -31,11 +31,11 @@ const OSQUERY: readonly string[] = [
 /** LevelDB's limits of 8 and 12 files in level 0 are constants (db/dbformat.h). */
 const LEVELDB: Advice = {
   memtable: [
-    'A larger write_buffer_size (4 MB by default; writeBufferSize in Node) makes such waits rarer. It takes memory, and opening the store has more log to read.',
+    'Raise write_buffer_size (4 MB by default; writeBufferSize in Node) to make these stalls rarer. It takes memory, and recovery has a longer WAL to replay.',
   ],
   'level 0': [
-    'Write less at once, or spread it over time: LevelDB merges with one thread, and its limit of 12 files is built in.',
-    'A larger write_buffer_size (writeBufferSize in Node) brings fewer and larger files to level 0. It takes memory, and merging itself gets no faster.',
+    'Write less at once, or spread it over time: LevelDB has one compaction thread, and its limit of 12 files is built in.',
+    'Raise write_buffer_size (writeBufferSize in Node), so that level 0 gets fewer and larger files. It takes memory, and does not speed up compaction.',
   ],
   backlog: [],
 };
@@ -45,7 +45,7 @@ const CHROMIUM =
 
 const GOLEVELDB: readonly string[] = [
   'Raise WriteBuffer (4 MB by default), so that fewer and larger files come to level 0; two such buffers can be in memory at once.',
-  'WriteL0SlowdownTrigger and WriteL0PauseTrigger (8 and 12 files) can be raised for a short burst only: reads get slower with every file in level 0.',
+  'Raise WriteL0SlowdownTrigger and WriteL0PauseTrigger (8 and 12 files) only for a short burst, because every file in level 0 makes reads slower.',
 ];
 
 /** Tuning advice by implementation and stall cause. */

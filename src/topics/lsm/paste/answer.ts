@@ -87,10 +87,10 @@ function diagnoseForeignSystem({ foreignSystems }: Findings): Diagnosis | null {
   if (!name) return null;
   const sorted = ['Cassandra', 'ScyllaDB', 'Pebble'].includes(name);
   const what = sorted
-    ? 'It merges sorted files too, but only RocksDB, LevelDB and goleveldb are read here.'
+    ? 'It is an LSM store too, but only RocksDB, LevelDB and goleveldb are read here.'
     : 'It keeps no LSM tree in these lines: this is no log of RocksDB, LevelDB or goleveldb.';
   const waiting = pending
-    ? ` ${formatCount(pending, 'merge waits', 'merges wait')} in it, which slows reads down and takes disk, and stops no write.`
+    ? ` ${formatCount(pending, 'compaction is', 'compactions are')} pending, which slows reads and takes disk space, but does not stall writes.`
     : '';
   return {
     heading: `${name} is not judged here.`,
@@ -112,7 +112,7 @@ function diagnoseGrepCounts({ grepCounts, grepPattern }: Findings): Diagnosis | 
   return {
     heading: 'A count alone shows no cause.',
     causeLines: NO_CAUSE_LINES,
-    summary: `${formatList(files)}${what}. That counts lines, and not writes: a store may log one wait several times.`,
+    summary: `${formatList(files)}${what}. That counts lines, and not writes: a store may log one stall several times.`,
     isHealthy: false,
     advice: [],
     facts: { counts: grepCounts.map(({ count }) => count) },
@@ -123,7 +123,7 @@ function diagnoseGrepCounts({ grepCounts, grepPattern }: Findings): Diagnosis | 
 }
 
 const NO_LINES_HINT =
-  'What your writes wait for: no line of RocksDB, LevelDB or goleveldb was understood here. They are in the file LOG, without an ending, among the store’s tables: grep -E "writes because|waiting|delayed" LOG | tail -20';
+  'Why your writes stall: no line of RocksDB, LevelDB or goleveldb was understood here. They are in the file LOG, without an ending, among the store’s tables: grep -E "writes because|waiting|delayed" LOG | tail -20';
 
 /** Combines the diagnoses of several stores, prefixing each summary with its source. */
 function combineDiagnoses(

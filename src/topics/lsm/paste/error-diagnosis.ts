@@ -10,13 +10,13 @@ export function diagnoseErrors({ errors, implementation }: StoreEvidence): Diagn
     return {
       heading: 'The disk is full, not the store.',
       causeLines,
-      summary: `${implementation} found no space left on the disk for a file, and refuses writes until there is room.`,
+      summary: `${implementation} found no space left on the disk for a file, and rejects writes until there is room.`,
       isHealthy: false,
       advice: [
-        'Free space on this disk first, with other files than the store’s own: a merge needs room for its result before the store can let go of what it replaces.',
+        'Free space on this disk first, with other files than the store’s own: a compaction must write its output before it can delete its inputs.',
       ],
       facts: { cause: 'disk full' },
-      missing: ['How much is free: df -h in the store’s folder.'],
+      missing: ['How much is free: df -h in the store’s directory.'],
     };
   }
   return {
@@ -27,7 +27,7 @@ export function diagnoseErrors({ errors, implementation }: StoreEvidence): Diagn
     summary: `${implementation} met an error, and may refuse writes since: “${first.text.slice(0, 160)}”.`,
     isHealthy: false,
     advice: [
-      'Copy the store’s folder before you try a repair, which can lose what it cannot read.',
+      'Copy the store’s directory before you try a repair, which can lose what it cannot read.',
     ],
     facts: { cause: 'error' },
     missing: ['What the disk said at that time: dmesg, or the system’s journal.'],

@@ -7,7 +7,7 @@ import { formatDuration, parseGoDuration } from './format.ts';
 import type { StoreEvidence } from './store.ts';
 import { diagnoseStatsTable } from './table-diagnosis.ts';
 
-const LEVEL_0_HEADING = 'Level 0 held writes up.';
+const LEVEL_0_HEADING = 'Write stall: too many level 0 files.';
 
 function diagnoseGeth({ geth }: StoreEvidence): Diagnosis | null {
   if (!geth) return null;
@@ -15,17 +15,17 @@ function diagnoseGeth({ geth }: StoreEvidence): Diagnosis | null {
   const minutes = first !== null && last !== null && last > first ? last - first : null;
   const since = minutes ? ` This went on for ${formatCount(minutes, 'minute')} at least.` : '';
   return {
-    heading: 'geth waits for its database.',
+    heading: 'Write stall in geth’s database.',
     causeLines: [line],
-    summary: `A write in geth’s database stands still, because merging has fallen behind what is written.${since}`,
+    summary: `A write in geth’s database is stalled, because compaction cannot keep up with the writes.${since}`,
     isHealthy: false,
     advice: [
-      'Let it run: on a fast local disk it ends by itself, and to kill geth only throws away the merge that is under way.',
-      'A larger --cache makes such merges rarer from the next start on, and takes that much memory.',
+      'Let it run: on a fast local disk it ends by itself, and killing geth only discards the running compaction.',
+      'Raise --cache to make these stalls rarer after the next start. It takes that much memory.',
     ],
     facts: omitNullish({ maker: 'goleveldb in geth', lines, minutes }),
     missing: [
-      'How much is left to merge: geth does not say. The line comes once a minute at most, so a few minutes without one mean that it is over.',
+      'How much is left to compact: geth does not say. The line comes once a minute at most, so a few minutes without one mean that it is over.',
       'Whether it is a goleveldb or a Pebble, the default for new databases: geth prints the same line for both, and names the one it uses when it starts.',
     ],
   };
@@ -37,7 +37,7 @@ function diagnoseDelays(store: StoreEvidence): Diagnosis | null {
   return {
     heading: LEVEL_0_HEADING,
     causeLines: [longestDelay.line],
-    summary: `${formatCount(delayCount, 'write was', 'writes were')} delayed, ${formatDuration(delayMicros)} in all, because level 0 had too many files and was being merged.`,
+    summary: `${formatCount(delayCount, 'write was', 'writes were')} delayed, ${formatDuration(delayMicros)} in total, because level 0 had too many files and was being compacted.`,
     isHealthy: false,
     advice: getAdvice(store, ['level 0']),
     facts: omitNullish({
@@ -57,23 +57,27 @@ function diagnoseWritePause(store: StoreEvidence): Diagnosis | null {
   const micros = parseGoDuration(time);
   const before =
     count > 0
-      ? `${formatCount(count, 'write was', 'writes were')} delayed, ${formatDuration(micros)} in all. `
+      ? `${formatCount(count, 'write was', 'writes were')} delayed, ${formatDuration(micros)} in total. `
       : '';
   const now = isPaused
-    ? 'A write stands still at this moment: level 0 is full and is being merged. It is not counted before it is over.'
+    ? 'A write is stalled right now, because level 0 is full and is being compacted. It is not counted before it is over.'
     : count > 0
-      ? 'None stands still now.'
-      : 'No write was delayed since the store was opened, and none stands still now.';
+      ? 'None is stalled now.'
+      : 'No write was delayed since the store was opened, and none is stalled now.';
   const isHealthy = !isPaused && count === 0;
   return {
-    heading: isPaused ? 'Level 0 is full.' : isHealthy ? 'Writes go through.' : LEVEL_0_HEADING,
+    heading: isPaused
+      ? 'Write stall: level 0 is full.'
+      : isHealthy
+        ? 'There are no write stalls.'
+        : LEVEL_0_HEADING,
     causeLines: isHealthy ? NO_CAUSE_LINES : [line],
     summary: `${before}${now}`,
     isHealthy,
     advice: [
       ...(isPaused
         ? [
-            'Let it run: the merge that is under way has to be done in any case, and a restart begins it anew.',
+            'Let it run: the running compaction has to finish in any case, and a restart would repeat it.',
           ]
         : []),
       ...(isPaused || count > 0 ? getAdvice(store, ['level 0']) : []),

@@ -55,7 +55,7 @@ function parseBody(body: string): LineContent {
   const inputs = INPUTS.exec(body);
   if (inputs) {
     const inputsText = `${formatCount(Number(inputs[2]), 'file')} of level ${inputs[1]} with ${inputs[4]} of level ${inputs[3]}`;
-    return createContent('goleveldb', 'a merge begins', {
+    return createContent('goleveldb', 'a compaction begins', {
       kind: 'start',
       jobKind: 'merge',
       jobId: 'merge',
@@ -65,7 +65,7 @@ function parseBody(body: string): LineContent {
   const work = /^(memdb@flush|table@compaction) committed/.exec(body)?.[1];
   if (!work) return createContent('goleveldb', 'about its files');
   const isFlush = work === 'memdb@flush';
-  return createContent('goleveldb', isFlush ? 'a flush is done' : 'a merge is done', {
+  return createContent('goleveldb', isFlush ? 'a flush is done' : 'a compaction is done', {
     kind: 'finish',
     jobKind: isFlush ? 'flush' : 'merge',
     jobId: isFlush ? 'flush' : 'merge',

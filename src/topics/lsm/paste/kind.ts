@@ -5,7 +5,7 @@ const kinds: readonly TextKind[] = [
     id: 'lsm',
     order: 10,
     figure: 'Waits',
-    section: 'why-do-writes-stall',
+    section: 'in-practice-write-stalls-and-disk-space',
     title: 'A store’s log',
     question: 'Why do writes stall?',
     highlight: 'Stopping writes',

@@ -12,32 +12,32 @@ import { diagnoseStatsTable } from './table-diagnosis.ts';
 const LEVEL_0_STOP_TRIGGER = 12;
 
 const SLOWDOWN_HINT =
-  'Writes that were only slowed down: from 8 files in level 0 on each takes a millisecond longer, and LevelDB does not log it.';
+  'Writes that were only delayed: from 8 files in level 0 on each takes a millisecond longer, and LevelDB does not log it.';
 
 type Stops = StoreEvidence['timeline']['stops']['memtable'];
 
 function describeLevel0({ waitLines }: StoreEvidence, { count, longest }: Stops): string {
-  const why = `because level 0 had ${LEVEL_0_STOP_TRIGGER} files, LevelDB’s limit: it merges slower than it is written to`;
+  const why = `because level 0 had ${LEVEL_0_STOP_TRIGGER} files, LevelDB’s limit: compaction cannot keep up with the writes`;
   const { count: lines } = waitLines['level 0'];
   if (count === 0 && lines > 1)
-    return `Writes stood still ${why}. ${formatCount(lines, 'line')} say so, and one write can have several.`;
-  if (count === 0) return `A write stood still ${why}.`;
+    return `Writes stalled ${why}. ${formatCount(lines, 'line')} say so, and one write can have several.`;
+  if (count === 0) return `A write stalled ${why}.`;
   if (count === 1) {
-    const again = lines > 1 ? ' It looked again after each merge, hence several lines.' : '';
-    return `A write stood still for ${formatDuration(longest)} ${why}.${again}`;
+    const again = lines > 1 ? ' LevelDB logs the line again after each compaction.' : '';
+    return `A write stalled for ${formatDuration(longest)} ${why}.${again}`;
   }
   const times = `${formatCount(count, 'time')}, ${formatDuration(longest)} at most,`;
-  return `Writes stood still ${times} ${why}.`;
+  return `Writes stalled ${times} ${why}.`;
 }
 
 function describeMemtable({ waitLines }: StoreEvidence, { count, longest }: Stops): string {
   const { count: lines } = waitLines.memtable;
-  const why = 'because a memtable was full before the last one was on disk';
+  const why = 'because a memtable was full before the previous one had been flushed';
   if (count === 0)
-    return `${lines === 1 ? 'A write waited' : `Writes waited ${formatCount(lines, 'time')}`} ${why}.`;
+    return `${lines === 1 ? 'A write stalled' : `Writes stalled ${formatCount(lines, 'time')}`} ${why}.`;
   const usual = longest < 1e5 ? ' That is usual under a burst.' : '';
-  if (lines === 1) return `A write waited for ${formatDuration(longest)} ${why}.${usual}`;
-  return `Writes waited ${formatCount(lines, 'time')}, ${formatDuration(longest)} at most, ${why}.${usual}`;
+  if (lines === 1) return `A write stalled for ${formatDuration(longest)} ${why}.${usual}`;
+  return `Writes stalled ${formatCount(lines, 'time')}, ${formatDuration(longest)} at most, ${why}.${usual}`;
 }
 
 function diagnoseStalls(store: StoreEvidence): Diagnosis | null {
@@ -71,7 +71,7 @@ function diagnoseStalls(store: StoreEvidence): Diagnosis | null {
         : []),
       ...(cause === 'level 0'
         ? [SLOWDOWN_HINT]
-        : ['Whether anybody noticed: waits of a few milliseconds are seldom felt.']),
+        : ['Whether clients were affected: stalls of a few milliseconds rarely matter.']),
     ],
   };
 }

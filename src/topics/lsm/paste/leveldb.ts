@@ -6,7 +6,7 @@ import { createContent, type LineContent } from './line-content.ts';
 const describeInputs = (level: number, [upper, lower]: FileCounts): string =>
   `${formatCount(upper, 'file')} of level ${level} with ${lower} of level ${level + 1}`;
 
-/** LevelDB merges with one thread, so that its merges need no number. */
+/** LevelDB has one compaction thread, so that its merges need no number. */
 const COMPACTION_JOB_ID = 'merge';
 
 /** Programs that pass LevelDB’s lines on put its name in front, such as Bitcoin Core. */
@@ -27,11 +27,11 @@ function toContent(fact: LogMessage): LineContent {
   switch (fact.kind) {
     case 'stalled':
       return fact.cause === 'level 0'
-        ? createContent('LevelDB', 'a write waits: level 0 has 12 files', {
+        ? createContent('LevelDB', 'a write stalls: level 0 has 12 files', {
             kind: 'wait',
             cause: fact.cause,
           })
-        : createContent('LevelDB', 'a write waits: both memtables are full', {
+        : createContent('LevelDB', 'a write stalls: both memtables are full', {
             kind: 'wait',
             cause: fact.cause,
           });
@@ -51,14 +51,14 @@ function toContent(fact: LogMessage): LineContent {
         fromLevel0: false,
       });
     case 'compacting':
-      return createContent('LevelDB', 'a merge begins', {
+      return createContent('LevelDB', 'a compaction begins', {
         kind: 'start',
         jobKind: 'merge',
         jobId: COMPACTION_JOB_ID,
         inputsText: describeInputs(fact.level, fact.files),
       });
     case 'compacted':
-      return createContent('LevelDB', 'a merge is done', {
+      return createContent('LevelDB', 'a compaction is done', {
         kind: 'finish',
         jobKind: 'merge',
         jobId: COMPACTION_JOB_ID,

@@ -30,7 +30,7 @@ function parseGethLine(text: string): LineContent | null {
   const time = GETH_TIME.exec(text)?.slice(1).map(Number);
   // A leap year, so that every day has a place.
   const minute = time ? Date.UTC(2024, time[0]! - 1, time[1], time[2], time[3]) / 6e4 : null;
-  return createContent('goleveldb', 'a write stands still now', { kind: 'geth', minute });
+  return createContent('goleveldb', 'a write is stalled now', { kind: 'geth', minute });
 }
 
 /** Lines of programs around a store: geth, grep, and other databases. */

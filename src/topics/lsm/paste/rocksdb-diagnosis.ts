@@ -10,7 +10,7 @@ import { diagnoseStatistics } from './statistics-diagnosis.ts';
 import type { StallGroup, StoreEvidence } from './store.ts';
 
 const DURATION_HINT =
-  'How long writes waited: the line “Cumulative stall” under ** DB Stats ** in the same LOG (grep "Cumulative stall" LOG).';
+  'How long writes stalled: the line “Cumulative stall” under ** DB Stats ** in the same LOG (grep "Cumulative stall" LOG).';
 
 /** Returns a clause such as “level 0 had 36 files”. */
 function describeCause({ cause, amount, maxMemtables, worst }: StallGroup): string {
@@ -19,7 +19,7 @@ function describeCause({ cause, amount, maxMemtables, worst }: StallGroup): stri
     return `${amount} of ${maxMemtables} memtables were full and waited to be flushed`;
   if (cause === 'backlog') {
     const limit = worst.isStop ? 'hard' : 'soft';
-    return `${formatSize(amount)} waited to be merged, more than the ${limit} limit allows`;
+    return `${formatSize(amount)} of pending compaction bytes exceeded the ${limit} limit`;
   }
   return 'of something that was not understood';
 }
@@ -35,8 +35,8 @@ function secondsToStop({ slowedAt, stoppedAt }: StallGroup): number | null {
 }
 
 const CAUSE_SUFFIXES: Readonly<Record<StallCause, string>> = {
-  'level 0': ': merging is too slow for what is written',
-  memtable: ': flushes are too slow for what is written',
+  'level 0': ': compaction cannot keep up with the writes',
+  memtable: ': flushes cannot keep up with the writes',
   backlog: '',
 };
 
@@ -57,20 +57,20 @@ function describeGroup(group: StallGroup, store: StoreEvidence): string {
   const stops = group.cause && store.timeline.stops[group.cause];
   if (stops && stops.count > 1) {
     const often = `${formatCount(stops.count, 'time')}, ${formatDuration(stops.longest)} at most,`;
-    return `all writes stood still ${often} because ${reason}`;
+    return `all writes were stopped ${often} because ${reason}`;
   }
   const seconds = secondsToStop(group);
   if (seconds !== null) {
-    return `writes were slowed down, and ${formatDuration(seconds * 1e6)} later they stopped, because ${reason}`;
+    return `writes were delayed, and ${formatDuration(seconds * 1e6)} later they stopped, because ${reason}`;
   }
-  if (group.worst.isStop) return `all writes stood still because ${reason}`;
+  if (group.worst.isStop) return `all writes were stopped because ${reason}`;
   const slowest = Math.min(...store.delayedWriteRates);
   // Rates apply to the whole database, so they are reported only if there is a single group.
   const isOnly = store.stallGroups.size === 1 && store.delayedWriteRates.size > 0;
   const nearly = slowest < 100_000 ? ', which is almost a stop' : '';
   const least = store.delayedWriteRates.size > 1 ? ' as little as' : '';
-  const rate = isOnly ? ` to${least} ${formatSize(slowest)} a second${nearly},` : '';
-  return `writes were slowed down${rate} because ${reason}`;
+  const rate = isOnly ? ` to${least} ${formatSize(slowest)} per second${nearly},` : '';
+  return `writes were delayed${rate} because ${reason}`;
 }
 
 /** Files in level 0 at which RocksDB slows writes down and stops them; stops came at 24 once. */
@@ -84,7 +84,7 @@ function adviseOnLoweredTrigger(store: StoreEvidence): readonly string[] {
   if (group.amount >= USUAL_LIMITS[name]) return [];
   const usual = group.worst.isStop ? 36 : 20;
   return [
-    `Look first at level0_${name}_writes_trigger in the options at the top of the LOG: RocksDB’s own limit is ${usual} files, and here it was ${group.amount}. Somebody has lowered it.`,
+    `Look first at level0_${name}_writes_trigger in the options at the top of the LOG: RocksDB’s own limit is ${usual} files, and here it was ${group.amount}. It has been lowered.`,
   ];
 }
 
@@ -119,9 +119,7 @@ function getStallFacts(store: StoreEvidence): Readonly<Record<string, unknown>> 
 function chooseHeading(store: StoreEvidence): string {
   const groups = [...store.stallGroups.values()].filter(({ cause }) => cause !== null);
   const group = groups.find(({ worst }) => worst.isStop) ?? groups[0];
-  return group
-    ? formatStallHeading(store, group.cause!, group.worst.isStop)
-    : 'Writes were held up.';
+  return group ? formatStallHeading(store, group.cause!, group.worst.isStop) : 'Writes stalled.';
 }
 
 function diagnoseStalls(store: StoreEvidence): Diagnosis {
@@ -133,13 +131,13 @@ function diagnoseStalls(store: StoreEvidence): Diagnosis {
       : describeGroup(group, store),
   );
   const stops = sumStops(store);
-  const work = store.timeline.stops.memtable.count > 0 ? 'flush' : 'merge';
+  const work = store.timeline.stops.memtable.count > 0 ? 'flush' : 'compaction';
   const ended =
     stops.count === 1
       ? ` ${formatDuration(stops.longest)} after the stop a ${work} had made room.`
       : '';
   const whole =
-    families.size > 1 ? ' One column family that stalls holds up the whole database.' : '';
+    families.size > 1 ? ' One column family that stalls blocks the whole database.' : '';
   const several = families.size > 1 ? `${families.size} column families are behind. ` : '';
   const unknown = groups.filter(({ cause }) => cause === null);
   const isStopped = groups.some(({ worst }) => worst.isStop);
@@ -160,7 +158,7 @@ function diagnoseStalls(store: StoreEvidence): Diagnosis {
       ...(store.cumulativeStall ? [] : [DURATION_HINT]),
       ...(isStopped && stops.count === 0
         ? [
-            'When writes went on: RocksDB logs no line for it. The lines about the next flush or merge tell.',
+            'When writes went on: RocksDB logs no line for it. The lines about the next flush or compaction show it.',
           ]
         : []),
     ],

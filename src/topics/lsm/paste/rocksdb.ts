@@ -32,7 +32,7 @@ function parseStall(body: string, mustBeComplete: boolean): LineContent | null {
   const why = {
     memtable: `${amount} of ${maxMemtables} memtables are full`,
     'level 0': `level 0 has ${amount} files`,
-    backlog: `${formatSize(amount)} wait to be merged`,
+    backlog: `${formatSize(amount)} of compaction is pending`,
   }[cause];
   return createContent(
     'RocksDB',
@@ -100,7 +100,7 @@ function parseJobLine(body: string): LineContent | null {
   const bytes = Number(/=> (\d+) bytes|: (\d+) bytes OK/.exec(rest)?.slice(1).find(Boolean));
   const inputsText = describeInputs(rest);
   if (verb === 'Compacting') {
-    return createContent('RocksDB', 'a merge begins', {
+    return createContent('RocksDB', 'a compaction begins', {
       kind: 'start',
       jobKind: 'merge',
       jobId,
@@ -134,7 +134,7 @@ export function parseRocksDBLine(body: string): LineContent | null {
   if (body.includes('[JOB ')) return parseJobLine(body);
   const relief = body.includes('Increasing') && MORE_THREADS.exec(body);
   if (relief) {
-    return createContent('RocksDB', 'more threads merge, and no write waits for it', {
+    return createContent('RocksDB', 'more compaction threads start, and no write stalls', {
       kind: 'more-threads',
       family: relief[1] ?? '',
     });

@@ -12,10 +12,10 @@ export function formatStallHeading(
   const nearly = isStopped ? '' : 'nearly ';
   switch (cause) {
     case 'level 0':
-      return `Level 0 ${isOver ? 'was' : 'is'} ${nearly}full.`;
+      return `Write stall: level 0 ${isOver ? 'was' : 'is'} ${nearly}full.`;
     case 'memtable':
-      return `${isStopped ? 'All' : 'Nearly all'} memtables ${isOver ? 'were' : 'are'} full.`;
+      return `Write stall: ${isStopped ? 'all' : 'nearly all'} memtables ${isOver ? 'were' : 'are'} full.`;
     case 'backlog':
-      return `Merging ${isOver ? 'had' : 'has'} fallen behind.`;
+      return `Write stall: compaction ${isOver ? 'had' : 'has'} fallen behind.`;
   }
 }

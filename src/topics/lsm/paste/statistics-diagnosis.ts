@@ -9,7 +9,7 @@ import type { FamilyStatistics, StoreEvidence } from './store.ts';
 const CAUSES: readonly (readonly [StallCause, string, keyof StallCounts, keyof StallCounts])[] = [
   ['level 0', 'too many files in level 0', 'l0Slowdowns', 'l0Stops'],
   ['memtable', 'full memtables that waited to be flushed', 'memtableSlowdowns', 'memtableStops'],
-  ['backlog', 'too many bytes that waited to be merged', 'pendingSlowdowns', 'pendingStops'],
+  ['backlog', 'too many pending compaction bytes', 'pendingSlowdowns', 'pendingStops'],
 ];
 
 /** Stalls by cause, the most frequent first; causes without any are left out. */
@@ -40,16 +40,16 @@ function describeShare({
   uptimeSeconds,
 }: StoreEvidence): string | null {
   if (!cumulativeStall) {
-    return intervalStall && `writes waited ${intervalStall.percent} % of the last interval`;
+    return intervalStall && `writes stalled ${intervalStall.percent}% of the last interval`;
   }
   const micros = parseDurationMicros(cumulativeStall.time);
-  if (micros === 0) return 'no write ever had to wait (0.0 percent)';
-  const lately = intervalStall ? `, and lately ${intervalStall.percent} %` : '';
+  if (micros === 0) return 'no write ever stalled (0.0 percent)';
+  const lately = intervalStall ? `, and recently ${intervalStall.percent}%` : '';
   const of =
     uptimeSeconds === null
       ? ''
       : ` of the ${formatDuration(uptimeSeconds * 1e6)} since the store was opened`;
-  return `writes waited ${cumulativeStall.percent} % of the time (${formatDuration(micros)}${of})${lately}`;
+  return `writes stalled ${cumulativeStall.percent}% of the time (${formatDuration(micros)}${of})${lately}`;
 }
 
 function describeCounts(counts: StallCounts): string {
@@ -64,10 +64,10 @@ function describeCounts(counts: StallCounts): string {
     return `all ${formatCount(first.count, 'stall')} were for ${first.text}; ${formatList(fine)} are fine`;
   }
   const text = causes.map(({ count, text }) => `${formatCount(count, 'time')} for ${text}`);
-  return `writes were held up ${formatList(text)}`;
+  return `writes stalled ${formatList(text)}`;
 }
 
-/** The level that is due for a merge first. */
+/** The level that is due for a compaction first. */
 const findHighestScoreRow = (levels: FamilyStatistics['levels']): LevelRow | undefined =>
   [...levels.values()].sort((a, b) => (b.score ?? 0) - (a.score ?? 0))[0];
 
@@ -76,9 +76,9 @@ function describeRows({ levels, writeAmplification }: FamilyStatistics): string 
   if (!row)
     return writeAmplification === undefined
       ? null
-      : `each byte is written ${writeAmplification} times`;
+      : `the write amplification is ${writeAmplification}`;
   const due =
-    (row.score ?? 0) >= 1 ? `, and is due for a merge (score ${row.score!.toFixed(1)})` : '';
+    (row.score ?? 0) >= 1 ? `, and is due for a compaction (score ${row.score!.toFixed(1)})` : '';
   return `level ${row.level} has ${formatCount(row.files, 'file')}${due}`;
 }
 
@@ -118,20 +118,20 @@ function listMissingData(
   return [
     ...(cumulativeStall
       ? []
-      : ['How long writes waited: the line “Cumulative stall” under ** DB Stats **.']),
+      : ['How long writes stalled: the line “Cumulative stall” under ** DB Stats **.']),
     ...(counts
       ? []
       : [
-          'What writes waited for: the line “Stalls(count)”, which is “Write Stall (count)” since RocksDB 8.1.',
+          'Why writes stalled: the line “Stalls(count)”, which is “Write Stall (count)” since RocksDB 8.1.',
         ]),
     ...(levels.size === 1 && !counts ? ['The other levels: the other rows of the table.'] : []),
   ];
 }
 
 const CAUSE_HEADINGS: Readonly<Record<StallCause, string>> = {
-  'level 0': 'Level 0 holds up writes.',
-  memtable: 'Full memtables hold up writes.',
-  backlog: 'Unfinished merges hold up writes.',
+  'level 0': 'Level 0 causes write stalls.',
+  memtable: 'Full memtables cause write stalls.',
+  backlog: 'Pending compactions cause write stalls.',
 };
 
 /** By the most frequent cause where it is known, and else by how often writes wait. */
@@ -144,14 +144,14 @@ function chooseHeading(
   if (cause && (percent ?? NEGLIGIBLE_STALL_PERCENT) >= NEGLIGIBLE_STALL_PERCENT)
     return CAUSE_HEADINGS[cause.cause];
   if (percent !== undefined) {
-    if (percent >= 50) return 'Writes wait most of the time.';
-    if (percent >= NEGLIGIBLE_STALL_PERCENT) return 'Writes often have to wait.';
-    return cause || percent > 0 ? 'Writes hardly ever wait.' : 'Writes go through.';
+    if (percent >= 50) return 'Writes stall most of the time.';
+    if (percent >= NEGLIGIBLE_STALL_PERCENT) return 'Writes often stall.';
+    return cause || percent > 0 ? 'Writes hardly ever stall.' : 'There are no write stalls.';
   }
-  if (counts) return 'Writes go through.';
+  if (counts) return 'There are no write stalls.';
   const row = findHighestScoreRow(levels);
   if (!row) return `The write amplification is ${writeAmplification}.`;
-  return (row.score ?? 0) >= 1 ? 'A merge is due.' : 'No merge is due.';
+  return (row.score ?? 0) >= 1 ? 'A compaction is due.' : 'No compaction is due.';
 }
 
 /** Diagnoses RocksDB's statistics dump; briefly if stall lines already give the causes. */
@@ -175,7 +175,7 @@ export function diagnoseStatistics(store: StoreEvidence, hasStalls: boolean): Di
     return {
       heading,
       causeLines,
-      summary: share && `In all, ${share}.`,
+      summary: share && `In total, ${share}.`,
       isHealthy: false,
       advice: [],
       facts,
@@ -186,7 +186,7 @@ export function diagnoseStatistics(store: StoreEvidence, hasStalls: boolean): Di
   const cause = counts && countStalls(worst) > 0 ? `${describeCounts(counts)}${where}` : null;
   const times =
     cause && worst.writeAmplification
-      ? `each byte is written ${worst.writeAmplification} times`
+      ? `the write amplification is ${worst.writeAmplification}`
       : null;
   const clauses = [share, cause, times].flatMap((text) => text ?? []);
   const sentences = clauses.length > 0 ? clauses : [counts ? describeCounts(counts) : rows!];

@@ -92,7 +92,7 @@ export function parseStatisticsLine(text: string): LineContent | null {
     const isAll = of === 'Cumulative';
     return createContent(
       'RocksDB',
-      `writes waited ${percent} % of ${isAll ? 'the time' : 'the last interval'}`,
+      `writes stalled ${percent}% of ${isAll ? 'the time' : 'the last interval'}`,
       {
         kind: 'stall-time',
         period: isAll ? 'all' : 'interval',

@@ -55,11 +55,11 @@ export function explainSize(forecast: CompactionForecast, contents: StoreContent
   const level = contents.deletes.indexOf(Math.max(...contents.deletes));
   const waiting = contents.deletes[level]!;
   if (waiting === 0)
-    return 'Keys were written again and again. Their old versions stay until a merge reads them.';
-  const erased = `${formatCount(waiting, 'delete waits', 'deletes wait')} in level ${level}. Deletes free nothing until they are merged with the records below them`;
+    return 'Keys were written again and again. Their old versions stay until a compaction drops them.';
+  const erased = `${formatCount(waiting, 'tombstone is', 'tombstones are')} in level ${level}. Tombstones free no space until compaction merges them with the records below`;
   const score = forecast.scores[level];
   if (score === undefined) return `${erased}.`;
-  return `${erased}, and only a full level is merged. Level ${level} is ${Math.round(100 * score)} % full.`;
+  return `${erased}, and only a full level is compacted. Level ${level} is ${Math.round(100 * score)}% full.`;
 }
 
 /** A store of which more than half is in use. */
@@ -68,7 +68,7 @@ function describeLiveData(bytes: number, contents: StoreContents): string {
   const keys = formatCount(alive, 'key');
   const size = formatDecimalBytes(Math.min(bytes, aliveOnDisk));
   if (aliveOnDisk > NEARLY_ALL_FRACTION * bytes) return `It holds that much: ${keys}, in ${size}.`;
-  return `${keys} take ${size} of it. The rest is ${describeDeadData(contents)}, and stays until merges reach it.`;
+  return `${keys} take ${size} of it. The rest is ${describeDeadData(contents)}, and stays until compactions reach it.`;
 }
 
 function explainIncompleteScan(
@@ -90,15 +90,15 @@ export function describeNextCompaction({ maker, fullest, next }: CompactionForec
     missing <= 0
       ? `Level ${level} is full.`
       : `After ${level === 0 ? more : `${formatDecimalBytes(missing)} more`}, level ${level} is full.`;
-  if (!next) return `${when} Which files are merged then, ${maker} decides by rules of its own.`;
+  if (!next) return `${when} ${maker} then picks the compaction’s inputs by rules of its own.`;
   // The key ranges of future level-0 files cannot be predicted.
   if (next.rewritten === 0 && level === 0 && missing > 0)
-    return `${when} Those of its files that overlap are merged then.`;
+    return `${when} Those of its files that overlap are then compacted.`;
   if (next.rewritten === 0)
     return `${when} Its next file then moves down as it is, and nothing gets smaller.`;
   const taken = next.files.length === 1 ? 'one file is' : `${next.files.length} files are`;
   const into = next.below === 0 ? 'into' : `with ${next.below} of`;
-  return `${when} Then ${taken} merged ${into} level ${level + 1}, which writes up to ${formatDecimalBytes(next.rewritten)} again.`;
+  return `${when} Then ${taken} compacted ${into} level ${level + 1}, which writes up to ${formatDecimalBytes(next.rewritten)} again.`;
 }
 
 /**
@@ -112,7 +112,7 @@ export function describeHealth(
   const free = Math.max(0, forecast.bytes - contents.aliveOnDisk);
   const little =
     free < forecast.bytes / 100 ? 'next to nothing' : `${formatDecimalBytes(free)} at most`;
-  return `Nothing to change. A merge of everything would free ${little}.`;
+  return `Nothing to change. A manual compaction would free ${little}.`;
 }
 
 /** Measure that reduces a store's size. `lsm explain --count` prints these keys. */
@@ -142,7 +142,7 @@ export function listRemedies(
     isScanComplete(forecast, contents) && isMostlyDead(forecast, contents) && hasTombstones;
   const now: Remedy = {
     when: 'Now',
-    what: 'merge everything',
+    what: 'run a manual compaction',
     name: 'CompactRange',
     size: fullCompaction && formatDecimalBytes(fullCompaction.remainingBytes),
     later: fullCompaction ? (grows ? 'then it grows again' : '') : 'not known from here',
@@ -197,13 +197,13 @@ export function describeHistory(store: StoreSummary): string {
   const { source, edits, flushes, agree, seeks, manual, disagreeingEdits } = store;
   const merges = store.compactions + store.moves;
   const since = `${source} has ${formatCount(edits, 'edit')} since the store was last opened`;
-  if (merges === 0) return `${since}, and no merge among them.`;
-  const all = `${since}: ${formatCount(flushes, 'flush', 'flushes')} and ${formatCount(merges, 'merge')}.`;
+  if (merges === 0) return `${since}, and no compaction among them.`;
+  const all = `${since}: ${formatCount(flushes, 'flush', 'flushes')} and ${formatCount(merges, 'compaction')}.`;
   if (agree + seeks + manual + disagreeingEdits.length === 0) return all;
   const parts = [
     `The simulator picks the same files in ${formatInteger(agree)}`,
     seeks > 0 && `reads that kept missing in a file began ${formatInteger(seeks)}`,
-    manual > 0 && `${formatInteger(manual)} had been asked for`,
+    manual > 0 && `${formatInteger(manual)} were manual`,
     disagreeingEdits.length > 0 &&
       `the simulator would have taken others in ${formatInteger(disagreeingEdits.length)}`,
   ];
@@ -219,6 +219,6 @@ export function describeWorkloadResult({
     files > 0 ? [`${formatCount(files, 'file')} in level ${level}`] : [],
   );
   if (held.length === 0) return 'All of them fit into the memtable, and no table was written.';
-  const cost = `each byte was written ${formatRatio(writeAmplification).replace('×', ' times')}`;
-  return `A real LevelDB would now have ${formatList(held)}, ${formatBytes(bytes)} in all, and ${cost}.`;
+  const cost = `a write amplification of ${formatRatio(writeAmplification).replace('×', '')}`;
+  return `A real LevelDB would now have ${formatList(held)}, ${formatBytes(bytes)} in total, and ${cost}.`;
 }

@@ -16,7 +16,7 @@ export function diagnoseStatsTable({ families, implementation }: StoreEvidence):
   const files = rows.map((row) => row.files);
   return {
     heading: wAmp
-      ? `Each byte is written ${formatCount(Math.round(wAmp), 'time')}.`
+      ? `The write amplification is ${Math.round(wAmp)}.`
       : 'One level alone tells little.',
     causeLines: NO_CAUSE_LINES,
     summary: wAmp
@@ -27,7 +27,7 @@ export function diagnoseStatsTable({ families, implementation }: StoreEvidence):
     facts: omitNullish({ wAmp, [implementation === 'LevelDB' ? 'files' : 'tables']: files }),
     missing:
       implementation === 'LevelDB'
-        ? ['Whether writes waited: the store’s LOG (grep waiting LOG LOG.old).']
+        ? ['Whether writes stalled: the store’s LOG (grep waiting LOG LOG.old).']
         : [],
   };
 }

@@ -14,7 +14,8 @@ const PROMPTS: Readonly<Record<BreakableRule, string>> = {
   'drop-tombstones-early':
     'This store drops every tombstone in its first compaction. What happens to the deleted key?',
   'skip-log': 'This store acknowledges writes without a WAL. What happens when it crashes?',
-  'ignore-snapshots': 'This store’s compactions ignore snapshots. What does a snapshot read afterwards?',
+  'ignore-snapshots':
+    'This store’s compactions ignore snapshots. What does a snapshot read afterwards?',
 };
 
 const put: SimAction = {

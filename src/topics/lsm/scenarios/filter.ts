@@ -35,9 +35,8 @@ const config: FilterConfig = {
 
 export const filterScenario: AnyScenario = defineScenario(filterEngine, {
   id: 'filters',
-  title: 'Seven files, and one that has the key',
-  summary:
-    'Bloom filters keep six of seven files shut. Then a key that nobody has opens one in vain.',
+  title: 'Seven SSTables with Bloom filters',
+  summary: 'Bloom filters let a lookup skip SSTables. Then an absent key causes a false positive.',
   config,
   course: filterCourse,
   maxFrames: 60,
@@ -50,8 +49,8 @@ export const filterScenario: AnyScenario = defineScenario(filterEngine, {
   },
   opening: {
     from: 0,
-    prompt: `Seven files may have ${config.lookups[0]}. How many of them must be opened to find it?`,
-    buttonLabel: 'Look it up',
+    prompt: `Any of seven SSTables may hold the key ${config.lookups[0]}. How many must the lookup read?`,
+    buttonLabel: 'Look up the key',
   },
   figures: ['Filter'],
   poster: 'found',

@@ -5,7 +5,13 @@ import { KEY_LETTERS } from '../engine/sim/phrases.ts';
 import type { SimAction, SimConfig, SimState } from '../engine/sim/types.ts';
 import { LEVELDB_OPTIONS, type TreeOptions } from '../engine/tree/options.ts';
 import type { ListedOperation } from '../engine/workloads/types.ts';
-import { defineSimScenario, dropsTombstone, hasEvent, keepsTombstone, type Label } from './define.ts';
+import {
+  defineSimScenario,
+  dropsTombstone,
+  hasEvent,
+  keepsTombstone,
+  type Label,
+} from './define.ts';
 
 /** Small stores with the keys a to z. Every entry has size 1, and every flush goes to level 0. */
 
@@ -121,7 +127,8 @@ export const letterScenarios: readonly AnyScenario[] = [
     },
     opening: {
       from: 0,
-      prompt: 'Two more writes will fill the memtable. How much data does the store then write to disk?',
+      prompt:
+        'Two more writes will fill the memtable. How much data does the store then write to disk?',
       buttonLabel: 'Write two keys',
     },
     figures: ['Store'],
@@ -169,7 +176,10 @@ export const letterScenarios: readonly AnyScenario[] = [
     title: 'Reads before and after a compaction',
     summary: 'A lookup checks the memtable, each SSTable in L0, and one SSTable per deeper level.',
     config: {
-      ...createConfig('rmf amg rzp tdk tcr cgr fcm dcr rga mdp rzp wpm dwp twa ctr g', '?g?p?k az ?k'),
+      ...createConfig(
+        'rmf amg rzp tdk tcr cgr fcm dcr rga mdp rzp wpm dwp twa ctr g',
+        '?g?p?k az ?k',
+      ),
       options: createOptions(3, 3, 4),
     },
     course(state) {

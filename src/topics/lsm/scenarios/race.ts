@@ -18,7 +18,7 @@ const createRaceScenario = (options: ScenarioOptions): AnyScenario =>
   defineScenario(raceEngine, {
     course: raceCourse,
     maxFrames: 200,
-    phases: { writes: 0 },
+    phases: { 'client writes': 0 },
     labels: {
       // The moment of the largest disk that any of them needs.
       'most-disk': ({ state }) => {
@@ -47,47 +47,52 @@ const createRecordedScenario = (
     title,
     summary,
     load: () => loadRecording(name),
-    opening: { from: 0, prompt, buttonLabel: 'Let them run' },
+    opening: { from: 0, prompt, buttonLabel: 'Run the workload' },
   });
 
 /** A race over a reader's own load. */
 export const createCustomRaceScenario = (config: Race): AnyScenario =>
-  createRaceScenario({ id: 'own-race', title: 'Your load', summary: `${config.load}.`, config });
+  createRaceScenario({
+    id: 'own-race',
+    title: 'Your workload',
+    summary: `${config.load}.`,
+    config,
+  });
 
 export const raceScenarios: readonly AnyScenario[] = [
   createRecordedScenario(
     'race',
-    'Five ways to merge, random overwrites',
+    'Five strategies, random overwrites',
     'Leveled, lazy leveling, universal, size-tiered and FIFO get the same 240 MB.',
-    'Each gets the same 240 MB of random overwrites, and keeps 48 MB of them. Which one will need the most disk on the way? Bet on it.',
+    'Each strategy receives 240 MB of random overwrites. Choose the one that you expect to need the most disk space.',
     'overwrites',
   ),
   createRecordedScenario(
     'race-today',
     'Incremental and Unified, the same writes',
     'ScyllaDB’s Incremental and Cassandra’s Unified strategy beside leveled and size-tiered.',
-    'Three newer strategies get the same 240 MB as the two old ones. Which one will need the most disk?',
+    'Three newer strategies receive the same 240 MB as leveled and size-tiered. Which needs the most disk space?',
     'today',
   ),
   createRecordedScenario(
     'race-in-order',
-    'The same with keys in order',
-    'Nothing overlaps, so leveled compaction writes each byte once, and the others merge for nothing.',
-    'Now every key is new, and larger than the one before. Which one will write the most?',
+    'Five strategies, keys in increasing order',
+    'No SSTables overlap, so leveled compaction rewrites nothing, unlike the tiered strategies.',
+    'Every key is larger than the one before. Which strategy has the highest write amplification?',
     'in-order',
   ),
   createRecordedScenario(
     'race-small',
     'LSM tree or B-tree, small records',
     'With records of 100 bytes a B-tree writes a page of 4 KB for nearly each of them.',
-    'Four stores get the same records of 100 bytes. Which one will write the most to keep them?',
+    'Four storage engines receive the same records of 100 bytes. Which has the highest write amplification?',
     'small',
   ),
   createRecordedScenario(
     'race-large',
-    'The same with records of 1 KB',
+    'LSM tree or B-tree, records of 1 KB',
     'With records of 1,000 bytes a B-tree writes about as much as an LSM tree.',
-    'Now the records are ten times as large, and there are a tenth as many. Does the order change?',
+    'Four storage engines receive the same records of 1 KB. Which has the highest write amplification?',
     'large',
   ),
 ];

@@ -34,8 +34,8 @@ export const sampleReplayScenario = defineScenario(windowEngine, {
   load: loadSample,
   opening: {
     prompt:
-      'A real LevelDB is about to merge. Would the simulator behind these figures pick the same files?',
-    buttonLabel: 'Compare them',
+      'A real LevelDB is about to run a compaction. Does our simulation pick the same SSTables?',
+    buttonLabel: 'Compare the choices',
   },
   phases: { 'flushes and compactions': 0 },
   labels: {

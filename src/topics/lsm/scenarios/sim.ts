@@ -124,58 +124,59 @@ const tombstoneQuestion: SimQuestion = {
 };
 
 const uniformScenario: AnyScenario = defineSimScenario({
-    ...UNIFORM_OVERWRITES,
-    id: 'uniform',
-    title: 'Uniform overwrites',
-    summary:
-      'Uniformly random keys: every compaction of L0 rewrites all of L1.',
-    config: { ...UNIFORM_OVERWRITES.config, trackedKey: TRACKED_ENTRY.key },
-    questions: { 'next-file': nextFileQuestion },
-    phases: { 'L0→L1': 0, 'L1→L2': 'level-1-pick', 'L1→L2 again': 'level-1-turn' },
-    labels: {
-      'key-put': ({ state }) => state.memtable.entries.some(isTracked),
-      'key-flushed': ({ events }) =>
-        events.some((e) => e.kind === 'flushed' && e.table.entries.some(isTracked)),
-      'fourth-file': ({ state, events }) =>
-        state.version.levels[0]!.length === 4 && events.some((e) => e.kind === 'flushed'),
-      'first-pick': hasEvent('picked'),
-      'half-merged': ({ state }) =>
-        state.job?.kind === 'compaction' &&
-        state.job.decision.level === 0 &&
-        state.job.readEntries >= state.job.totalEntries * 0.4,
-      'level-0-installed': hasEvent('installed'),
-      'key-in-level-1': rewrittenInto(1, 'above'),
-      'level-1-pick': ({ events }) =>
-        events.some((e) => e.kind === 'picked' && e.decision.level === 1),
-      expansion: ({ events }) =>
-        events.some((e) => e.kind === 'picked' && e.decision.expanded.length > 0),
-      'level-1-refilled': ({ state, events }) =>
-        events.some((e) => e.kind === 'installed' && e.decision.level === 0) &&
-        countFilesBeforePointer(state) > 0,
-      'level-1-turn': ({ state, events }) =>
-        events.some((e) => e.kind === 'picked' && isMidLevelPick(state, e.decision)),
-      'key-in-level-2': rewrittenInto(2, 'above'),
-      'key-rewritten': rewrittenInto(2, 'there'),
-    },
-    opening: {
-      prompt:
-        'L0 has four SSTables, each spanning most of the keys. Which SSTables must a compaction rewrite?',
-      buttonLabel: 'Run the compaction',
-      from: 'fourth-file',
-    },
-    figures: ['KeyMap', 'Decision'],
-    poster: 'half-merged',
-  });
+  ...UNIFORM_OVERWRITES,
+  id: 'uniform',
+  title: 'Uniform overwrites',
+  summary: 'Uniformly random keys: every compaction of L0 rewrites all of L1.',
+  config: { ...UNIFORM_OVERWRITES.config, trackedKey: TRACKED_ENTRY.key },
+  questions: { 'next-file': nextFileQuestion },
+  phases: { 'L0→L1': 0, 'L1→L2': 'level-1-pick', 'L1→L2 again': 'level-1-turn' },
+  labels: {
+    'key-put': ({ state }) => state.memtable.entries.some(isTracked),
+    'key-flushed': ({ events }) =>
+      events.some((e) => e.kind === 'flushed' && e.table.entries.some(isTracked)),
+    'fourth-file': ({ state, events }) =>
+      state.version.levels[0]!.length === 4 && events.some((e) => e.kind === 'flushed'),
+    'first-pick': hasEvent('picked'),
+    'half-merged': ({ state }) =>
+      state.job?.kind === 'compaction' &&
+      state.job.decision.level === 0 &&
+      state.job.readEntries >= state.job.totalEntries * 0.4,
+    'level-0-installed': hasEvent('installed'),
+    'key-in-level-1': rewrittenInto(1, 'above'),
+    'level-1-pick': ({ events }) =>
+      events.some((e) => e.kind === 'picked' && e.decision.level === 1),
+    expansion: ({ events }) =>
+      events.some((e) => e.kind === 'picked' && e.decision.expanded.length > 0),
+    'level-1-refilled': ({ state, events }) =>
+      events.some((e) => e.kind === 'installed' && e.decision.level === 0) &&
+      countFilesBeforePointer(state) > 0,
+    'level-1-turn': ({ state, events }) =>
+      events.some((e) => e.kind === 'picked' && isMidLevelPick(state, e.decision)),
+    'key-in-level-2': rewrittenInto(2, 'above'),
+    'key-rewritten': rewrittenInto(2, 'there'),
+  },
+  opening: {
+    prompt:
+      'L0 has four SSTables, each spanning most of the keys. Which SSTables must a compaction rewrite?',
+    buttonLabel: 'Run the compaction',
+    from: 'fourth-file',
+  },
+  figures: ['KeyMap', 'Decision'],
+  poster: 'half-merged',
+});
 
 /** The run of `uniform`, with the picker's reasoning as its first figure. */
 const nextCompactionScenario: AnyScenario = {
   ...uniformScenario,
   id: 'next-compaction',
   title: 'How LevelDB picks a compaction',
-  summary: 'The level with the highest score is compacted, starting where its last compaction ended.',
+  summary:
+    'The level with the highest score is compacted, starting where its last compaction ended.',
   opening: {
     from: 'level-0-installed',
-    prompt: 'Each bar is the score of a level. Which level is compacted next, and which of its SSTables?',
+    prompt:
+      'Each bar is the score of a level. Which level is compacted next, and which of its SSTables?',
     buttonLabel: 'Show the choice',
   },
   figures: ['Decision', 'Simulator'],
@@ -206,7 +207,8 @@ export const simScenarios: readonly AnyScenario[] = [
     ...WRITE_PATH_CRASH,
     id: 'crash',
     title: 'A crash before the acknowledgement',
-    summary: 'The process crashes while a write is in the WAL but not yet acknowledged, and recovers.',
+    summary:
+      'The process crashes while a write is in the WAL but not yet acknowledged, and recovers.',
     phases: { writes: 0, flush: 'rotated', crash: 'crashed' },
     labels: {
       'first-logged': hasEvent('logged'),
@@ -241,8 +243,7 @@ export const simScenarios: readonly AnyScenario[] = [
         events.some((e) => e.kind === 'installed' && e.decision.inputs[1].length > 1),
     },
     opening: {
-      prompt:
-        'Three SSTables in L0 may each hold key 50. How many SSTables must a lookup check?',
+      prompt: 'Three SSTables in L0 may each hold key 50. How many SSTables must a lookup check?',
       buttonLabel: 'Look up key 50',
     },
     figures: ['KeyMap'],
@@ -269,7 +270,8 @@ export const simScenarios: readonly AnyScenario[] = [
       installed: hasEvent('installed'),
     },
     opening: {
-      prompt: 'Five SSTables hold several versions of the same keys. Which versions does compaction keep?',
+      prompt:
+        'Five SSTables hold several versions of the same keys. Which versions does compaction keep?',
       buttonLabel: 'Run the compaction',
       from: 'picked',
     },
@@ -325,8 +327,7 @@ export const simScenarios: readonly AnyScenario[] = [
     ...STALLS,
     id: 'stalls',
     title: 'Write stalls with a fast client',
-    summary:
-      'Compaction falls behind the writes: L0 grows to 8 SSTables, and writes are delayed.',
+    summary: 'Compaction falls behind the writes: L0 grows to 8 SSTables, and writes are delayed.',
     labels: { slowed: hasEvent('slowed'), stopped: hasEvent('waited') },
     opening: {
       prompt: 'Writes arrive faster than compaction can process them. What does the store do?',

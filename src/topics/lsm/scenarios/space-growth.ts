@@ -55,16 +55,16 @@ export const createCustomGrowthScenario = (config: SpaceGrowthRun): AnyScenario 
 export const spaceGrowthScenarios: readonly AnyScenario[] = [
   createRecordedScenario(
     'cut-back',
-    'A log cut back after 1,000 records',
+    'A log truncated every 1,000 records',
     'A job writes 1,000 records and deletes all but one, forty times over. The store keeps 210 MB.',
-    'A job writes 1,000 records of 9 KB, and deletes all but one. Then it does that again, forty times over. How large is the store?',
+    'Forty times, a job writes 1,000 records of 9 KB and deletes all but one. How large is the store afterwards?',
     'wide',
   ),
   createRecordedScenario(
     'cut-back-sooner',
-    'The same after 400 records',
-    'With 400 records a round, a round fits into one memtable, and the store stays small.',
-    'Now the job deletes after every 400 records. Does that make a difference?',
+    'A log truncated every 400 records',
+    'With 400 records per round, a round fits into one memtable, and the store stays small.',
+    'Forty times, a job writes 400 records of 9 KB and deletes all but one. How large is the store afterwards?',
     'narrow',
   ),
 ];

@@ -26,18 +26,19 @@ const timelineSchema = v.object({
 
 export const stallScenario: AnyScenario = defineScenario(stallEngine, {
   id: 'waits',
-  title: 'Why writes wait',
-  summary: 'The LOG of a real LevelDB, with 77 writes that had to wait, and why.',
+  title: 'Write stalls in a real LevelDB',
+  summary: 'The LOG of a real LevelDB, with 77 write stalls and their cause.',
   load: async () => (await import('./recorded/Waits.recorded.ts')).default as StallTimeline,
   opening: {
     from: 0,
-    prompt: 'A LevelDB took 44,000 writes in two seconds. 77 of them had to wait. What for?',
-    buttonLabel: 'Show the first waits',
+    prompt:
+      'A LevelDB took 44,000 writes in two seconds. 77 of them stalled. What were they waiting for?',
+    buttonLabel: 'Show the first stalls',
   },
   configSchema: timelineSchema,
   describeConfig: ({ maker }) => ({
-    title: `The waits of a ${maker}`,
-    summary: 'Every time that writes had to wait, and what for.',
+    title: `Write stalls of a ${maker}`,
+    summary: 'Every write stall, with its cause.',
   }),
   course: ({ selectedStalls, position }) =>
     position < selectedStalls.length ? { type: 'next' } : null,

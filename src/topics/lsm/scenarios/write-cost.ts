@@ -72,11 +72,11 @@ const createBillScenario = (
 /** The seeds give the tracked key a bill that is close to its store's average. */
 const billScenario: AnyScenario = createBillScenario({
   id: 'kilobyte',
-  title: 'The bill for one kilobyte',
-  summary: 'One kilobyte from its put to its end, with a line for each time that it is written.',
+  title: 'One entry in a store of 500 keys',
+  summary: 'Every write of one entry to disk, from its put until compaction drops it.',
   config: { keys: 500, key: TRACKED_KEY },
   seed: 172,
-  phases: { log: 0, flush: 'flushed', compactions: 'in-level-1', average: 'dropped' },
+  phases: { WAL: 0, flush: 'flushed', compactions: 'in-level-1', average: 'dropped' },
   labels: {
     logged: isStep('log'),
     flushed: isStep('flush'),
@@ -88,31 +88,32 @@ const billScenario: AnyScenario = createBillScenario({
   },
   opening: {
     from: 0,
-    prompt: 'You put one kilobyte, once, and never touch it again. How much does the disk write?',
-    buttonLabel: 'Write it',
+    prompt: 'The client puts one entry of 1 KB. How many times does the store write it to disk?',
+    buttonLabel: 'Put the entry',
   },
   poster: 'last-write',
 });
 
 export const deeperBillScenario: AnyScenario = createBillScenario({
   id: 'kilobyte-deeper',
-  title: 'The same with one more level',
-  summary: 'Ten times as many keys need a level 3, and the bill for one kilobyte gets longer.',
+  title: 'One entry in a store of 5,000 keys',
+  summary: 'Ten times as many keys need one more level, which increases write amplification.',
   config: { keys: 5000, key: 10 * TRACKED_KEY },
   seed: 33,
   labels: {},
   opening: {
     from: 0,
-    prompt: 'Ten times as many keys need one more level. What does that add to the bill?',
-    buttonLabel: 'Write it',
+    prompt:
+      'Ten times as many keys need one more level. How much does write amplification increase?',
+    buttonLabel: 'Put the entry',
   },
   poster: 'end',
 });
 
 const everyWriteScenario: AnyScenario = createBillScenario({
   id: 'bill',
-  title: 'Every flush and merge on the way',
-  summary: 'Fourteen flushes and merges in a row, four of which write one kilobyte of yours.',
+  title: 'Every flush and compaction of a run',
+  summary: 'Fourteen flushes and compactions in a row, four of which write the marked entry.',
   config: {
     keys: UNIFORM_OVERWRITES.config.keys,
     key: TRACKED_KEY,
@@ -127,8 +128,9 @@ const everyWriteScenario: AnyScenario = createBillScenario({
   },
   opening: {
     from: 0,
-    prompt: 'The store flushes and merges fourteen times. How often is your kilobyte among them?',
-    buttonLabel: 'Write it',
+    prompt:
+      'The store runs fourteen flushes and compactions. How many of them write the marked entry?',
+    buttonLabel: 'Put the entry',
   },
   isVariant: true,
   poster: 'end',

@@ -19,7 +19,7 @@ export interface FilterConfig {
   readonly lookups: readonly string[];
 }
 
-/** Result of probing one table. The figure shows these values as text. */
+/** Result of probing one table. */
 export type ProbeResult =
   /** The filter rules the key out, so the table is not read. */
   | 'no'
@@ -72,7 +72,7 @@ export const filterEngine = engine({
     /** Probes the next table's filter, and reads the table on a match. */
     ask: {
       refusal: (state) => (isLookupFinished(state) ? 'This lookup is over.' : null),
-      label: () => 'Ask the next file',
+      label: () => 'Test the next SSTable’s filter',
       apply(state) {
         const answer = probeNextTable(state);
         const kind = answer === 'in vain' ? 'in-vain' : 'asked';
@@ -95,8 +95,8 @@ export const filterEngine = engine({
     rebuild: row(bitsPerKey, {
       candidates: () => [0, 5, 10, 16].map((bits) => ({ bits })),
       refusal: (state, { bits }) =>
-        bits === state.bitsPerKey ? `The filters have ${bits} bits a key.` : null,
-      label: (_, { bits }) => `Give each key ${bits} bits`,
+        bits === state.bitsPerKey ? `The filters already have ${bits} bits per key.` : null,
+      label: (_, { bits }) => `Use ${bits} bits per key`,
       apply: (state, { bits }) => ({
         state: {
           ...state,
@@ -108,8 +108,8 @@ export const filterEngine = engine({
       }),
     }),
   },
-  events: { 'in-vain': { mark: ['A file opened for nothing', 'danger'] } },
-  stepSizes: { table: 'File' },
+  events: { 'in-vain': { mark: ['False positive', 'danger'] } },
+  stepSizes: { table: 'SSTable' },
   caption,
   invariants: {
     'a filter never hides a key': ({ config, filters }) => {
@@ -129,21 +129,20 @@ function caption(state: FilterState, [event]: readonly FilterEvent[]): string {
   const answer = probeResults.at(-1);
   if (event?.kind === 'rebuilt')
     return bitsPerKey === 0
-      ? 'Without filters every file has to be opened.'
-      : `Each key has ${bitsPerKey} bits now, and ${key} is looked up again.`;
+      ? 'Without Bloom filters, a lookup has to read every SSTable until it finds the key.'
+      : `The Bloom filters now have ${bitsPerKey} bits per key, and the lookup of ${key} starts again.`;
   if (answer === undefined)
-    return `Which file has ${key}? Each keeps a filter of its keys in memory, and that is asked first.`;
+    return `A lookup of ${key} starts. It tests each SSTable’s Bloom filter before reading that SSTable.`;
   const filter = filters[file - 1]!;
   if (!filter)
-    return `File ${file} has no filter, so it is opened. ${answer === 'found' ? 'The key is there.' : 'The key is not there.'}`;
+    return `SSTable ${file} has no Bloom filter, so the lookup reads it, and ${answer === 'found' ? 'finds' : 'does not find'} the key.`;
   if (answer === 'no') {
-    const empty = getProbeBits(key, filter).findIndex((bit) => !isBitSet(filter, bit)) + 1;
-    return `File ${file}: bit ${empty} of ${filter.probes} is empty. If the key were there, it would be set. The file stays shut.`;
+    const unset = getProbeBits(key, filter).filter((bit) => !isBitSet(filter, bit)).length;
+    return `The lookup skips SSTable ${file}, because its Bloom filter has ${unset} of the key’s ${filter.probes} bits unset.`;
   }
-  const all = `File ${file}: all ${filter.probes} bits are set, so it is opened.`;
   return answer === 'found'
-    ? `${all} The key is there.`
-    : `${all} The key is not there: other keys had set those bits. This is a false positive.`;
+    ? `All ${filter.probes} tested bits are set, so the lookup reads SSTable ${file} and finds the key.`
+    : `False positive: other keys have set all ${filter.probes} bits, so the lookup reads SSTable ${file} and finds nothing.`;
 }
 
 /** Default next action: probe table by table, then look up the next key. */

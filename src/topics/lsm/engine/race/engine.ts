@@ -96,21 +96,6 @@ export const STORE_TITLES: Readonly<Record<StoreName, string>> = {
 export const getLaneSnapshots = ({ race, userBytes }: RaceState): readonly LaneSnapshot[] =>
   race.lanes.map((lane) => getLaneSnapshot(lane, userBytes));
 
-/** Caption phrase that follows a store's name and explains its cost. */
-const COST_REASONS: Readonly<Record<StoreName, string>> = {
-  leveled: 'merges a few files at a time',
-  lazy: 'writes its one large file anew each time',
-  universal: 'merges everything from time to time',
-  'size-tiered': 'lets files gather before it merges them',
-  fifo: 'never merges',
-  incremental: 'frees old files while it merges',
-  'unified-t4': 'merges fours, shard by shard',
-  'unified-l10': 'merges as soon as two files overlap',
-  'b-tree': 'writes whole pages',
-  bitcask: 'copies only what old files have alive',
-  jungle: 'appends to its tables',
-};
-
 /** Input size, as a multiple of the live data, above which a compaction counts as major. */
 const MAJOR_COMPACTION_RATIO = 1.3;
 
@@ -152,7 +137,7 @@ export const raceEngine = defineEngine<Race, RaceState, RaceAction, RaceEvent>({
   caption: formatCaption,
   describe: ({ race }) => `Write ${formatDecimalBytes(race.step)} more`,
   invariants: {
-    'what is alive fits on the disk': ({ race, userBytes }) => {
+    'live data is on disk': ({ race, userBytes }) => {
       const short =
         userBytes < race.bytes
           ? []
@@ -160,7 +145,7 @@ export const raceEngine = defineEngine<Race, RaceState, RaceAction, RaceEvent>({
       return short[0] ? `${STORE_TITLES[short[0].store]} has nothing on disk.` : null;
     },
   },
-  markKinds: [{ id: 'merging', label: 'A store merges all that it has', tone: 'active' }],
+  markKinds: [{ id: 'merging', label: 'Major compaction', tone: 'active' }],
   markKind: ([event]) => (event?.kind === 'merging' ? event.kind : null),
   stepSizes: [{ id: 'write', label: 'A few megabytes' }],
   stepSize: () => 0,
@@ -169,18 +154,21 @@ export const raceEngine = defineEngine<Race, RaceState, RaceAction, RaceEvent>({
 function formatCaption(state: RaceState): string {
   const { race, userBytes } = state;
   if (userBytes === 0)
-    return `${race.lanes.length} empty stores. Each will get the same ${formatDecimalBytes(race.bytes)} of ${race.load}.`;
+    return `${race.lanes.length} empty stores. Each will receive the same ${formatDecimalBytes(race.bytes)} of ${race.load}.`;
   const [first, second] = selectCaptionLanes(state);
-  if (!first) return 'The first records are still in memory.';
+  if (!first) return 'The first writes are still in the memtables.';
   if (first.compaction && !second) {
     const { inputBytes, outputBytes } = first.compaction;
-    return `${STORE_TITLES[first.store]} merges ${formatDecimalBytes(inputBytes)} at once. Its old files stay until the new ones are whole, which takes ${formatDecimalBytes(outputBytes)} more so far.`;
+    return `${STORE_TITLES[first.store]} compacts ${formatDecimalBytes(inputBytes)} at once. The inputs stay on disk beside ${formatDecimalBytes(outputBytes)} of output so far.`;
   }
-  const why = ({ store }: LaneSnapshot) => `${STORE_TITLES[store]} ${COST_REASONS[store]}`;
-  const times = ({ written }: LaneSnapshot) => `${(written / userBytes).toFixed(1)} times`;
-  if (race.by === 'written')
-    return `${why(first)}: each byte written ${times(first)}, ${formatDecimalBytes(first.peak)} at most. ${why(second!)}: ${times(second!)}, and ${formatDecimalBytes(second!.peak)}.`;
-  return `${why(first)}: ${formatDecimalBytes(first.peak)} at most, each byte written ${times(first)}. ${why(second!)}: ${formatDecimalBytes(second!.peak)}, and ${times(second!)}.`;
+  const [a, b] = [first, second!].map(({ store, written, peak }) => ({
+    name: STORE_TITLES[store],
+    factor: (written / userBytes).toFixed(1),
+    peak: formatDecimalBytes(peak),
+  }));
+  return race.by === 'written'
+    ? `Write amplification is ${a!.factor} for ${a!.name}, compared with ${b!.factor} for ${b!.name}.`
+    : `Peak disk usage is ${a!.peak} for ${a!.name} and ${b!.peak} for ${b!.name}. Their write amplification is ${a!.factor} and ${b!.factor}.`;
 }
 
 /** Default next action; `null` once the workload has ended. */

@@ -54,9 +54,10 @@ function describeCurrentTree(
 /** Describes a step of a simulated full compaction, whose sizes are estimates. */
 function describeFullCompaction({ taken, added, version }: Outcome): string {
   const left = `About ${formatDecimalBytes(sumFileBytes(version.levels.flat()))}`;
-  if (taken) return `Level ${taken.level} is merged into level ${taken.into}. ${left} are left.`;
-  if (added.length > 0) return 'First, what is only in the log so far is written to a table.';
-  return `Everything is merged. ${left} are left, and nothing in them is deleted.`;
+  if (taken) return `Level ${taken.level} is compacted into level ${taken.into}. ${left} are left.`;
+  if (added.length > 0)
+    return 'First, the writes that are only in the WAL are flushed to an SSTable.';
+  return `The manual compaction is complete. ${left} are left, all of it live data.`;
 }
 
 function describeFileCount(state: Outcome): string {
@@ -72,7 +73,7 @@ function describeRecovery(state: Outcome): string {
 function describeFlush(edit: string, state: Outcome): string {
   const { placement } = state;
   if (placement === null) return `${edit} adds ${formatFiles(state.added)}.`;
-  const where = `${edit} flushes the memtable to file ${placement.file} at level ${placement.level}`;
+  const where = `${edit} flushes the memtable to SSTable ${placement.file} at level ${placement.level}`;
   const ours =
     placement.ours === placement.level
       ? ''
@@ -94,7 +95,7 @@ function describeTrigger(state: Outcome, options: TreeOptions): string {
     // Flushes that finish during a compaction precede its edit, so the figure draws their files.
     const later = state.version.levels[0]!.length + (state.taken?.files[0].length ?? 0) - picked;
     return later > 0
-      ? `${had}, and ${later} more came during the merge: `
+      ? `${had}, and ${later} more arrived during the compaction: `
       : `${had}, and ${trigger} are enough, so `;
   }
   const target = maxBytesForLevel(level, options);
@@ -115,7 +116,7 @@ function describeChange(state: Outcome): string {
   const { level, into, files } = taken;
   const many = files.flat().length > MAX_LISTED_FILES;
   const upper = `${many ? formatUngroupedCount(files[0].length, 'file') : formatFiles(files[0])} of level ${level}`;
-  if (kind === 'move') return `moves ${upper} to level ${into}, unread.`;
+  if (kind === 'move') return `moves ${upper} to level ${into} as a trivial move.`;
   const below = many ? files[1].length : formatNumberRanges(files[1]);
   const lower = files[1].length === 0 ? '' : ` and ${below} of level ${into}`;
   const outputs = added.length === 0 ? 'nothing' : formatUngroupedCount(added.length, 'new file');

@@ -161,7 +161,7 @@ function describeDifference(observed: ObservedCompaction, decision: RealPick): s
   }
   if (decision.trivialMove !== observed.isTrivialMove && !loggedCompaction?.manual) {
     return observed.isTrivialMove
-      ? 'The simulator would have merged the file, not moved it.'
+      ? 'The simulator would have rewritten the SSTable instead of moving it.'
       : 'The simulator would have moved the file, not rewritten it.';
   }
   const recorded = edit.pointers.find(({ level }) => level === actualInputs.level)?.key;

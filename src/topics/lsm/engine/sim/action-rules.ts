@@ -8,7 +8,8 @@ import type { Command, Operation, SimAction, SimState } from './types.ts';
 export function getRefusalReason(state: SimState, action: SimAction): string | null {
   if (action.type === 'recover')
     return state.isCrashed ? null : 'The store is running, so there is nothing to recover.';
-  if (state.isCrashed) return 'The store has crashed. It must recover before it can do anything else.';
+  if (state.isCrashed)
+    return 'The store has crashed. It must recover before it can do anything else.';
   switch (action.type) {
     case 'put':
       return checkKey(state, action.key) ?? checkValueBytes(action.bytes) ?? checkWritable(state);
@@ -17,7 +18,9 @@ export function getRefusalReason(state: SimState, action: SimAction): string | n
     case 'insert':
       return state.pending?.stage === 'logged' ? null : 'No write is waiting in the WAL.';
     case 'acknowledge':
-      return state.pending?.stage === 'inserted' ? null : 'No write is waiting for its acknowledgement.';
+      return state.pending?.stage === 'inserted'
+        ? null
+        : 'No write is waiting for its acknowledgement.';
     case 'get':
       return (
         checkKey(state, action.key) ??
@@ -106,14 +109,18 @@ function checkMerge({ job, immutable }: SimState, entries: number | 'all'): stri
     return 'A compaction merges a whole number of entries, at least one.';
   if (job?.kind === 'flush') return 'The compaction waits until the flush is complete.';
   if (job === null) return 'Nothing to merge: no compaction has been picked.';
-  if (job.decision.trivialMove) return 'This compaction is a trivial move, so there is nothing to merge.';
+  if (job.decision.trivialMove)
+    return 'This compaction is a trivial move, so there is nothing to merge.';
   if (isMergeComplete(job)) return 'Every entry has been merged: the outputs wait to be installed.';
-  return immutable === null ? null : 'The immutable memtable is flushed before the compaction continues.';
+  return immutable === null
+    ? null
+    : 'The immutable memtable is flushed before the compaction continues.';
 }
 
 function checkRotate(state: SimState): string | null {
   if (state.pending !== null) return 'The memtable cannot change while a write is in progress.';
-  if (state.memtable.entries.length === 0) return 'The memtable is empty, so there is nothing to flush. Put a key first.';
+  if (state.memtable.entries.length === 0)
+    return 'The memtable is empty, so there is nothing to flush. Put a key first.';
   if (state.immutable !== null)
     return 'The previous memtable is still being flushed, so writes stall.';
   return checkLevel0Stop(state);

@@ -1,4 +1,4 @@
-import { UNTIL_FULL, needsRotation } from './client.ts';
+import { needsRotation, UNTIL_FULL } from './client.ts';
 import { describeBackgroundStep } from './compaction-captions.ts';
 import { getValue } from './entries.ts';
 import { RANDOM_WRITE_COUNT } from './manual.ts';

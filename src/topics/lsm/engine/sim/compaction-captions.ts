@@ -43,7 +43,8 @@ function describePick({ config }: SimState, { decision, isManual }: Event<'picke
   const cause = mayOverlap(config, level)
     ? `${from} has reached its limit of ${countTables(getTableLimit(config, level))}.`
     : `${from} has reached its size limit.`;
-  if (trivialMove) return `${cause} Compaction picks SSTable ${seed.number}, which overlaps nothing in ${to}.`;
+  if (trivialMove)
+    return `${cause} Compaction picks SSTable ${seed.number}, which overlaps nothing in ${to}.`;
   if (config.strategy === 'tiered')
     return lower === 0
       ? `${cause} Tiered compaction merges them into one new SSTable in ${to}.`

@@ -66,12 +66,7 @@ function checkDurability(state: SimState): string | null {
 function checkSnapshots(state: SimState): string | null {
   if (state.snapshotModels === null || state.isCrashed) return null;
   for (const [i, seq] of state.snapshots.entries()) {
-    const violation = compareWithModel(
-      state,
-      state.snapshotModels[i]!,
-      seq,
-      ' in a snapshot',
-    );
+    const violation = compareWithModel(state, state.snapshotModels[i]!, seq, ' in a snapshot');
     if (violation !== null) return violation;
   }
   return null;

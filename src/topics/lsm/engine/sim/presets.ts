@@ -215,7 +215,8 @@ export const TOMBSTONES_AND_SNAPSHOT: ScenarioPreset = {
       const held = snapshots[0];
       if (held === undefined && state.seq === WRITES_BEFORE_SNAPSHOT && counters.gets === 0)
         return { type: 'snapshot' };
-      if (held !== undefined && counters.compactions > 0 && counters.gets > 0) return { type: 'release', seq: held };
+      if (held !== undefined && counters.compactions > 0 && counters.gets > 0)
+        return { type: 'release', seq: held };
     }
     return simCourse(state, context);
   },

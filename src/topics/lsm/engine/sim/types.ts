@@ -353,7 +353,11 @@ export type SimEvent = LabEvent &
     | { readonly kind: 'flush-started'; readonly table: Table; readonly level: number }
     | { readonly kind: 'flushed'; readonly table: Table; readonly level: number }
     /** `isManual`: the reader asked for the compaction, whatever the scores. */
-    | { readonly kind: 'picked'; readonly decision: CompactionPick<Table>; readonly isManual?: true }
+    | {
+        readonly kind: 'picked';
+        readonly decision: CompactionPick<Table>;
+        readonly isManual?: true;
+      }
     | {
         readonly kind: 'merged';
         readonly entries: number;

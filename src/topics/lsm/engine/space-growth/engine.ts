@@ -131,14 +131,14 @@ export const spaceGrowthEngine = engine({
     },
     'merge-all': {
       refusal: ({ round, lastFullCompactionRound }) =>
-        round > lastFullCompactionRound ? null : 'There is nothing to merge.',
-      label: () => 'Merge everything by hand',
+        round > lastFullCompactionRound ? null : 'There is nothing to compact.',
+      label: () => 'Run a manual compaction',
       apply: (state) => ({ state: compactAll(state), events: [{ kind: 'by-hand' }] }),
     },
   },
   events: {
-    merge: { mark: ['Files merged or moved down', 'active'] },
-    'by-hand': { mark: ['Merged by hand', 'accent'] },
+    merge: { mark: ['Compaction or trivial move', 'active'] },
+    'by-hand': { mark: ['Manual compaction', 'accent'] },
   },
   stepSizes: { round: 'Round' },
   caption: formatCaption,
@@ -159,18 +159,18 @@ function formatCaption(state: SpaceGrowthState, [event]: readonly SpaceGrowthEve
   const { growth, round, lastFullCompactionRound } = state;
   const records = formatInteger(growth.records);
   if (round === 0)
-    return `An empty store. Each round will write ${records} records, and delete all but one.`;
+    return `The store is empty. In each round, a job writes ${records} records and deletes all but one.`;
   if (event?.kind === 'by-hand')
-    return 'Everything is merged by hand. What was deleted is gone, and 9 KB are on disk.';
-  const size = `${formatDecimalBytes(getDiskBytes(state))} are on disk, for 9 KB alive.`;
+    return 'A manual compaction drops all deleted records and their tombstones, which leaves 9 KB on disk.';
+  const size = formatDecimalBytes(getDiskBytes(state));
   if (round < growth.rounds.length)
-    return `Round ${round}: ${records} records are written, and all but one deleted. ${size}`;
-  const after = `After ${round} rounds ${size}`;
+    return `Round ${round} writes and deletes ${records} records. The store uses ${size} for 9 KB of live data.`;
+  const after = `After ${round} rounds the store uses ${size}`;
   if (growth.records * growth.recordBytes <= growth.writeBufferBytes)
-    return `${after} It grows no more: a round fits into one memtable, so records and their deletes stay close together, and leave together.`;
+    return `${after}. It stays small, because compaction merges the tombstones with their records.`;
   return lastFullCompactionRound > 0
-    ? `${after} It has grown again since everything was merged by hand.`
-    : `${after} The deletes (red) are too small to trigger a merge, so they never reach the data that they should erase.`;
+    ? `${after}. It has grown again since the manual compaction.`
+    : `${after}, because the tombstones are too small to trigger a compaction.`;
 }
 
 /** Default next action: the next round; `null` after the last. */

@@ -86,9 +86,9 @@ export const findCompactionDuring = (
 ): CompactionSpan | undefined => merges.find((merge) => merge.from <= from && from < merge.to);
 
 const CAUSE_CAPTIONS: Readonly<Record<StallCause, string>> = {
-  memtable: 'The memtable is full, and the one before it is not on disk yet.',
-  'level 0': 'Level 0 has more files than it may, and the merge that takes them away is not done.',
-  backlog: 'More bytes wait to be merged than the store allows.',
+  memtable: 'the memtable is full and the previous one is still being flushed',
+  'level 0': 'L0 has too many SSTables',
+  backlog: 'the pending compaction bytes exceed their limit',
 };
 
 export function countStallsByCause({
@@ -105,8 +105,8 @@ export const stallEngine = engine({
   actions: {
     next: {
       refusal: ({ selectedStalls, position }) =>
-        position < selectedStalls.length ? null : 'No write waited after this one.',
-      label: () => 'On to the next wait',
+        position < selectedStalls.length ? null : 'This is the last write stall.',
+      label: () => 'Show the next write stall',
       apply: (state) => ({
         state: { ...state, position: state.position + 1 },
         events: [{ kind: state.selectedStalls[state.position]!.cause }],
@@ -114,26 +114,24 @@ export const stallEngine = engine({
     },
   },
   events: {
-    'level 0': { mark: ['For level 0', 'danger'] },
-    backlog: { mark: ['For merges', 'danger'] },
+    'level 0': { mark: ['Too many SSTables in L0', 'danger'] },
+    backlog: { mark: ['Pending compaction bytes', 'danger'] },
   },
-  stepSizes: { wait: 'Wait' },
+  stepSizes: { wait: 'Write stall' },
   isLinear: true,
   caption(state) {
     const { timeline } = state;
     const stall = getCurrentStall(state);
     if (!stall) return summarizeTimeline(timeline);
     const length = formatDuration(stall.to - stall.from);
-    const stop = timeline.maker === 'RocksDB' ? 'All writes stand still' : 'A write waits';
-    const how = stall.slowed ? 'Writes are slowed down' : stop;
-    const merge = findCompactionDuring(timeline, stall);
-    const meanwhile = merge ? ` Meanwhile ${merge.words} are merged.` : '';
+    const stop = timeline.maker === 'RocksDB' ? 'All writes are stopped' : 'A write stalls';
+    const how = stall.slowed ? 'Writes are delayed' : stop;
     const time = !stall.isOpen
       ? `for ${length}`
       : stall.to > stall.from
         ? `for ${length} or longer`
         : 'when the text ends';
-    return `${how} ${time}. ${CAUSE_CAPTIONS[stall.cause]}${meanwhile}`;
+    return `${how} ${time}, because ${CAUSE_CAPTIONS[stall.cause]}.`;
   },
   invariants: {
     'no wait ends before it begins': ({ timeline }) =>
@@ -142,20 +140,19 @@ export const stallEngine = engine({
 });
 
 function summarizeTimeline({ maker, micros, flushes, merges, waits }: StallTimeline): string {
-  const workSummary = `${formatInteger(flushes.length)} flushes and ${formatInteger(merges.length)} merges in ${formatDuration(micros)}`;
-  if (waits.length === 0) return `The LOG of a ${maker}: ${workSummary}. No write had to wait.`;
+  const workSummary = `${formatInteger(flushes.length)} flushes and ${formatInteger(merges.length)} compactions in ${formatDuration(micros)}`;
+  if (waits.length === 0) return `This ${maker} logged ${workSummary}. No write stalled.`;
   // RocksDB logs its decisions, and not the writes that they hold up.
   if (maker === 'RocksDB') {
     const stops = waits.filter(({ slowed }) => !slowed).length;
     const [stopped, slowed] = [stops, waits.length - stops].map((count) =>
       count === 1 ? 'once' : `${formatInteger(count)} times`,
     );
-    if (stops === 0)
-      return `The LOG of a RocksDB: ${workSummary}. Writes were slowed down ${slowed}.`;
-    const also = stops < waits.length ? `, and slowed down ${slowed}` : '';
-    return `The LOG of a RocksDB: ${workSummary}. Writes were stopped ${stopped}${also}.`;
+    if (stops === 0) return `This RocksDB logged ${workSummary}. Writes were delayed ${slowed}.`;
+    const also = stops < waits.length ? `, and delayed ${slowed}` : '';
+    return `This RocksDB logged ${workSummary}. Writes were stopped ${stopped}${also}.`;
   }
   const sum = waits.reduce((total, { from, to }) => total + to - from, 0);
-  const often = waits.length === 1 ? 'Once' : `${formatInteger(waits.length)} times`;
-  return `The LOG of a ${maker}: ${workSummary}. ${often} a write had to wait, ${formatDuration(sum)} in all.`;
+  const often = waits.length === 1 ? 'once' : `${formatInteger(waits.length)} times`;
+  return `This ${maker} logged ${workSummary}. Writes stalled ${often}, for ${formatDuration(sum)} in total.`;
 }

@@ -1,39 +1,35 @@
 import { sum } from 'd3-array';
 import { formatInteger } from '#core/format.ts';
-import { formatUngroupedCount } from '../sim/phrases.ts';
 import type { TableWrite, TraceStep } from './trace.ts';
 
 const formatKilobytes = (bytes: number): string => `${formatInteger(bytes / 1024)} KB`;
 
 export function formatStepCaption(step: TraceStep, keys: number, key: number): string {
   const { kind, entryWrites, holder, tableWrite, averages } = step;
-  const total = `${entryWrites.length} KB`;
+  const total = `has now been written ${entryWrites.length} times.`;
   switch (kind) {
     case 'start':
-      return `A store of ${formatInteger(keys)} keys. You are about to put one kilobyte under key ${key}.`;
+      return `The client is about to put an entry of 1 KB under key ${key}, one of ${formatInteger(keys)} keys.`;
     case 'log':
-      return 'Your kilobyte is written to the log, and waits in the memtable.';
+      return 'The store appends the entry to the WAL, which is its first write to disk.';
     case 'flush':
-      return `The full memtable is flushed, your kilobyte with it. That makes ${total}.`;
+      return `A flush copies the entry from the memtable into an SSTable. It ${total}`;
     case 'descent':
-      return `Its file is merged into level ${holder!.level}, so it is written again: ${total}.`;
+      return `Compaction copies the entry into L${holder!.level}. It ${total}`;
     case 'rewrite':
-      return `Other keys come down into level ${holder!.level}. Yours lies in their way, and is written again: ${total}.`;
+      return `Compaction merges other keys into the entry’s SSTable in L${holder!.level}. The entry ${total}`;
     case 'move':
-      return `Its file overlaps nothing below, and moves to level ${holder!.level} for free.`;
+      return `A trivial move takes the entry’s SSTable to L${holder!.level} without rewriting it.`;
     case 'drop':
-      return `Key ${key} has been overwritten or deleted since, so this merge drops your kilobyte.`;
+      return `Compaction drops the entry, because key ${key} has since been overwritten or deleted.`;
     case 'unaffected':
       return describeOtherWrite(tableWrite!);
     case 'average':
-      return `Your kilobyte was written ${entryWrites.length} times. The average of this store is ${sum(averages).toFixed(1)}.`;
+      return `This entry was written ${entryWrites.length} times. The store’s write amplification, the average over all entries, is ${sum(averages).toFixed(1)}.`;
   }
 }
 
 function describeOtherWrite({ upperInputs, outputLevel, writtenBytes }: TableWrite): string {
-  const job =
-    upperInputs.length === 0
-      ? 'A flush'
-      : `Merging ${formatUngroupedCount(upperInputs.length, 'file')} into level ${outputLevel}`;
-  return `${job} writes ${formatKilobytes(writtenBytes)}. Your kilobyte is not among them.`;
+  const job = upperInputs.length === 0 ? 'A flush' : `A compaction into L${outputLevel}`;
+  return `${job} writes ${formatKilobytes(writtenBytes)} of other entries.`;
 }

@@ -63,15 +63,15 @@ export const writeCostEngine = engine({
   initSliced,
   actions: {
     write: {
-      label: () => 'Write on',
-      refusal: (state) => (isLastStep(state) ? 'The bill is complete.' : null),
+      label: () => 'Keep writing',
+      refusal: (state) => (isLastStep(state) ? 'The run is over.' : null),
       apply(before) {
         const state = { ...before, index: before.index + 1 };
         return { state, events: [{ kind: getEventKind(getCurrentStep(state)) }] };
       },
     },
   },
-  events: { merge: { mark: ['A merge', 'active'] } },
+  events: { merge: { mark: ['Compaction', 'active'] } },
   isLinear: true,
   caption: (state) => formatStepCaption(getCurrentStep(state), state.config.keys, state.config.key),
 });

@@ -34,7 +34,9 @@ const change = (changes: Partial<StoreSettings>): void =>
     <select
       bind:value={() => settings.memtableEntries, (memtableEntries) => change({ memtableEntries })}
     >
-      {#each choices.memtableEntries as size (size)}<option value={size}>{size} entries</option>{/each}
+      {#each choices.memtableEntries as size (size)}<option value={size}>
+          {size} entries
+        </option>{/each}
     </select>
   </label>
   <label>

@@ -17,7 +17,9 @@ const firstKey = $derived(formatKey(config, config.trackedKey ?? 0));
 let key = $derived(scenario.id && firstKey);
 let error = $derived<string | null>(frame && null);
 const isPaused = $derived(
-  frame.state.manual !== undefined && !controller?.isPlaying && hasPendingFrame(frames, frame.index),
+  frame.state.manual !== undefined &&
+    !controller?.isPlaying &&
+    hasPendingFrame(frames, frame.index),
 );
 const parts = $derived({
   panel,
@@ -54,7 +56,11 @@ function selectKey({ target }: MouseEvent): void {
 
 {#snippet settings()}
   {#if scenario.configSchema}
-    <SettingsForm base={scenario.config} {config} onchange={(next) => controller?.configure?.(next)} />
+    <SettingsForm
+      base={scenario.config}
+      {config}
+      onchange={(next) => controller?.configure?.(next)}
+    />
   {:else}
     <p>This run has fixed settings. To change them, choose the preset “An empty store”.</p>
   {/if}

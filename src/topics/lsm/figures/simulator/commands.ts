@@ -41,7 +41,11 @@ export function hasPendingFrame(frames: readonly SimFrame[], index: number): boo
  * Returns the frame at which a command is given. A get and a crash interrupt the work in progress.
  * The others wait for the reader's previous command to finish, or in a preset until they are legal.
  */
-export function findStartFrame(frames: readonly SimFrame[], index: number, command: Command): number {
+export function findStartFrame(
+  frames: readonly SimFrame[],
+  index: number,
+  command: Command,
+): number {
   const action: SimAction = { type: 'manual', command };
   const interrupts = command.kind === 'get' || command.kind === 'crash';
   const mustWait = ({ state }: SimFrame): boolean =>
@@ -57,7 +61,9 @@ function getDisplayMs({ state, events }: SimFrame): number {
   const merged = events.find((event) => event.kind === 'merged');
   if (merged?.last.entry.type === 'delete') return DISPLAY_MS.tombstone;
   if (merged) return DISPLAY_MS.entry;
-  return state.manual?.command === 'random-writes' ? DISPLAY_MS.betweenRandomWrites : DISPLAY_MS.step;
+  return state.manual?.command === 'random-writes'
+    ? DISPLAY_MS.betweenRandomWrites
+    : DISPLAY_MS.step;
 }
 
 /**

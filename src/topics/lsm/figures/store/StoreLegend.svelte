@@ -6,7 +6,9 @@ import type { SimFrame } from '../sim-view.ts';
 /** Legend of the marks that a run uses. A reader with controls can cause all of them. */
 const { frames, hasSelection }: { frames: readonly SimFrame[]; hasSelection: boolean } = $props();
 const hasInput = $derived(hasSelection || frames.some(({ state }) => state.job !== null));
-const hasMerge = $derived(hasSelection || frames.some(({ state }) => state.job?.kind === 'compaction'));
+const hasMerge = $derived(
+  hasSelection || frames.some(({ state }) => state.job?.kind === 'compaction'),
+);
 const hasTombstone = $derived(hasSelection || frames.at(-1)!.state.counters.deletes > 0);
 const hasSnapshot = $derived(frames.some(({ state }) => state.snapshots.length > 0));
 </script>
@@ -22,7 +24,10 @@ const hasSnapshot = $derived(frames.some(({ state }) => state.snapshots.length >
     {@render swatch('calm', 'key over value')}
     {#if hasTombstone}<li><b>del</b> tombstone</li>{/if}
     {@render swatch('active', 'this step')}
-    {#if hasInput}{@render swatch('active-wash', hasMerge ? 'compaction input' : 'flush input')}{/if}
+    {#if hasInput}{@render swatch(
+        'active-wash',
+        hasMerge ? 'compaction input' : 'flush input',
+      )}{/if}
     {@render swatch('fresh', 'new SSTable')}
     {#if hasMerge}
       <LegendItem meaning="dropped" width={14}>

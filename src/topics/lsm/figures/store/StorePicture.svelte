@@ -28,7 +28,9 @@ const cells = $derived(
 </script>
 
 {#snippet twoTexts(long: string, short: string)}
-  {#if long === short}{long}{:else}<tspan class="long">{long}</tspan><tspan class="short">{short}</tspan>{/if}
+  {#if long === short}{long}{:else}<tspan class="long">{long}</tspan><tspan class="short">
+      {short}
+    </tspan>{/if}
 {/snippet}
 
 {#each layout.rows as { id, name, note, shortName, shortNote, hint, lines } (id)}
@@ -84,7 +86,12 @@ const cells = $derived(
   </SharedElement>
 {/each}
 {#each cells as { id, cell, x, y, cellPrefix } (id)}
-  <SharedElement name={prefix + id} from={cell.from && prefix + cell.from} x={toPercent(x * unit)} {y}>
+  <SharedElement
+    name={prefix + id}
+    from={cell.from && prefix + cell.from}
+    x={toPercent(x * unit)}
+    {y}
+  >
     {#if cellPrefix}
       <EntryCell {cell} x={0} width={unit} isMarked={isMarked(cell)} />
     {:else}

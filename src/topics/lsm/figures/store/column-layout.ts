@@ -60,7 +60,11 @@ export function createColumnLayout(frames: readonly SimFrame[]): (frame: SimFram
   };
   const windowSlots = max(range(config.keys).map(getWindow), ([a, b]) => starts[b]! - starts[a]!)!;
 
-  const place = (frame: SimFrame, [first, end]: readonly [number, number], slots: number): Layout => {
+  const place = (
+    frame: SimFrame,
+    [first, end]: readonly [number, number],
+    slots: number,
+  ): Layout => {
     const rows = listRows(frame);
     const getY = (i: number): number =>
       TOP_PX + i * ROW_STEP_PX + (i === rows.length - 1 ? OUTPUT_GAP_PX : 0);

@@ -1,6 +1,12 @@
 import { max, range, sum } from 'd3-array';
 import type { SimFrame } from '../sim-view.ts';
-import { CELL_HEIGHT_PX, type Layout, type Layouts, type PlacedGroup, type PlacedRow } from './layout.ts';
+import {
+  CELL_HEIGHT_PX,
+  type Layout,
+  type Layouts,
+  type PlacedGroup,
+  type PlacedRow,
+} from './layout.ts';
 import { type Group, getStoreView, listUsedRows, type Row } from './view.ts';
 
 /** Layout in which each level is a row of SSTables side by side, which wraps if it is too long. */

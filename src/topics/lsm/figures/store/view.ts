@@ -124,7 +124,12 @@ function readStep({ state, events }: SimFrame): Step {
   return { state, written, newTables, read, inSnapshot };
 }
 
-function createCell({ state, inSnapshot }: Step, entry: Entry, tone: CellTone, from?: string): Cell {
+function createCell(
+  { state, inSnapshot }: Step,
+  entry: Entry,
+  tone: CellTone,
+  from?: string,
+): Cell {
   return {
     seq: entry.seq,
     key: entry.key,
@@ -136,12 +141,19 @@ function createCell({ state, inSnapshot }: Step, entry: Entry, tone: CellTone, f
   };
 }
 
-const createGroup = (
-  group: Pick<Group, 'id' | 'labels' | 'cells'> & Partial<Group>,
-): Group => ({ cellPrefix: null, from: undefined, capacity: 0, status: 'normal', ...group });
+const createGroup = (group: Pick<Group, 'id' | 'labels' | 'cells'> & Partial<Group>): Group => ({
+  cellPrefix: null,
+  from: undefined,
+  capacity: 0,
+  status: 'normal',
+  ...group,
+});
 
 /** Names the result of one step of a read. */
-export function describeProbe({ outcome, place }: ReadStep, { readsUseFilters }: SimConfig): string {
+export function describeProbe(
+  { outcome, place }: ReadStep,
+  { readsUseFilters }: SimConfig,
+): string {
   if (outcome === 'filtered') return 'skipped';
   if (outcome !== 'absent') return outcome;
   return place === 'table' && readsUseFilters ? 'false positive' : 'not here';
@@ -180,7 +192,9 @@ function buildMemtableRow(step: Step): Row {
   const active = createGroup({
     id: 'memtable',
     cellPrefix: 'memory',
-    labels: isCrashed ? ['Memtable: lost in the crash', 'Lost in the crash', 'Lost'] : ['Memtable, sorted by key', 'Memtable'],
+    labels: isCrashed
+      ? ['Memtable: lost in the crash', 'Lost in the crash', 'Lost']
+      : ['Memtable, sorted by key', 'Memtable'],
     cells: memtable.entries.map((entry) => toCell(entry, 'calm')),
     capacity,
     status: isCrashed ? 'lost' : 'normal',
@@ -295,9 +309,10 @@ function buildLevelRows(step: Step, mergedSeq: number | null): readonly Row[] {
         ? 'Each flush adds an SSTable to level 0'
         : `Compaction moves L${level - 1} into level ${level}`,
     // Overlapping tables are in the order in which a read checks them.
-    groups: (mayOverlap(config, level) ? tables.toSorted((a, b) => b.number - a.number) : tables).map(
-      toGroup,
-    ),
+    groups: (mayOverlap(config, level)
+      ? tables.toSorted((a, b) => b.number - a.number)
+      : tables
+    ).map(toGroup),
   }));
 }
 
@@ -315,7 +330,13 @@ function buildOutputRow(step: Step, mergedSeq: number | null): Row {
     });
   const row = { id: 'output', name: 'Output', shortName: 'Out' };
   if (job === null)
-    return { ...row, note: '', shortNote: '', hint: 'No flush or compaction is running', groups: [] };
+    return {
+      ...row,
+      note: '',
+      shortNote: '',
+      hint: 'No flush or compaction is running',
+      groups: [],
+    };
   const note = `to L${job.kind === 'flush' ? job.level : job.decision.level + 1}`;
   const tables = job.kind === 'flush' ? [job.table] : job.outputs;
   const groups = tables.map(({ number, entries }) => toGroup(number, entries));

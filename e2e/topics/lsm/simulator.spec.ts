@@ -1,0 +1,67 @@
+import type { Locator, Page } from '@playwright/test';
+import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
+
+const openSimulator = (page: Page): Promise<FigureView> =>
+  FigureView.open(page, '/simulators/lsm/', 'simulator');
+
+async function put(figure: FigureView, key: string, value: string): Promise<void> {
+  await figure.root.getByLabel('Key', { exact: true }).fill(key);
+  await figure.root.getByLabel('Value', { exact: true }).fill(value);
+  await figure.press('Put');
+}
+
+/** Locates the cells of the SSTables or of the memtable. */
+const getCells = ({ picture }: FigureView, place: 'table' | 'memory'): Locator =>
+  picture.locator(`[data-shared-id^="${place}-"] [data-key]`);
+
+test('four puts fill the memtable, which is flushed in key order', async ({ page }) => {
+  const figure = await openSimulator(page);
+  for (const [i, key] of [...'mzb'].entries()) await put(figure, key, String(i));
+  await expect(getCells(figure, 'memory')).toHaveCount(3);
+  await put(figure, 'k', '7');
+  await expect(getCells(figure, 'table').locator('.key')).toHaveText([...'bkmz'], {
+    timeout: 10_000,
+  });
+  await expect(getCells(figure, 'memory')).toHaveCount(0);
+  await expect(figure.tabs).toHaveCount(2);
+});
+
+test('a tombstone stays until compaction drops it with the value', async ({ page }) => {
+  const figure = await openSimulator(page);
+  await put(figure, 'x', '5');
+  await figure.press('Flush');
+  await figure.press('Delete');
+  await expect(getCells(figure, 'memory').locator('.del')).toHaveCount(1);
+  await expect(getCells(figure, 'table')).toHaveCount(1);
+  await figure.press('Compact all');
+  await figure.root.press('End');
+  await expect(figure.picture.locator('[data-key]')).toHaveCount(0);
+  await figure.press('Back');
+  await expect(figure.picture.locator('.dropped[data-key=x]')).toHaveCount(2);
+});
+
+test('an acknowledged write is found after a crash, also through the link', async ({ page }) => {
+  const figure = await openSimulator(page);
+  await put(figure, 'q', '42');
+  await figure.press('Crash');
+  await expect(getCells(figure, 'memory')).toHaveCount(0);
+  await figure.press('Get');
+  await expect(figure.notice).toContainText('recover');
+  await figure.press('Recover');
+  await figure.press('Get');
+  await expect(page).toHaveURL(/f=4&a=/);
+  await page.reload();
+  await figure.expectFrame(4);
+  await expect(figure.picture.locator('.current[data-key=q]')).toContainText('42');
+});
+
+test('a wrong key is explained, and a setting restarts the run', async ({ page }) => {
+  const figure = await openSimulator(page);
+  await put(figure, 'foo', '1');
+  await expect(figure.root.getByRole('alert')).toContainText('one letter');
+  await figure.expectFrame(0);
+  await put(figure, 'f', '1');
+  await figure.root.getByLabel('Strategy').selectOption('tiered');
+  await figure.expectFrame(0);
+  await expect(figure.root.getByRole('tab', { selected: true })).toContainText('Tiered');
+});
