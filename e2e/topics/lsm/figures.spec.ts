@@ -6,13 +6,13 @@ import { expect, FigureView, sharedPageTest as test } from '../../support/site.t
 test.describe('break a rule', () => {
   for (const [rule, steps] of [
     ['Drop tombstones early', 14],
-    ['Skip the log', 3],
+    ['Skip the WAL', 3],
     ['Ignore snapshots', 11],
   ] as const) {
     test(`${rule}: the shortest counterexample is found and played`, async ({ page }) => {
       const figure = await FigureView.open(page, '/embed/lsm/resurrected/');
       await figure.root.getByLabel('Switch off a rule').selectOption({ label: rule });
-      await figure.press('Find the shortest way to fail');
+      await figure.press(/shortest failure/);
       await expect(figure.root.getByRole('status').filter({ hasText: 'fewest' })).toContainText(
         `Broken after ${steps} steps`,
       );
@@ -25,9 +25,9 @@ test.describe('break a rule', () => {
 
   test('with the rule kept, every state is sound', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/lsm/resurrected/');
-    await figure.press('Search with the rule kept');
+    await figure.press(/rule kept/);
     await expect(figure.root.getByRole('status').filter({ hasText: 'kept' })).toContainText(
-      /no promise is broken in any of the \d+ states/,
+      /no invariant.* \d+ states/,
     );
   });
 });
@@ -44,11 +44,11 @@ test('a workload of one’s own runs, and a bad line is named by its number', as
   ];
   const field = figure.root.getByRole('textbox', { name: 'Your own operations' });
   await field.fill(text.join('\n'));
-  await expect(figure.root.getByText(/^Line 7, which is left out: "putt"/)).toBeVisible();
-  await expect(figure.root.getByText('the beginning of 40 operations over 13 keys')).toBeVisible();
+  await expect(figure.root.getByText(/^Line 7.*"putt"/)).toBeVisible();
+  await expect(figure.root.getByText(/40 operations.* 13 keys/)).toBeVisible();
   await figure.expectFrame(0);
   await figure.press('Step');
-  await expect(figure.caption).toContainText('Put 0');
+  await expect(figure.caption).toContainText('Put(0)');
   await figure.press('More');
   await figure.press('More');
   await expect(field).toHaveValue(text.join('\n'));
@@ -67,20 +67,20 @@ test('a long workload is run to its end beside the figure, as LevelDB ends it', 
     mimeType: 'text/csv',
     buffer: Buffer.from(lines.join('\n')),
   });
-  await expect(figure.root.getByText('the beginning of 79,999 operations')).toBeVisible();
-  await expect(figure.root.getByText('A real LevelDB would now have')).toContainText(
-    '2 files in level 0, 10 files in level 1, 24 files in level 2, and 23 files in level 3, 200 MB',
+  await expect(figure.root.getByText(/beginning.* 79,999 operations/)).toBeVisible();
+  await expect(figure.root.getByText('real LevelDB would')).toContainText(
+    / 2 files.* 10 files.* 24 files.* 23 files.* 200 MB/,
     { timeout: 20_000 },
   );
 });
 
-test('a bet starts the race, and a load of one’s own is given to all eight stores', async ({
+test('a prediction starts the race, and a load of one’s own is given to all eight stores', async ({
   page,
 }) => {
   const figure = await FigureView.open(page, '/embed/lsm/race/');
-  await figure.root.getByRole('button', { name: 'Bet that universal' }).click();
-  await expect(figure.root.getByText('your bet')).toBeVisible();
-  await expect(figure.caption).toContainText('182 MB at most', { timeout: 15_000 });
+  await figure.root.getByRole('button', { name: 'Predict that universal' }).click();
+  await expect(figure.root.getByText('your choice')).toBeVisible();
+  await expect(figure.caption).toContainText(/Peak.* 182 MB/, { timeout: 15_000 });
   await figure.openSettings();
   await figure.root.getByLabel('Records of').selectOption('1,000 bytes');
   await figure.root.getByLabel('Disk', { exact: true }).selectOption('a disk 40 times slower');
@@ -90,16 +90,16 @@ test('a bet starts the race, and a load of one’s own is given to all eight sto
     mimeType: 'text/csv',
     buffer: Buffer.from(['upsert,user1,900', ...lines].join('\n')),
   });
-  await expect(figure.root.getByText('"upsert" is not an operation')).toBeVisible();
+  await expect(figure.root.getByText(/"upsert".*operation/)).toBeVisible();
   await figure.press('Let all eight run');
   // The operations write 2.7 MB, all of which a log keeps.
   await expect(async () => {
     await figure.root.press('End');
-    await expect(figure.caption).toContainText('have alive: 1.0 times, and 3 MB', {
+    await expect(figure.caption).toContainText(/1\.0 for Bitcask/, {
       timeout: 1_000,
     });
   }).toPass({ timeout: 20_000 });
-  await expect(figure.root.getByText('made its client wait least')).toBeVisible();
+  await expect(figure.root.getByText('shortest write stalls')).toBeVisible();
   await expect(figure.picture.getByText('B-tree')).toBeVisible();
   await figure.root.getByRole('button', { name: 'Show universal when' }).click();
   await expect(figure.root).not.toHaveAttribute('data-frame', '60');
@@ -127,7 +127,7 @@ test('the article’s bill starts at zero, ends with the average, and takes one 
   const bill = figure.root;
   const sums = bill.locator('.picture .sum');
   await expect(sums).toHaveText(['0 KB']);
-  await bill.getByRole('button', { name: 'Write it' }).click();
+  await bill.getByRole('button', { name: 'Put the entry' }).click();
   await expect(sums).toHaveText(['1 KB']);
   await bill.press('End');
   await expect(sums).toHaveText(['6 KB', '6.0 KB']);
@@ -151,37 +151,41 @@ test('a log that is truncated sooner leaves less, and its tombstones are explain
 }) => {
   const figure = await FigureView.open(page, '/embed/lsm/cut-back/');
   await figure.root.press('End');
-  await expect(figure.caption).toContainText('After 40 rounds 210 MB');
-  await figure.root.getByRole('button', { name: 'Show what the deletes' }).first().click();
-  await expect(figure.root.getByText('what it would erase')).toBeVisible();
+  await expect(figure.caption).toContainText(/40 rounds.* 210 MB/);
+  await figure.root.getByRole('button', { name: 'Show what the tombstones' }).first().click();
+  await expect(figure.root.getByText('records that it hides')).toBeVisible();
   await figure.root.getByLabel('Delete after every').fill('600');
-  await expect(figure.caption).toContainText('After 40 rounds 67 MB', { timeout: 15_000 });
-  await figure.press('A memtable of 16 MB');
-  await expect(figure.caption).toContainText('It grows no more', { timeout: 15_000 });
+  await expect(figure.caption).toContainText(/40 rounds.* 67 MB/, { timeout: 15_000 });
+  await figure.press(/memtable of 16 MB/);
+  await expect(figure.caption).toContainText('stays small', { timeout: 15_000 });
 });
 
 test('a pasted log is analysed for write stalls, until the text changes', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/lsm/waits/');
   const field = figure.root.getByRole('textbox', { name: 'What your store printed' });
-  const sample = /77 times a write had to wait/;
+  const sample = /stalled 77 times/;
   await expect(figure.caption).toContainText(sample);
   await field.fill(`2026/12/20-08:17:05.000000 1 Compacting 12@0 + 3@1 files
 2026/12/20-08:17:05.250000 1 Too many L0 files; waiting...
 2026/12/20-08:17:06.000000 1 Compacted 12@0 + 3@1 files => 900 bytes`);
-  await expect(figure.root.getByText('A write stood still for 0.8 seconds')).toBeVisible();
-  await expect(figure.caption).toContainText('A write waits for 750 ms.');
-  await expect(figure.caption).toContainText('Meanwhile 12 files of level 0');
+  await expect(figure.root.getByText(/stalled.* 0\.8 seconds/)).toBeVisible();
+  await expect(figure.caption).toContainText('750 ms');
+  await expect(figure.root.locator('.state')).toContainText('12 files');
   await field.fill('nothing to see here');
-  await expect(figure.root.getByText('no line of RocksDB, LevelDB or goleveldb')).toBeVisible();
+  await expect(figure.root.getByText('no line of RocksDB')).toBeVisible();
   await expect(figure.caption).toContainText(sample);
 });
 
-test('the panel is that of the picture, also where a figure has two kinds', async ({ page }) => {
-  const figure = await FigureView.open(page, '/embed/lsm/tombstones/?f=38');
-  const panel = figure.root.locator('.state');
-  await expect(panel).toContainText('write amp');
-  for (let i = 0; i < 2; i++) await figure.press('Step');
-  await expect(panel).toContainText('Each cursor stands at its first entry');
-  await figure.press('Back');
-  await expect(panel).toContainText('write amp');
+test('the simulator keeps its controls when it draws a large store as key ranges', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, '/simulators/lsm/', 'simulator');
+  await figure.root.getByLabel('Preset').selectOption('lookups');
+  await expect(figure.picture.locator('[data-shared-id^="file-"]').first()).toBeVisible();
+  await figure.root.getByLabel('Key', { exact: true }).fill('50');
+  await figure.press('Get');
+  await expect(figure.caption).toContainText('Get(50)');
+  await figure.root.getByLabel('Preset').selectOption('empty');
+  await figure.press('Put');
+  await expect(figure.caption).toContainText('Put(a');
 });

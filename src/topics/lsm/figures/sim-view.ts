@@ -158,11 +158,7 @@ function buildLevelLanes(
   });
 }
 
-function buildMergeLane(
-  state: SimState,
-  events: readonly SimEvent[],
-  highlight: KeyHighlight,
-): MergeLane | null {
+function buildMergeLane(state: SimState, highlight: KeyHighlight): MergeLane | null {
   const job = getCompactionJob(state);
   if (job === null) return null;
   const { level } = job.decision;
@@ -243,7 +239,7 @@ export function buildSimView(frame: SimFrame, frames: readonly SimFrame[]): MapV
   if (state.immutable) {
     memory.push(buildMemoryLane('immutable', state.immutable.memtable, state, null, highlight));
   }
-  const merge = buildMergeLane(state, events, highlight);
+  const merge = buildMergeLane(state, highlight);
   return {
     ticks: keyTicks(state),
     memory,

@@ -20,38 +20,41 @@ const HOW_LONG = /Cumulative stall/;
 
 const EXPECTED: Readonly<Record<string, Expected>> = {
   'stop-l0': {
-    summary: /^All writes stood still .*level 0 had 36 files.*merging is too slow/,
+    summary: /^All writes were stopped .*level 0 had 36 files.*compaction cannot keep up/,
     advice: /max_background_jobs[\s\S]*write_buffer_size/,
     missing: HOW_LONG,
     forbidden: /LevelDB/,
   },
   'stall-pending': {
-    summary: /slowed down to as little as 2\.1 MB a second.*37 MB.*soft limit/,
+    summary: /throttled to as little as 2\.1 MB per second.*37 MB.*soft limit/,
     missing: HOW_LONG,
     forbidden: /6 times|six/i,
   },
   'stall-two-families': {
-    summary: /events: .*70 GB.*index: .*stopped.*36 files.*holds up the whole database/,
+    summary: /events: .*70 GB.*index: .*stopped.*36 files.*blocks the whole database/,
     missing: HOW_LONG,
   },
-  'grep-prompt': { summary: /16 KB a second, which is almost a stop.*level 0/, missing: HOW_LONG },
+  'grep-prompt': {
+    summary: /16 KB per second, which is almost a stop.*level 0/,
+    missing: HOW_LONG,
+  },
   'grep-count': {
     summary: /1,304 lines.*12 lines.*Stopping writes.*not writes/,
     missing: /cause.*times.*lines themselves/,
   },
   osquery: {
-    summary: /slowed down.*15 of 16 memtables were full/,
+    summary: /throttled.*15 of 16 memtables were full/,
     advice: /osquery[\s\S]*--rocksdb_write_buffer/,
     missing: HOW_LONG,
   },
-  'docker-json': { summary: /^All writes stood still.*memtables were full/, missing: HOW_LONG },
+  'docker-json': { summary: /^All writes were stopped.*memtables were full/, missing: HOW_LONG },
   'stats-stalled': {
-    summary: /86\.7 %.*level 0.*177 times for full memtables.*5\.8 times/,
+    summary: /86\.7%.*level 0.*177 times for full memtables.*amplification is 5\.8/,
     advice: /max_background_jobs/,
     forbidden: /LevelDB/,
   },
   'stats-healthy': {
-    summary: /^No write ever had to wait \(0\.0 percent\)/,
+    summary: /^No write ever stalled \(0\.0 percent\)/,
     missing: /longer load/,
     forbidden: /Raise/,
   },
@@ -61,7 +64,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
     forbidden: /had to wait|stood still/,
   },
   'db-stats-only': {
-    summary: /85\.2 % .*lately 65 %/,
+    summary: /85\.2% .*recently 65%/,
     missing: /Stalls\(count\).*Write Stall \(count\)/,
     forbidden: /level 0|memtable/,
   },
@@ -71,59 +74,58 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
     missing: HOW_LONG,
   },
   'head-and-stalls': {
-    summary: /slowed down, and 47 seconds later they stopped.*level 0/,
+    summary: /delayed, and 47 seconds later they stopped.*level 0/,
     missing: /When writes went on/,
     forbidden: /-\d/,
   },
   'events-around-a-stop': {
-    summary: /stopped.*level 0 had 9 files.*29 ms after the stop a merge had made room/,
+    summary: /stopped.*level 0 had 9 files.*29 ms after the stop a compaction had made room/,
     forbidden: /LevelDB/,
   },
-  'chat-broken-json': { summary: /stood still.*9 files.*29 ms after the stop a merge/ },
+  'chat-broken-json': { summary: /stopped.*9 files.*29 ms after the stop a compaction/ },
   'old-rocksdb-no-events': {
-    summary:
-      /^No write had to wait.*RocksDB.*4 files of level 0 with 9.*2\.6 seconds and wrote 92 MB/,
+    summary: /^No write stalled.*RocksDB.*4 files of level 0 with 9.*2\.6 seconds and wrote 92 MB/,
     missing: /other times/,
     forbidden: /LevelDB|years|hours/,
   },
   'leveldb-l0': {
-    summary: /^A write stood still for 0\.9 seconds.*12 files/,
-    advice: /one thread[\s\S]*write_buffer_size.*merging itself gets no faster/,
+    summary: /^A write stalled for 0\.9 seconds.*12 files/,
+    advice: /one thread[\s\S]*write_buffer_size.*does not speed up compaction/,
     missing: /only slowed down.*does not log it/,
   },
   'leveldb-memtable': {
-    summary: /waited 6 times.*memtable was full.*usual under a burst/,
+    summary: /stalled 6 times.*memtable was full.*usual under a burst/,
     advice: /write_buffer_size/,
-    missing: /anybody noticed/,
+    missing: /clients were affected/,
     forbidden: /level 0/,
   },
   'leveldb-one-line': {
-    summary: /^A write stood still because level 0 had 12 files/,
+    summary: /^A write stalled because level 0 had 12 files/,
     missing: /^When, and for how long/,
     forbidden: /\b0 ms/,
   },
-  'chromium-indexeddb': { summary: /^No write had to wait.*Chromium.*4 flushes and 2 merges/ },
+  'chromium-indexeddb': { summary: /^No write stalled.*Chromium.*4 flushes and 2 compactions/ },
   'chromium-local-storage': {
-    summary: /^No write had to wait.*Chromium.*opened, and read its log back/,
+    summary: /^No write stalled.*Chromium.*opened, and replayed its WAL/,
     missing: /LOG\.old/,
   },
   'goleveldb-log': {
-    summary: /^241 writes were delayed, 0\.6 seconds in all/,
+    summary: /^241 writes were delayed, 0\.6 seconds in total/,
     advice: /WriteBuffer/,
     missing: /rest of the day/,
   },
   'goleveldb-stats': {
     summary:
-      /23 seconds in all.*None stands still now.*79 MB came in and 926 MB were written, 12 times/,
+      /23 seconds in total.*None is stalled now.*79 MB came in and 926 MB were written, 12 times/,
     missing: /Since when/,
   },
   'leveldb-stats-property': {
     summary: /^68 MB came in and 614 MB were written, 9 times/,
-    missing: /Whether writes waited.*LOG/,
-    forbidden: /No write had to wait/,
+    missing: /Whether writes stalled.*LOG/,
+    forbidden: /No write stalled/,
   },
   'geth-compacting': {
-    summary: /stands still.*2 minutes at least/,
+    summary: /is stalled.*2 minutes at least/,
     advice: /^Let it run/,
     missing: /How much is left/,
     forbidden: /chaindata|delete|remove/,
@@ -135,8 +137,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
     forbidden: /\.sst|max_|write_buffer/,
   },
   'two-machines': {
-    summary:
-      /2 separate databases.*node-a: All writes stood still.*node-b: Writes were slowed down/,
+    summary: /2 separate databases.*node-a: All writes were stopped.*node-b: Writes were throttled/,
     missing: HOW_LONG,
   },
   'postgres-log': {
@@ -144,19 +145,19 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
     forbidden: /memtable/,
   },
   'more-threads': {
-    summary: /^No write waits here/,
+    summary: /^No write stalls here/,
     missing: /“Stalling”/,
     forbidden: /had to wait/,
   },
   'goleveldb-paused': {
-    summary: /^A write stands still at this moment/,
+    summary: /^A write is stalled right now/,
     advice: /^Let it run/,
     missing: /how long already/,
     forbidden: /No write/,
   },
-  'nbsp-crlf': { summary: /^All writes stood still because 2 of 2 memtables/, missing: HOW_LONG },
+  'nbsp-crlf': { summary: /^All writes were stopped because 2 of 2 memtables/, missing: HOW_LONG },
   'cassandra-compactionstats': {
-    summary: /Cassandra.*214 merges wait.*stops no write/,
+    summary: /Cassandra.*214 compactions are pending.*does not stall writes/,
     missing: /grows/,
     forbidden: /stood still/,
   },
@@ -197,7 +198,7 @@ test.each([
   [
     'docker compose',
     `rocks_1  | ${AT}[WARN] [db/column_family.cc:948] [users] Stopping writes because of estimated pending compaction bytes 274877906944`,
-    /stood still because 275 GB waited to be merged, more than the hard limit/,
+    /stopped because 275 GB of pending compaction bytes exceeded the hard limit/,
   ],
   ['grep -n', `LOG:77:${AT}Too many L0 files; waiting...`, /level 0 had 12 files/],
   ['a node’s own log', '2026-02-03T04:05:06Z leveldb: Too many L0 files; waiting...', /level 0/],
@@ -225,12 +226,12 @@ test.each([
   [
     'journalctl around statistics',
     'Mar 20 01:36:08 db-1 app[12]: Cumulative stall: 01:00:32.669 H:M:S, 12.7 percent',
-    /^Writes waited 12\.7 % of the time \(61 minutes\)/,
+    /^Writes stalled 12\.7% of the time \(61 minutes\)/,
   ],
   [
     'a share that is rounded to zero',
     'Cumulative stall: 00:00:02.100 H:M:S, 0.0 percent',
-    /^Writes waited 0 % of the time \(2\.1 seconds\)/,
+    /^Writes stalled 0% of the time \(2\.1 seconds\)/,
   ],
   [
     'a sentence',
@@ -258,7 +259,7 @@ test('a stall line with a truncated cause is reported without a cause', () => {
 
 test('an unrecognised error line suppresses a healthy verdict', () => {
   const calm = `${AT}Level-0 table #5: started\n${AT}Level-0 table #5: 99 bytes OK`;
-  expect(answerTo(calm).summary).toContain('No write had to wait');
+  expect(answerTo(calm).summary).toContain('No write stalled');
   const { summary, missing } = answerTo(`${calm}\n${AT}[ERROR] something new has happened`);
   expect(summary).toBeNull();
   expect(missing[0]).toContain('line 3');
@@ -325,7 +326,7 @@ const stopping = (second: number, files: number) =>
   `2026/02/03-04:05:0${second}.000000 1 [WARN] [default] Stopping writes because we have ${files} level-0 files`;
 
 test.each([
-  ['a stop that may last', [stopping(0, 36)], 'Level 0 is full.', [1]],
+  ['a stop that may last', [stopping(0, 36)], 'Write stall: level 0 is full.', [1]],
   [
     'the worst of several',
     [
@@ -333,7 +334,7 @@ test.each([
       stopping(7, 36),
       stopping(8, 37),
     ],
-    'Level 0 is full.',
+    'Write stall: level 0 is full.',
     [3],
   ],
   [
@@ -342,7 +343,7 @@ test.each([
       stopping(0, 36),
       '2026/02/03-04:05:07.000000 2 [JOB 7] Compacted 4@0 + 9@1 files to L1 => 900 bytes',
     ],
-    'Level 0 was full.',
+    'Write stall: level 0 was full.',
     [1],
   ],
   [
@@ -353,19 +354,19 @@ test.each([
       '2026/02/03-04:05:01.000000 2 Current memtable full; waiting...',
       '2026/02/03-04:05:01.200000 1 Level-0 table #7: 99 bytes OK',
     ],
-    'All memtables were full.',
+    'Write stall: all memtables were full.',
     [3],
   ],
   [
     'statistics without a wait',
     ['Cumulative stall: 00:00:00.000 H:M:S, 0.0 percent'],
-    'Writes go through.',
+    'There are no write stalls.',
     [],
   ],
   [
     'the last interval alone',
     ['Interval stall: 00:00:06.500 H:M:S, 65.0 percent'],
-    'Writes wait most of the time.',
+    'Writes stall most of the time.',
     [1],
   ],
   [

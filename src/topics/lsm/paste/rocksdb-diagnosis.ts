@@ -70,7 +70,7 @@ function describeGroup(group: StallGroup, store: StoreEvidence): string {
   const nearly = slowest < 100_000 ? ', which is almost a stop' : '';
   const least = store.delayedWriteRates.size > 1 ? ' as little as' : '';
   const rate = isOnly ? ` to${least} ${formatSize(slowest)} per second${nearly},` : '';
-  return `writes were delayed${rate} because ${reason}`;
+  return `writes were ${rate ? 'throttled' : 'delayed'}${rate} because ${reason}`;
 }
 
 /** Files in level 0 at which RocksDB slows writes down and stops them; stops came at 24 once. */

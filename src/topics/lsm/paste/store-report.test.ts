@@ -81,12 +81,12 @@ describe('the headline', () => {
 
 test('why: the level where deletes wait, and how full it is', () => {
   expect(explainSize(large, nearlyEmpty)).toMatch(
-    /^20,372 deletes wait in level 1\..* 31 % full\.$/,
+    /^20,372 tombstones are in level 1\..* 31% full\.$/,
   );
   expect(explainSize(large, full)).toContain('23,000 keys');
   const young = { ...full, alive: 1374, aliveOnDisk: 310e3, overwrittenBytes: 290e3 };
   expect(explainSize({ ...large, bytes: 600e3 }, young)).toBe(
-    '1,374 keys take 310 KB of it. The rest is overwritten, and stays until merges reach it.',
+    '1,374 keys take 310 KB of it. The rest is overwritten, and stays until compactions reach it.',
   );
   expect(explainSize(large, null)).toContain('Open the whole folder');
   const tables = { 1: { entries: 1, deletes: 0 }, 2: { entries: 1, deletes: 0 } };
@@ -101,11 +101,11 @@ test('next: how much is missing to the limit, and what is written again then', (
   const merging = { files: [7], below: 3, rewritten: 8e6 };
   const level0 = { ...large, fullest: { level: 0, held: 3, limit: 4 }, next: merging };
   expect(describeNextCompaction(level0)).toBe(
-    'After one more file, level 0 is full. Then one file is merged with 3 of level 1, which writes up to 8 MB again.',
+    'After one more file, level 0 is full. Then one file is compacted with 3 of level 1, which writes up to 8 MB again.',
   );
   const young = { ...level0, fullest: { level: 0, held: 1, limit: 4 }, next: large.next };
   expect(describeNextCompaction(young)).toBe(
-    'After 3 more files, level 0 is full. Those of its files that overlap are merged then.',
+    'After 3 more files, level 0 is full. Those of its files that overlap are then compacted.',
   );
   expect(describeNextCompaction({ ...large, maker: 'RocksDB', next: null })).toContain(
     'rules of its own',
@@ -117,7 +117,7 @@ describe('remedies', () => {
     const [now, ...forGood] = listRemedies(large, nearlyEmpty, merged);
     expect(now).toEqual({
       when: 'Now',
-      what: 'merge everything',
+      what: 'run a manual compaction',
       name: 'CompactRange',
       size: '9 KB',
       later: 'then it grows again',
@@ -139,7 +139,7 @@ describe('remedies', () => {
   });
   test('nothing in a healthy store, and the reason', () => {
     expect(describeHealth(large, full)).toBe(
-      'Nothing to change. A merge of everything would free 6 MB at most.',
+      'Nothing to change. A manual compaction would free 6 MB at most.',
     );
     expect(describeHealth(large, { ...full, aliveOnDisk: large.bytes })).toContain(
       'next to nothing',

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { loadConfig } from '#core/engine.ts';
 import { labelFrames, openTimeline } from '#core/timeline.ts';
 import { buildDecisionView } from '../figures/decision-view.ts';
-import { buildMergeView } from '../figures/merge-view.ts';
 import type { SimFrame } from '../figures/sim-view.ts';
+import { getStoreView } from '../figures/store/view.ts';
 import { scenarios } from './index.ts';
 
 /** Returns a labelled frame of a scenario's main run, with its caption. */
@@ -14,9 +14,9 @@ async function openFrame(id: string, label: string) {
   return { scenario, frames, frame, caption: scenario.engine.caption(frame.state, frame.events) };
 }
 
-test('an installed compaction names its inputs by level', async () => {
-  const { caption } = await openFrame('uniform', 'level-0-installed');
-  expect(caption).toContain('4 files of level 0 and 6 of level 1');
+test('a compaction names its inputs by level', async () => {
+  const { caption } = await openFrame('uniform', 'first-pick');
+  expect(caption).toMatch(/4 SSTables from L0.*6 from L1/);
 });
 
 test('the compact pointer is drawn before a pick, where the pick then starts', async () => {
@@ -30,7 +30,9 @@ test('the compact pointer is drawn before a pick, where the pick then starts', a
 
 test('a merge marks the newest version of each key up to the snapshot', async () => {
   const { frame } = await openFrame('tombstones', 'picked');
-  const cells = buildMergeView(frame as SimFrame, null)!.rows.flatMap((row) => row.cells);
+  const cells = getStoreView(frame as SimFrame)
+    .levels.slice(0, 2)
+    .flatMap(({ groups }) => groups.flatMap((group) => group.cells));
   const marked = cells.filter((cell) => cell.isInSnapshot).map((cell) => cell.seq);
   // Writes 17 to 24 precede the snapshot; 23 overwrites 19.
   expect(marked.toSorted()).toEqual([17, 18, 20, 21, 22, 23, 24]);
@@ -39,15 +41,15 @@ test('a merge marks the newest version of each key up to the snapshot', async ()
 test('a replayed compaction accounts for the files flushed while it ran', async () => {
   const { caption, frame, frames } = await openFrame('real-store', 'first-wide');
   expect(frames[frame.index - 1]!.state).toHaveProperty('version.levels.0.length', 10);
-  expect(caption).toMatch(/^Level 0 had 8 files, and 2 more came/);
+  expect(caption).toMatch(/^Level 0 had 8 files, and 2 more arrived/);
 });
 
 test('a race compared by bytes written leads with that number', async () => {
   const { caption } = await openFrame('race-small', 'end');
-  expect(caption).toMatch(/^B-tree writes whole pages: each byte written 13\.6 times/);
+  expect(caption).toMatch(/^Write amplification is 13\.6 for B-tree/);
 });
 
 test('a resurrected key is reported as such', async () => {
   const { scenario, frame } = await openFrame('resurrected', 'end');
-  expect(scenario.engine.invariants.durability!(frame.state)).toBe('deleted key 0 is back');
+  expect(scenario.engine.invariants.durability!(frame.state)).toBe('deleted key a is back');
 });

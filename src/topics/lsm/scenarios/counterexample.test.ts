@@ -52,5 +52,5 @@ test('the stored counterexample equals the search result', () => {
 test('a get after the counterexample returns the deleted value', () => {
   const last = computeFrames(resurrectionScenario, createMainRun(resurrectionScenario)).at(-1)!;
   const caption = resurrectionScenario.engine.caption(last.state, last.events);
-  expect(caption).toMatch(/^Get 0: found in file 5 of level 2, seq 1/);
+  expect(caption).toMatch(/^Get\(a\).*value 1 in L2/);
 });

@@ -243,7 +243,7 @@ describe('edits are classified', () => {
     expect(state).toMatchObject({ kind: 'move', judgement: { verdict: 'agree' } });
     expect(state.totals).toMatchObject({ moves: 1, compactions: 0, writtenBytes: 0 });
     expect(replayEngine.caption(state, [])).toBe(
-      'Level 1 held 11 of its 10 MiB, so edit 4 moves file 4 of level 1 to level 2, unread. The simulator picks the same file.',
+      'Level 1 held 11 of its 10 MiB, so edit 4 moves file 4 of level 1 to level 2 as a trivial move. The simulator picks the same file.',
     );
   });
 

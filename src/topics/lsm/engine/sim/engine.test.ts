@@ -110,7 +110,7 @@ test('a fast client is slowed at 8 files in level 0 and stopped at 12', () => {
   const stopped = frames.find(({ state }) => state.stall === 'stop' && state.immutable === null)!;
   const put = { type: 'put', key: 0, bytes: 1 } as const;
   expect(simEngine.refusalReason(stopped.state, put)).toBe(
-    'Level 0 has 12 files, so writes wait until a compaction finishes.',
+    'L0 has 12 SSTables, so writes stall until a compaction finishes.',
   );
   expect(frames.at(-1)!.state.counters.stallMicros).toBeGreaterThan(0);
   // With LevelDB's sleep the background thread keeps up.

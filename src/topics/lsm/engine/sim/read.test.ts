@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { createEmptyVersion } from '../tree/version.ts';
+import { createTinyConfig } from './breakable.ts';
 import { createTable } from './entries.ts';
 import { get, lookUp, scan } from './read.ts';
 import type { Entry, SimState, Table } from './types.ts';
@@ -21,7 +22,7 @@ function store(
   memtable: string,
   immutable: string,
   levels: readonly (readonly Table[])[],
-): Pick<SimState, 'memtable' | 'immutable' | 'version'> {
+): Pick<SimState, 'config' | 'memtable' | 'immutable' | 'version'> {
   const held = (text: string) => ({
     entries: text === '' ? [] : entries(text),
     bytes: 0,
@@ -29,6 +30,7 @@ function store(
   });
   const none = createEmptyVersion<Table>().levels.slice(levels.length);
   return {
+    config: createTinyConfig({}, 10),
     memtable: held(memtable),
     immutable:
       immutable === ''

@@ -1,5 +1,5 @@
 import { createEngineTables } from '#core/engine-tables.ts';
-import { formatInteger } from '#core/format.ts';
+import { formatCount, formatInteger } from '#core/format.ts';
 import type { CompactionSpan, Span, StallCause, StallTimeline, WriteStall } from './timeline.ts';
 
 /** State of the figure that steps through the write stalls of a LOG. */
@@ -140,7 +140,7 @@ export const stallEngine = engine({
 });
 
 function summarizeTimeline({ maker, micros, flushes, merges, waits }: StallTimeline): string {
-  const workSummary = `${formatInteger(flushes.length)} flushes and ${formatInteger(merges.length)} compactions in ${formatDuration(micros)}`;
+  const workSummary = `${formatCount(flushes.length, 'flush', 'flushes')} and ${formatCount(merges.length, 'compaction')} in ${formatDuration(micros)}`;
   if (waits.length === 0) return `This ${maker} logged ${workSummary}. No write stalled.`;
   // RocksDB logs its decisions, and not the writes that they hold up.
   if (maker === 'RocksDB') {

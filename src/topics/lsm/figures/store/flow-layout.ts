@@ -103,7 +103,7 @@ function place(
       const next = segments[j + 1];
       // The first two rows end with the words “Memory” and “Disk”.
       const room = (next?.line === line ? next.x : slots * (i < 2 ? 0.8 : 1)) - x;
-      const fit = (px: number): string =>
+      const chooseLabel = (px: number): string =>
         first > 0
           ? ''
           : (labels.find(({ length }) => length * LETTER_PX <= (room * px) / slots) ?? '');
@@ -113,8 +113,8 @@ function place(
         x,
         y: lines[line]!,
         width,
-        label: fit(linePx),
-        shortLabel: fit(LINE_PX.phone),
+        label: chooseLabel(linePx),
+        shortLabel: chooseLabel(LINE_PX.phone),
         cells: cells.slice(first, first + width).map((cell, offset) => ({ cell, offset })),
       });
     }

@@ -85,7 +85,7 @@ export function getStoreView(frame: SimFrame): StoreView {
 }
 
 function buildStoreView(frame: SimFrame): StoreView {
-  const { state, events } = frame;
+  const { events } = frame;
   const step = readStep(frame);
   const merged = events.find((event) => event.kind === 'merged');
   const mergedSeq = merged?.entries === 1 ? merged.last.entry.seq : null;
