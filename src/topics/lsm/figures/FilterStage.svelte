@@ -62,7 +62,7 @@ function rebuild(bits: number) {
 <Stage height={TOP + filterState.filters.length * STEP - 8} hasLaneNames panelPlace="below">
   {#snippet picture()}
     <text class="key" x="0" y="18">Get({key})</text>
-    <text class="small" x="100%" y="18" text-anchor="end">One bit array per row</text>
+    <text class="small hint" x="100%" y="18" text-anchor="end">One bit array per row</text>
     {#each filterState.filters as filter, i (i)}
       {@const y = TOP + i * STEP}
       {@const answer = filterState.probeResults[i]}
@@ -179,6 +179,9 @@ function rebuild(bits: number) {
   margin: 0;
 }
 @container (max-width: 559px) {
+  .hint {
+    display: none;
+  }
   .small,
   .found,
   .vain {

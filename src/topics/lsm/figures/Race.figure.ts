@@ -3,7 +3,7 @@ import { raceScenarios } from '../scenarios/race.ts';
 import RaceStage from './RaceStage.svelte';
 
 export default {
-  title: 'Compaction strategies compared',
+  title: 'Compaction strategies',
   extraHeight: 40,
   stage: RaceStage,
   scenarios: raceScenarios,

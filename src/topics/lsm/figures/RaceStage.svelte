@@ -69,7 +69,7 @@ function betOn(lane: number): void {
 <Stage
   height={TOP + lanes.length * STEP}
   hasLaneNames
-  panelWidth={290}
+  panelWidth={360}
   settings={controller && workload}
 >
   {#snippet picture()}

@@ -69,7 +69,7 @@ function layOutSpans(spans: readonly Span[]) {
 >
   {#snippet picture()}
     <text class="lane name" x="-8" y={OVERVIEW.y + OVERVIEW.height / 2 + 5} text-anchor="end">
-      All stalls
+      Whole LOG
     </text>
     <rect class="well" width="100%" {...OVERVIEW} />
     {#each overviewSpans as { i, from, to } (i)}
