@@ -296,7 +296,7 @@ test('a nearly empty real store is reported, with its size after a full compacti
     await expect(finding(figure)).toBeInViewport({ ratio: 1 });
     await expect(figure.picture).toBeInViewport({ ratio: 1 });
     await figure.press('Show me');
-    await expect(figure.caption).toContainText('Everything is merged.', { timeout: 15_000 });
+    await expect(figure.caption).toContainText('compaction is complete', { timeout: 15_000 });
     await expect(figure.picture).toBeInViewport({ ratio: 1 });
     const estimate = /About (\d+) KB are left/.exec((await figure.caption.textContent())!);
 

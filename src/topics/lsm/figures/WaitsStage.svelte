@@ -155,6 +155,9 @@ function layOutSpans(spans: readonly Span[]) {
   min-height: 1lh;
 }
 @container (max-width: 559px) {
+  .compaction {
+    min-height: 2lh;
+  }
   .minor {
     display: none;
   }

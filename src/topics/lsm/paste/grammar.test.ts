@@ -90,7 +90,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   },
   'leveldb-l0': {
     summary: /^A write stalled for 0\.9 seconds.*12 files/,
-    advice: /one thread[\s\S]*write_buffer_size.*It takes memory.*does not speed up compaction/,
+    advice: /one compaction thread[\s\S]*write_buffer_size.*does not speed up compaction/,
     missing: /only slowed down.*does not log it/,
   },
   'leveldb-memtable': {

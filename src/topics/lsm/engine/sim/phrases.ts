@@ -22,7 +22,7 @@ export function formatWrite(config: SimConfig, entry: Entry): string {
   return config.hasLetterKeys ? `Put(${key},\u00a0${getValue(entry)})` : `Put(${key})`;
 }
 
-/** Says which keys a store has, as the reason to reject any other. */
+/** Describes the valid keys of a store, as the error message for any other. */
 export function describeKeySpace(config: SimConfig): string {
   const [first, last] = [formatKey(config, 0), formatKey(config, config.keys - 1)];
   if (config.keys === 1) return `This store has only the key ${first}.`;

@@ -13,8 +13,9 @@ import SettingsForm from './SettingsForm.svelte';
 const { frame, frames, scenario, controller }: StageProps<typeof simEngine> = $props();
 const config = $derived(frame.state.config);
 const firstKey = $derived(formatKey(config, config.trackedKey ?? 0));
-/** The fields start afresh in each scenario. */
-let key = $derived(scenario.id && firstKey);
+const scenarioId = $derived(scenario.id);
+/** The key field is reset by another scenario, and the message by another frame. */
+let key = $derived(scenarioId && firstKey);
 let error = $derived<string | null>(frame && null);
 const isPaused = $derived(
   frame.state.manual !== undefined &&

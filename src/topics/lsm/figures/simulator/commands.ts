@@ -14,7 +14,7 @@ export function parseKey({ hasLetterKeys, keys }: SimConfig, text: string): numb
   return key < keys ? key : null;
 }
 
-/** Returns the command of a button, or a message that says which field is wrong. */
+/** Returns the command of a button, or an error message for an invalid field. */
 export function parseCommand(
   config: SimConfig,
   kind: Command['kind'],

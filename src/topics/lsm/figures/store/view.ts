@@ -66,7 +66,7 @@ export interface StoreView {
   readonly currentKey: number | null;
 }
 
-/** What a frame's events highlight. */
+/** Highlights that follow from a frame's events. */
 interface Step {
   readonly state: SimState;
   readonly written: ReadonlySet<number>;
