@@ -4,7 +4,7 @@ import BillStage from './BillStage.svelte';
 
 export default {
   title: 'Write amplification',
-  extraHeight: 30,
+  extraHeight: 70,
   stage: BillStage,
   scenarios: writeCostScenarios,
 } satisfies FigureSpec;

@@ -4,7 +4,7 @@ import FilterStage from './FilterStage.svelte';
 
 export default {
   title: 'Bloom filters',
-  extraHeight: 50,
+  extraHeight: 70,
   stage: FilterStage,
   scenarios: [filterScenario],
 } satisfies FigureSpec;

@@ -4,7 +4,6 @@ import LookupStage from './LookupStage.svelte';
 
 export default {
   title: 'The read path',
-  extraHeight: 0,
   stage: LookupStage,
   scenarios: simScenarios,
 } satisfies FigureSpec;

@@ -4,7 +4,7 @@ import RaceStage from './RaceStage.svelte';
 
 export default {
   title: 'Compaction strategies',
-  extraHeight: 40,
+  extraHeight: 100,
   stage: RaceStage,
   scenarios: raceScenarios,
 } satisfies FigureSpec;

@@ -5,7 +5,7 @@ import ReplayStage from './ReplayStage.svelte';
 
 export default {
   title: 'A real store',
-  extraHeight: 130,
+  extraHeight: 170,
   stage: ReplayStage,
   controls: ReplayControls,
   scenarios: [sampleReplayScenario],

@@ -4,7 +4,6 @@ import SimulatorStage from './simulator/SimulatorStage.svelte';
 
 export default {
   title: 'LSM tree simulator',
-  extraHeight: 30,
   stage: SimulatorStage,
   scenarios: simScenarios,
 } satisfies FigureSpec;

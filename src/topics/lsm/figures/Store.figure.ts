@@ -4,7 +4,6 @@ import OverviewStage from './OverviewStage.svelte';
 
 export default {
   title: 'An LSM tree',
-  extraHeight: 0,
   stage: OverviewStage,
   scenarios: simScenarios,
 } satisfies FigureSpec;

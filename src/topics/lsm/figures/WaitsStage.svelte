@@ -108,7 +108,7 @@ function layOutSpans(spans: readonly Span[]) {
     {/each}
     {@render axis(AXIS_Y, zoom.to - zoom.from)}
     <text class="small" x="50%" y={AXIS_Y + 36} text-anchor="middle">
-      Time since the start of the {stall ? 'outlined interval' : 'LOG'}
+      Time within the {stall ? 'outlined interval' : 'LOG'}
     </text>
   {/snippet}
 </Stage>

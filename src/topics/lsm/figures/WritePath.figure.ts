@@ -4,7 +4,7 @@ import WriteStage from './WriteStage.svelte';
 
 export default {
   title: 'The write path',
-  extraHeight: 0,
+  extraHeight: 30,
   stage: WriteStage,
   scenarios: simScenarios,
 } satisfies FigureSpec;

@@ -78,7 +78,7 @@ export function createColumnLayout(frames: readonly SimFrame[]): (frame: SimFram
       groups: rows.flatMap(({ groups }, i) => placeRun(groups, starts, left, right, getY(i))),
       dividerY: null,
       column: key === null ? null : { x: starts[key]! - left, width: widths[key]! },
-      axisTitle: `Keys ${keys} in columns, newer versions on top`,
+      axisTitle: `Keys ${keys}, newer versions on top`,
     };
   };
   return (frame) => ({

@@ -111,9 +111,9 @@ function readStep({ state, events }: SimFrame): Step {
       for (let i = 0; i < event.puts + event.deletes; i++) written.add(state.seq - i);
     if (event.kind === 'read') read = event.trace;
     if (event.kind === 'flushed' || event.kind === 'moved')
-      newTables.set(event.table.number, isWholeFlush ? 'memtable' : `output-${event.table.number}`);
+      newTables.set(event.table.number, isWholeFlush ? 'memtable' : `new-${event.table.number}`);
     if (event.kind === 'installed')
-      for (const { number } of event.outputs) newTables.set(number, `output-${number}`);
+      for (const { number } of event.outputs) newTables.set(number, `new-${number}`);
     if (event.kind === 'recovered')
       for (const { number } of event.tables) newTables.set(number, 'wal');
   }
@@ -320,7 +320,7 @@ function buildOutputRow(step: Step, mergedSeq: number | null): Row {
   const { job } = step.state;
   const toGroup = (number: number, entries: readonly Entry[]): Group =>
     createGroup({
-      id: `output-${number}`,
+      id: `new-${number}`,
       cellPrefix: 'output',
       labels: [`New SSTable ${number}`, `SSTable ${number}`, `#${number}`],
       cells: entries.map((entry) => {
