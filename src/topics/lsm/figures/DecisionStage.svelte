@@ -136,7 +136,7 @@ const MIN_LABELLED_WIDTH = 0.075;
           y={y - 6}
           text-anchor={isOnRight ? 'end' : 'start'}
         >
-          last compaction’s end
+          pointer
         </text>
       {/if}
     {/each}

@@ -172,7 +172,7 @@ function describeIdleRules(scores: readonly ScoreBar[], state: SimState): Decisi
     },
     {
       name: 'Start',
-      text: 'The first SSTable that ends after the pointer; in L0, also all that overlap it.',
+      text: 'The first SSTable that ends after the pointer, where the last compaction ended; in L0, also all that overlap it.',
     },
     { name: 'Overlap', text: 'Every overlapping SSTable of the next level.' },
     { name: 'Expansion', text: 'More SSTables of this level, if they add none from the next.' },

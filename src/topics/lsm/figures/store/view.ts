@@ -272,7 +272,10 @@ function describeFill(
 ): Pick<Row, 'note' | 'shortNote'> {
   if (mayOverlap(config, level)) {
     const limit = getTableLimit(config, level);
-    return { note: `${tables.length} of ${limit} files`, shortNote: `${tables.length}/${limit}` };
+    return {
+      note: `${tables.length} of ${formatCount(limit, 'file')}`,
+      shortNote: `${tables.length}/${limit}`,
+    };
   }
   const limit = maxBytesForLevel(level, config.options);
   if (countsEntries(config)) {
@@ -282,6 +285,14 @@ function describeFill(
   }
   const percent = `${Math.floor((100 * sumFileBytes(tables)) / limit)}%`;
   return { note: `${percent} full`, shortNote: percent };
+}
+
+function describeEmptyLevel({ options }: SimConfig, level: number): string {
+  if (level > 0 && level === options.maxFlushLevel) return 'A flush without overlap skips to here';
+  if (level > 0) return `Compaction moves L${level - 1} into level ${level}`;
+  return options.maxFlushLevel === 0
+    ? 'Each flush adds an SSTable to level 0'
+    : 'Overlapping flushes go to level 0';
 }
 
 function buildLevelRows(step: Step, mergedSeq: number | null): readonly Row[] {
@@ -304,10 +315,7 @@ function buildLevelRows(step: Step, mergedSeq: number | null): readonly Row[] {
     name: `L${level}`,
     shortName: `L${level}`,
     ...describeFill(config, tables, level),
-    hint:
-      level === 0
-        ? 'Each flush adds an SSTable to level 0'
-        : `Compaction moves L${level - 1} into level ${level}`,
+    hint: describeEmptyLevel(config, level),
     // Overlapping tables are in the order in which a read checks them.
     groups: (mayOverlap(config, level)
       ? tables.toSorted((a, b) => b.number - a.number)
