@@ -91,7 +91,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   'leveldb-l0': {
     summary: /^A write stalled for 0\.9 seconds.*12 files/,
     advice: /one compaction thread[\s\S]*write_buffer_size.*does not speed up compaction/,
-    missing: /only slowed down.*does not log it/,
+    missing: /only delayed.*does not log it/,
   },
   'leveldb-memtable': {
     summary: /stalled 6 times.*memtable was full.*usual under a burst/,
