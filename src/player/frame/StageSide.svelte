@@ -7,6 +7,8 @@ import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
  * of the figure's grid.
  */
 const { parts, foldsSettings }: { parts: StageParts; foldsSettings: boolean } = $props();
+/** Whether a simulator's settings show on a phone, where they fold too. */
+let isOpen = $state(false);
 const toPixels = (length: number | undefined): string | undefined =>
   length === undefined ? undefined : `${length}px`;
 </script>
@@ -28,7 +30,12 @@ const toPixels = (length: number | undefined): string | undefined =>
   {/if}
   {#if parts.legend}<div class="legend">{@render parts.legend()}</div>{/if}
   {#if parts.settings && !foldsSettings}
-    <div class="settings unfolded"><Panel>{@render parts.settings()}</Panel></div>
+    <div class="settings unfolded" class:open={isOpen}>
+      <button type="button" class="fold" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>
+        <span aria-hidden="true">{isOpen ? '▾' : '▸'}</span> Settings
+      </button>
+      <Panel>{@render parts.settings()}</Panel>
+    </div>
   {:else if parts.settings}
     <details class="settings">
       <summary>Settings</summary>
@@ -63,7 +70,8 @@ const toPixels = (length: number | undefined): string | undefined =>
 .unfolded {
   margin-block: 12px;
 }
-summary {
+summary,
+.fold {
   font-size: 14px;
   font-weight: 650;
   line-height: 36px;
@@ -71,8 +79,31 @@ summary {
   cursor: pointer;
 }
 @media (pointer: coarse) {
-  summary {
+  summary,
+  .fold {
     line-height: 44px;
+  }
+}
+.fold {
+  display: none;
+  width: 100%;
+  padding: 0;
+  border: 0;
+  background: none;
+  text-align: left;
+}
+@container (max-width: 600px) {
+  .fold {
+    display: block;
+  }
+  .unfolded {
+    margin-block: 0;
+  }
+  .unfolded.open {
+    padding-bottom: 12px;
+  }
+  .unfolded:not(.open) > :global(.panel) {
+    display: none;
   }
 }
 /* In an iframe that is too low, the bar has priority. */

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { onMount } from 'svelte';
 import type { Player } from '../player.svelte.ts';
+import { groupChoices } from './choice-groups.ts';
 
 const { player }: { player: Player } = $props();
 const choices = $derived(player.choices);
@@ -19,13 +20,17 @@ onMount(() => box.querySelector<HTMLElement>('button')?.focus());
       {/if}
     </p>
     <div class="choices">
-      {#each choices as choice, i (i)}
-        <button type="button" onclick={choice.take}>{choice.label}</button>
+      {#each groupChoices(choices) as group, row (row)}
+        <div class="row">
+          {#each group as choice, i (i)}
+            <button type="button" onclick={choice.take}>{choice.label}</button>
+          {/each}
+        </div>
       {/each}
-      <button type="button" class="leave" onclick={() => player.send({ type: 'DISMISS' })}>
-        Cancel
-      </button>
     </div>
+    <button type="button" class="leave" onclick={() => player.send({ type: 'DISMISS' })}>
+      Cancel
+    </button>
   </div>
 </div>
 
@@ -43,16 +48,24 @@ onMount(() => box.querySelector<HTMLElement>('button')?.focus());
   padding: 10px var(--inset) 6px;
 }
 p {
-  margin: 0 0 8px;
+  margin: 0 80px 6px 0;
   color: var(--soft);
   font-size: 14px;
 }
 .choices {
+  max-height: 204px;
+  margin-inline: -4px;
+  padding-inline: 4px;
+  overflow-y: auto;
+}
+.row {
   display: flex;
   flex-wrap: wrap;
-  gap: 8px;
-  max-height: 156px;
-  overflow-y: auto;
+  gap: 6px;
+  padding-block: 5px;
+}
+.row + .row {
+  border-top: 1px solid var(--rule);
 }
 button {
   min-height: 38px;
@@ -68,6 +81,9 @@ button:hover {
   color: var(--accent);
 }
 .leave {
+  position: absolute;
+  top: 0;
+  right: 8px;
   border-color: transparent;
   background: none;
   color: var(--soft);
