@@ -1,36 +1,72 @@
 import type { AddressInfo } from 'node:net';
 import { chromium, type Page } from '@playwright/test';
+import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
+import { getSimulatorPath } from '#core/topic.ts';
 import { serveBuilt } from '../src/cli/server/static-server.ts';
 import { BROWSER_ARGS, findBrowser } from './browser.mjs';
 
-const STEPS = 100;
+const STEPS = 120;
+/** Pieces are many and alike, so the first few stand for all. */
+const PIECE_COUNT = 10;
+const PRESET_LOAD_MS = 500;
 
-/** Milliseconds of script for one press of Step. */
+/** Milliseconds of script, style and layout for one press of Step. */
 export interface StepTimes {
-  /** The topic and the scenario. */
   readonly path: string;
   readonly median: number;
   readonly p95: number;
 }
 
-/** Script time of each press, with the microtasks that it queues. After the last frame a run begins again. */
-const timeSteps = (page: Page): Promise<number[]> =>
+/** Times presses of Step, with the microtasks that they queue. At its end a run begins again. */
+const timeSteps = (page: Page, count: number): Promise<number[]> =>
   page.evaluate(async (steps) => {
-    const button = document.querySelector<HTMLButtonElement>('.transport .main')!;
+    const find = (selector: string) => document.querySelector<HTMLElement>(selector)!;
+    const nextFrame = () => new Promise(requestAnimationFrame);
     const times: number[] = [];
-    for (let i = 0; i < steps; i += 1) {
+    while (times.length < steps) {
+      if (find('.transport .step').ariaDisabled === 'true') find('.transport .first').click();
+      await nextFrame();
+      // A reader's next press comes after the motion.
+      for (const animation of document.getAnimations()) animation.finish();
+      await nextFrame();
       const startTime = performance.now();
-      button.click();
+      find('.transport .step').click();
       for (let turn = 0; turn < 8; turn += 1) await Promise.resolve();
+      find('section.figure').getBoundingClientRect();
       times.push(performance.now() - startTime);
-      await new Promise((resolve) => requestAnimationFrame(resolve));
     }
-    return times.sort((a, b) => a - b);
-  }, STEPS);
+    return times;
+  }, count);
 
-/** Steps through each topic's first scenario of the built site in Chromium. */
+/** Steps through a page's figure, and through each of its presets that has a course. */
+async function timePage(page: Page, url: string, presets: readonly string[]): Promise<number[]> {
+  await page.goto(url);
+  await page.mouse.move(1, 1);
+  await page.locator('section.figure').scrollIntoViewIfNeeded();
+  await page.locator('section[data-ready]').waitFor();
+  if (presets.length === 0) return timeSteps(page, STEPS);
+  const times: number[] = [];
+  for (const preset of presets) {
+    await page.getByLabel('Preset').selectOption(preset);
+    await page.waitForTimeout(PRESET_LOAD_MS);
+    if (await page.locator('.transport .step').isDisabled()) continue;
+    times.push(...(await timeSteps(page, STEPS / 4)));
+  }
+  return times;
+}
+
+/** Measures each simulator, a figure of each other topic, and pieces, in the built site. */
 export async function measureStepTimes(): Promise<readonly StepTimes[]> {
+  const pages = [
+    ...topics
+      .filter(({ article }) => article)
+      .map(({ id, simulator, scenarios }) => ({
+        path: simulator ? getSimulatorPath(id) : `/embed/${id}/${scenarios[0]!.id}/?f=0`,
+        presets: simulator?.presets ?? [],
+      })),
+    ...pieces.slice(0, PIECE_COUNT).map(({ id }) => ({ path: `/pieces/${id}/`, presets: [] })),
+  ];
   const server = serveBuilt('dist');
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
@@ -42,12 +78,11 @@ export async function measureStepTimes(): Promise<readonly StepTimes[]> {
   try {
     const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
     const results: StepTimes[] = [];
-    for (const topic of topics) {
-      const path = `${topic.id}/${topic.scenarios[0]!.id}`;
-      await page.goto(`http://127.0.0.1:${port}/embed/${path}/?f=0`);
-      await page.locator('section[data-ready]').waitFor();
-      const times = await timeSteps(page);
-      results.push({ path, median: times[STEPS / 2]!, p95: times[Math.floor(STEPS * 0.95)]! });
+    for (const { path, presets } of pages) {
+      const times = await timePage(page, `http://127.0.0.1:${port}${path}`, presets);
+      times.sort((a, b) => a - b);
+      const getQuantile = (share: number) => times[Math.floor(times.length * share)]!;
+      results.push({ path, median: getQuantile(0.5), p95: getQuantile(0.95) });
     }
     return results;
   } finally {

@@ -88,8 +88,10 @@ print(
 );
 
 const steps = await measureStepTimes();
-const quickest = Math.min(...steps.map(({ median }) => median));
+const simplestPiece = Math.min(
+  ...steps.filter(({ path }) => path.startsWith('/pieces/')).map(({ median }) => median),
+);
 print(
-  ['One step of a figure', 'median, ms', 'p95, ms', 'ratio'],
-  steps.map(({ path, median, p95 }) => [path, median, p95, median / quickest]),
+  ['One step of a figure', 'median, ms', 'p95, ms', 'to piece'],
+  steps.map(({ path, median, p95 }) => [path, median, p95, median / simplestPiece]),
 );

@@ -17,7 +17,7 @@ export function mentions(...facts: readonly (string | number)[]): RegExp {
 }
 
 /** Returns what “Copy link” copies, without moving the focus or using the clipboard. */
-function readLink(figure: Locator): Promise<string> {
+export function readLink(figure: Locator): Promise<string> {
   return figure.evaluate(
     (root) =>
       new Promise<string>((resolve) => {
@@ -37,7 +37,8 @@ export async function replayFigure(figure: FigureView): Promise<AnyFrame & { cap
   const page = scenarioPages.find(
     ({ path, topic, scenario }) =>
       path === pathname ||
-      (topic.article === topicOrArticle && scenario.id === searchParams.get('scenario')),
+      ([topic.id, topic.article].includes(topicOrArticle!) &&
+        scenario.id === searchParams.get('scenario')),
   )!;
   const scenario = await loadConfig(page.scenario);
   const { timeline, branch, frame } = await openLink(scenario, searchParams);

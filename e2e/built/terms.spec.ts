@@ -1,0 +1,41 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { parse } from 'node-html-parser';
+
+/** The field's terms that each article teaches, as patterns for the start of a word. */
+const TAUGHT_TERMS: Readonly<Record<string, readonly string[]>> = {
+  'lsm-compaction': [
+    ...['memtable', 'SSTable', 'compaction', 'write-ahead log', 'tombstone', 'Bloom filter'],
+    ...['false positive', 'write amplification', 'read amplification', 'space amplification'],
+    ...['write stall', 'acknowledgement'],
+  ],
+  'paxos-board-game': [
+    ...['proposer', 'acceptor', 'prepare', 'promise', 'accept\\b', 'ballot', 'chosen', 'quorum'],
+    ...['phase 1', 'phase 2', 'crash', 'safety', 'liveness'],
+  ],
+  'nat-traversal': [
+    ...['mapping', 'public address', 'inbound', 'outbound', 'drop', 'hole punching', 'STUN'],
+    ...['TURN', 'candidate', 'endpoint-independent', 'keepalive', 'signalling'],
+    'reflexive candidate',
+  ],
+};
+
+/** Returns the paragraphs and list items of an article, without its figures, contents and ending. */
+function readRunningText(slug: string): string {
+  const article = parse(readFileSync(`dist/articles/${slug}/index.html`, 'utf8'));
+  for (const part of article.querySelectorAll('.figure-mount, nav, header, footer, dialog'))
+    part.remove();
+  const blocks = article.querySelectorAll('article p, article li');
+  const outermost = blocks.filter((block) => !block.parentNode.closest('li'));
+  return outermost.map(({ text }) => text.replaceAll(/\s+/g, ' ')).join('\n');
+}
+
+for (const [slug, terms] of Object.entries(TAUGHT_TERMS)) {
+  test(`${slug} uses each of its terms at least twice in its running text`, () => {
+    const text = readRunningText(slug);
+    // An abbreviation such as TURN is matched in capitals only.
+    const count = (term: string) =>
+      text.match(new RegExp(`\\b${term}`, /^[A-Z]+$/.test(term) ? 'g' : 'gi'))?.length ?? 0;
+    expect(terms.filter((term) => count(term) < 2)).toEqual([]);
+  });
+}

@@ -1,0 +1,71 @@
+import type { Locator } from '@playwright/test';
+import { topics } from '#catalog/topics.ts';
+import { THOROUGH } from '#core/testing/thorough.ts';
+import { getSimulatorPath } from '#core/topic.ts';
+import { readLink, replayFigure } from '../support/facts.ts';
+import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
+
+const SEEDS = THOROUGH ? [1, 2, 3, 4, 5, 6, 7, 8] : [1];
+const PRESSES = 30;
+
+/** Presses Step and the enabled controls of the stage at random. Returns their names. */
+const pressAtRandom = (figure: Locator, seed: number): Promise<string[]> =>
+  figure.evaluate(
+    async (root, { seed, count }) => {
+      let state = seed * 7919;
+      const pick = <Item>(items: ArrayLike<Item>): Item => {
+        state = (state * 48271) % 2147483647;
+        return items[state % items.length]!;
+      };
+      const names: string[] = [];
+      while (names.length < count) {
+        const controls = [
+          ...root.querySelectorAll<HTMLElement>(
+            '.step, :is(.stage, .side) :is(button, select, [type=checkbox])',
+          ),
+        ].filter(
+          (each) => each.checkVisibility() && !each.matches(':disabled, [aria-disabled=true]'),
+        );
+        // A setting restarts the run, so the settings come first.
+        const isSetting = (each: HTMLElement) => each.matches('.settings *, select, input');
+        const allowed = names.length < 3 ? controls : controls.filter((each) => !isSetting(each));
+        const control = pick(allowed);
+        if (control instanceof HTMLSelectElement) {
+          control.value = pick(control.options).value;
+          control.dispatchEvent(new Event('change', { bubbles: true }));
+        } else control.click();
+        names.push(control.ariaLabel ?? control.textContent.trim().slice(0, 30));
+        await new Promise((done) => setTimeout(done, 30));
+      }
+      return names;
+    },
+    { seed, count: PRESSES },
+  );
+
+for (const { id } of topics.filter(({ simulator }) => simulator)) {
+  for (const seed of SEEDS) {
+    test(`random presses in the simulator of ${id} survive Back and Copy link (seed ${seed})`, async ({
+      page,
+    }) => {
+      const figure = await FigureView.open(page, getSimulatorPath(id), 'simulator');
+      const presses = (await pressAtRandom(figure.root, seed)).join(' | ');
+      if (await figure.button('Pause').isVisible()) await figure.press('Pause');
+      const [frame, link] = [await figure.getFrame(), await readLink(figure.root)];
+      expect(frame, presses).toBeGreaterThan(5);
+      const { caption } = await replayFigure(figure);
+      await expect(figure.caption, presses).toHaveText(caption);
+      const picture = await figure.picture.textContent();
+
+      await figure.press('Back');
+      expect(await figure.getFrame()).toBeLessThan(frame);
+      await figure.press('First frame');
+      await figure.expectFrame(0);
+
+      await page.goto('about:blank');
+      await FigureView.open(page, link, 'simulator');
+      await figure.expectFrame(frame);
+      await expect(figure.caption, presses).toHaveText(caption);
+      expect(await figure.picture.textContent(), presses).toBe(picture);
+    });
+  }
+}
