@@ -36,8 +36,8 @@ const FRAME_OFFSETS: Readonly<Record<string, number>> = {
 };
 
 /**
- * Facts for a record that has only a caption. 6948fc4d saved the same runs, apart from those in
- * `FRAME_OFFSETS`, whose captions say that A and B have a direct path.
+ * Facts for a record with only a caption. 6948fc4d saved the same runs, apart from those in
+ * `FRAME_OFFSETS`, which end on a direct path.
  */
 function findLaterFacts({ scenario, frame }: SavedRun['file']): object {
   const sameRun = readSavedRuns('6948fc4d').find(

@@ -1,4 +1,4 @@
-/** Assertions on what a page says that hold however it is worded. */
+/** Assertions that survive a rewording of the page. */
 import type { Locator } from '@playwright/test';
 import { loadConfig } from '#core/engine.ts';
 import { openLink } from '#core/link.ts';
