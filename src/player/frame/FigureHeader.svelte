@@ -157,7 +157,7 @@ strong {
 }
 @container (max-width: 599px) {
   .wraps {
-    padding-top: 8px;
+    padding-top: 4px;
   }
   .wraps .presets {
     --menu-width: 100%;
@@ -169,7 +169,7 @@ strong {
   .wraps .tools {
     flex: 1;
     justify-content: space-between;
-    margin-left: -8px;
+    margin: -4px 0 -8px -8px;
   }
   .tools :global(:is(button, a)) {
     padding: 0 6px;
