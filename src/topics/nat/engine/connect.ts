@@ -113,7 +113,7 @@ export function getOutcome(
 }
 
 const PATH_REASONS = {
-  birthday: 'a guessed port was one that the other side had opened',
-  direct: 'one side lets in whoever writes to it',
-  punched: 'each side had written to the other before the other’s packet came in',
+  birthday: 'a guessed port matched a mapping of the symmetric NAT',
+  direct: 'one peer accepts unsolicited inbound packets',
+  punched: 'hole punching: each NAT had an entry for the other peer when its packet arrived',
 } as const;

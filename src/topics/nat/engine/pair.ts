@@ -9,7 +9,10 @@ import type { Endpoint } from './net/address.ts';
 import { buildTopology, createLosslessLink, type Site } from './net/topology.ts';
 import type { DeviceBehavior, Host, PortForward, Protocol, Topology } from './net/types.ts';
 
-export type PeerId = 'a' | 'b';
+export const PEER_IDS = ['a', 'b'] as const;
+export type PeerId = (typeof PEER_IDS)[number];
+
+export const getOtherPeer = (side: PeerId): PeerId => (side === 'a' ? 'b' : 'a');
 
 /** Address family of both peers; with `nat64`, A has only IPv6 and a translator to IPv4. */
 export type AddressFamily = 'ipv4' | 'ipv6' | 'nat64';
@@ -79,6 +82,8 @@ export interface PairConfig {
   readonly keepalive: number | null;
   /** STUN server that a second host in A's network queries first, from the same local port as A. */
   readonly neighbour?: Endpoint | undefined;
+  /** Whether the peers stay idle until the reader makes them send. */
+  readonly manual?: boolean | undefined;
 }
 
 export const DEFAULT_PAIR: PairConfig = {
@@ -139,7 +144,7 @@ const SERVERS_6 = {
   other: { ip: '2001:db8::6', port: 3479 },
   relay: { ip: '2001:db8::9', port: 443 },
 } as const;
-const getServerEndpoints = ({ family }: PairConfig) =>
+export const getServerEndpoints = ({ family }: PairConfig) =>
   family === 'ipv6' ? SERVERS_6 : { stun: STUN, other: STUN_OTHER, relay: RELAY };
 const CARRIER_ADDRESSES = {
   router: '100.64.0.1',
@@ -157,18 +162,16 @@ const WAN = createLosslessLink(40);
 /** NAT-PMP and PCP listen here. RFC 6886 §3.1, RFC 6887 §19. */
 const PORT_CONTROL = 5351;
 
-const SIDES = ['a', 'b'] as const;
-
-const getLocalPort = ({ ports }: PairConfig, side: PeerId): number => ports?.[side] ?? PORTS[side];
+export const getLocalPort = ({ ports }: PairConfig, side: PeerId): number => ports?.[side] ?? PORTS[side];
 
 function createPuncherConfig(config: PairConfig, side: PeerId): HolePuncherConfig {
-  const other = side === 'a' ? 'b' : 'a';
   const requestsMapping = config.portMapping.includes(side);
   const { stun, other: second, relay } = getServerEndpoints(config);
   const router = config.family === 'ipv6' ? ADDRESSES_6[side].router : ADDRESSES[side].router;
   return {
     is: 'puncher',
-    peer: other,
+    peer: getOtherPeer(side),
+    isManual: config.manual ?? false,
     port: getLocalPort(config, side),
     protocol: config.protocol,
     stunServers: config.servers === 2 ? [stun, second] : [stun],
@@ -334,7 +337,7 @@ function buildPhoneSite(host: HostSpec, rules: DeviceBehavior, outside: string):
 
 /** Builds the topology of both peers, their devices, the STUN server and the relay. */
 export function buildPairTopology(config: PairConfig): Topology {
-  const sides = SIDES.map((side) =>
+  const sides = PEER_IDS.map((side) =>
     wrapInUpstreamDevice(config, side, toGroup(buildHome(config, side))),
   );
   const both = wrapInUpstreamDevice(config, 'shared', {

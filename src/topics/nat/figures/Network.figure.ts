@@ -3,7 +3,7 @@ import { traversalScenarios } from '../scenarios/traversal.ts';
 import NetworkStage from './NetworkStage.svelte';
 
 export default {
-  title: 'NAT traversal, packet by packet',
+  title: 'Hole punching through NATs',
   extraHeight: 160,
   stage: NetworkStage,
   scenarios: traversalScenarios,

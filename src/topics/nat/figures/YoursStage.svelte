@@ -19,7 +19,7 @@ import Bench from './custom-network/Bench.svelte';
 import Settings from './custom-network/Settings.svelte';
 import Tray from './custom-network/Tray.svelte';
 import NetworkStage from './NetworkStage.svelte';
-import type { Scene } from './network/scene.ts';
+import type { Layout } from './network/layout.ts';
 
 /** Network figure with an editor for the chain of devices. */
 const props: StageProps<typeof traversalEngine> = $props();
@@ -72,10 +72,10 @@ function drop(x: number, y: number) {
 
 <NetworkStage {...props} {selectedDevice} {editorOverlay} {editorPanel} />
 
-{#snippet editorOverlay(scene: Scene)}
+{#snippet editorOverlay(layout: Layout)}
   <div bind:this={line}>
     <Bench
-      {scene}
+      {layout}
       {selectedDevice}
       {insertionPoints}
       onselect={(slot) => (picked = slot)}

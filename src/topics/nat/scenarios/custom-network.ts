@@ -9,11 +9,11 @@ const withLocation = (place: string, side: PeerId, pair: PairConfig) =>
 export const customNetworkScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'home-and-phone',
-    title: 'At home, and on the phone',
-    summary: 'It works between two homes, and not from the phone.',
+    title: 'A home router and a mobile carrier',
+    summary: 'Hole punching works between two homes, but fails behind a mobile carrier’s symmetric NAT.',
     describeConfig: () => ({
-      title: 'Two machines, and what is between them',
-      summary: 'Whether they can connect, packet by packet.',
+      title: 'Two hosts and the NATs between them',
+      summary: 'A packet-by-packet simulation of whether the two hosts can connect.',
     }),
     pair: withLocation('mobile-hard', 'b', withLocation('home', 'a', TYPICAL_PAIR)),
     labels: {
@@ -22,10 +22,10 @@ export const customNetworkScenarios: readonly AnyScenario[] = [
     },
     opening: {
       from: 0,
-      prompt: 'A is at home, and B is on a phone. Between two homes it worked. Does it now?',
-      buttonLabel: 'Let them try',
+      prompt: 'A is behind a home router, and B behind a mobile carrier’s symmetric NAT. Can they connect directly?',
+      buttonLabel: 'Try to connect',
     },
     poster: 'end',
-    figures: ['Yours'],
+    figure: 'Yours',
   }),
 ];

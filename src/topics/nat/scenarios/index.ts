@@ -5,12 +5,14 @@ import { customNetworkScenarios } from './custom-network.ts';
 import { discoveryScenarios } from './discovery.ts';
 import { doorScenarios } from './door.ts';
 import { inspectorScenarios } from './inspector.ts';
+import { manualScenarios } from './manual.ts';
 import { matrixScenarios } from './matrix.ts';
 import { pathScenarios } from './path.ts';
 import { traversalScenarios } from './traversal.ts';
 
 /** Every named run of this topic, in the order of the article. */
 export const scenarios: readonly AnyScenario[] = [
+  ...manualScenarios,
   ...doorScenarios,
   ...traversalScenarios,
   ...inspectorScenarios,

@@ -1,14 +1,13 @@
 import { type AnyScenario, defineScenario, type Frame, type ScenarioOf } from '#core/engine.ts';
-import type { NetEvent } from '../engine/net/types.ts';
 import type { PairConfig } from '../engine/pair.ts';
 import { DEFAULT_PAIR } from '../engine/pair.ts';
 import { getEndReason } from '../engine/traversal/action-rules.ts';
 import { pairConfigSchema } from '../engine/traversal/config-schema.ts';
 import { type TraversalAction, traversalEngine } from '../engine/traversal/engine.ts';
 import { describeSettings, listAlternatives } from '../engine/traversal/settings.ts';
-import type { TraversalState } from '../engine/traversal/types.ts';
+import type { TraversalEvent, TraversalState } from '../engine/traversal/types.ts';
 
-export type TraversalFrame = Frame<TraversalState, TraversalAction, NetEvent>;
+export type TraversalFrame = Frame<TraversalState, TraversalAction, TraversalEvent>;
 type TraversalScenario = ScenarioOf<typeof traversalEngine>;
 type ScenarioOptions = Omit<
   TraversalScenario,
@@ -21,7 +20,8 @@ type ScenarioOptions = Omit<
   readonly labels?: TraversalScenario['labels'];
   /** Default labels that do not occur in this run. */
   readonly omittedLabels?: readonly string[];
-  readonly figures?: readonly string[];
+  /** Kind of figure of the scenario's embed page. */
+  readonly figure?: string;
   /** Scripted action and its condition, which the action must make false. */
   readonly intervention?: {
     readonly when: (state: TraversalState) => boolean;
@@ -38,12 +38,12 @@ export function createPeerScenario({
   labels,
   omittedLabels = [],
   seed = 7,
-  figures,
+  figure = 'Network',
   intervention,
   ...rest
 }: ScenarioOptions): AnyScenario {
   return defineScenario(traversalEngine, {
-    phases: { STUN: 'start', 'hole punching': 'a-sends' },
+    phases: { 'STUN, signalling': 'start', probes: 'a-sends' },
     ...rest,
     // Peers signal only their reflexive candidate, so that a round is one packet.
     config: { ...DEFAULT_PAIR, rules: {}, offersHost: false, ...pair, until },
@@ -62,7 +62,7 @@ export function createPeerScenario({
       ),
       ...labels,
     },
-    figures: figures ?? ['Network'],
+    figures: [figure, 'Simulator'],
   });
 }
 
@@ -72,7 +72,7 @@ type FramePredicate = (frame: TraversalFrame) => boolean;
  * Creates a predicate for frames with such an event on a sender's packet, optionally at one node.
  */
 export function matchPacketEvent(
-  kind: 'emit' | 'drop' | 'pass' | 'receive' | 'map',
+  kind: 'emit' | 'drop' | 'pass' | 'receive' | 'map' | 'rewrite',
   senderId: string,
   payloadKind: string,
   nodeId?: string,

@@ -10,11 +10,8 @@ const expires = ({ events }: TraversalFrame): boolean =>
 /** Returns the quiz choice that matches the fate of the frame's packet. */
 function describePacketFate({ events }: TraversalFrame): string {
   const dropped = events.find((event) => event.kind === 'drop');
-  if (dropped?.kind !== 'drop') return 'It goes on';
-  const { where, packet } = dropped;
-  return where === `nat-${packet.by}`
-    ? 'It dies at its own NAT'
-    : `It dies at ${where === 'nat-a' ? 'A' : 'B'}’s NAT`;
+  if (dropped?.kind !== 'drop') return 'It is delivered';
+  return `${dropped.where === 'nat-a' ? 'A' : 'B'}’s NAT drops it`;
 }
 
 const hasFilterRuleForA = ({ state }: TraversalFrame): boolean =>
@@ -27,7 +24,7 @@ const basicScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'two-cones',
     title: 'Two port-restricted cones',
-    summary: 'Both call out. The first packet dies at the other’s NAT, and opens its own.',
+    summary: 'Both hosts send a probe. The first is dropped, but creates the entry that accepts the second.',
     pair: {},
     labels: { dies, enters },
     poster: 'dies',
@@ -35,7 +32,7 @@ const basicScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'two-firewalls',
     title: 'Two firewalls, no NAT',
-    summary: 'Nothing is rewritten, and still nobody may call in who was not called first.',
+    summary: 'Firewalls rewrite no addresses, but drop unsolicited packets, so hole punching is still needed.',
     pair: { a: 'firewall', b: 'firewall' },
     labels: { dies, enters },
     poster: 'dies',
@@ -43,15 +40,15 @@ const basicScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'a-minute-late',
     title: 'Hole punching, a minute too late',
-    summary: 'A sends once, B a minute later: the hole has closed.',
+    summary: 'A sends one probe. B sends a minute later, when the entry in A’s NAT has expired.',
     pair: { waits: { a: 0, b: 60_000 }, rounds: 1 },
     labels: { closes: expires, 'too-late': matchPacketEvent('drop', 'b', 'probe') },
     questions: {
       late: {
-        text: 'A has sent one probe, and B sends its own a minute later. What becomes of B’s?',
+        text: 'A sends a single probe, and B sends its own probe a minute later. What happens to B’s probe?',
         at: 'a-sends',
         reveal: 'too-late',
-        choices: () => ['A hears it', 'It dies at A’s NAT', 'It dies at its own NAT'],
+        choices: () => ['It is delivered', 'A’s NAT drops it', 'B’s NAT drops it'],
         answer: describePacketFate,
       },
     },
@@ -59,8 +56,8 @@ const basicScenarios: readonly AnyScenario[] = [
   }),
   createPeerScenario({
     id: 'try-again',
-    title: 'Hole punching, late and trying again',
-    summary: 'The same minute, but A sends again every twenty seconds and keeps its own side open.',
+    title: 'Hole punching with retries',
+    summary: 'B starts a minute late, but A retries every 20 seconds, which keeps its entry from expiring.',
     isVariant: true,
     pair: { waits: { a: 0, b: 60_000 }, rounds: 6, interval: 20_000 },
     labels: { dies, enters },
@@ -72,8 +69,8 @@ const basicScenarios: readonly AnyScenario[] = [
 const natTypeScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'learned',
-    title: 'Restricted cone and symmetric NAT',
-    summary: 'STUN’s answer is of no use, and the probe itself tells where it came from.',
+    title: 'Symmetric NAT and restricted cone',
+    summary: 'B’s NAT ignores the source port, so B learns A’s new port from the probe itself.',
     pair: { a: 'symmetric', b: 'restricted-cone', rounds: 3 },
     labels: {
       enters: matchPacketEvent('pass', 'a', 'probe'),
@@ -83,15 +80,15 @@ const natTypeScenarios: readonly AnyScenario[] = [
   }),
   createPeerScenario({
     id: 'hard-and-easy',
-    title: 'Port-restricted cone and symmetric NAT',
-    summary: 'Each waits for a packet from an address that the other will not use.',
+    title: 'Symmetric NAT and port-restricted cone',
+    summary: 'A’s probes leave from a port that STUN did not report, so both NATs drop the other host’s probes.',
     pair: { a: 'symmetric', rounds: 2, relay: true },
     questions: {
       meets: {
-        text: 'Each writes to the address and port at which the server saw the other, and B’s NAT then lets in just that address and port. What becomes of A’s next probe?',
+        text: 'Both hosts send probes to the addresses that STUN reported. B’s NAT then accepts packets from exactly the address and port that B sent to. What happens to A’s next probe?',
         at: 'a-sends',
         reveal: 'wrong-port',
-        choices: () => ['B hears it', 'It dies at its own NAT', 'It dies at B’s NAT'],
+        choices: () => ['It is delivered', 'A’s NAT drops it', 'B’s NAT drops it'],
         answer: describePacketFate,
       },
     },
@@ -105,7 +102,7 @@ const natTypeScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'hard-and-hard',
     title: 'Two symmetric NATs',
-    summary: 'Neither is where it was seen. Only the relay is left.',
+    summary: 'Both STUN results are useless to the other host, so the data goes through a relay.',
     isVariant: true,
     pair: { a: 'symmetric', b: 'symmetric', rounds: 1, relay: true },
     labels: { dies },
@@ -113,8 +110,8 @@ const natTypeScenarios: readonly AnyScenario[] = [
   }),
   createPeerScenario({
     id: 'udp-blocked',
-    title: 'A café that lets no UDP out',
-    summary: 'Not even STUN gets an answer. A connection to the relay does.',
+    title: 'A network that blocks UDP',
+    summary: 'A’s network drops even the STUN request, but a TCP connection to the relay works.',
     pair: { a: 'udp-blocked', rounds: 1, relay: true },
     labels: { dies: matchPacketEvent('drop', 'a', 'stun-request') },
     omittedLabels: ['told-outside', 'b-sends'],
@@ -126,8 +123,8 @@ const natTypeScenarios: readonly AnyScenario[] = [
 const linuxInputScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'linux-first',
-    title: 'Linux with an open INPUT, first',
-    summary: 'A’s router accepts what comes to itself. A sends first, and all is well.',
+    title: 'Linux with an open INPUT: A sends first',
+    summary: 'A’s router accepts packets addressed to itself. A sends first, so it keeps its public port.',
     isVariant: true,
     pair: { a: 'linux-open', b: 'linux', waits: { a: 0, b: 100 } },
     labels: { enters },
@@ -135,8 +132,8 @@ const linuxInputScenarios: readonly AnyScenario[] = [
   }),
   createPeerScenario({
     id: 'linux-second',
-    title: 'Linux with an open INPUT, second',
-    summary: 'B’s packet comes first, the router takes it, and A’s own port is gone.',
+    title: 'Linux with an open INPUT: B sends first',
+    summary: 'B’s early probe creates a conntrack entry on A’s router, which forces A onto a different port.',
     pair: { a: 'linux-open', b: 'linux', waits: { a: 100, b: 0 }, rounds: 2, relay: true },
     labels: {
       taken: matchPacketEvent('drop', 'b', 'probe', 'nat-a'),
@@ -151,8 +148,8 @@ const linuxInputScenarios: readonly AnyScenario[] = [
 const sharedPortScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'shared-port',
-    title: 'Linux: two at home on one port',
-    summary: 'Linux shows both as one port, while they talk to different servers.',
+    title: 'Linux: two hosts share a public port',
+    summary: 'Linux maps two hosts to the same public port, as long as their destinations differ.',
     pair: { a: 'linux', b: 'linux', neighbour: STUN_OTHER, servers: 2, starts: { a: 90, b: 180 } },
     labels: {
       neighbour: matchPacketEvent('map', 'c', 'stun-request'),
@@ -167,17 +164,17 @@ const sharedPortScenarios: readonly AnyScenario[] = [
 const advancedScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'same-carrier',
-    title: 'Carrier NAT: two neighbours',
+    title: 'Two hosts behind one carrier-grade NAT',
     summary:
-      'One carrier’s NAT in front of both, and it does not turn packets round. Their own addresses are of two homes, and no use to the other.',
+      'Both hosts send to the carrier’s own public address, and its NAT does not support hairpinning.',
     pair: { carriers: { shared: CARRIER }, rounds: 2, relay: true },
     labels: { dies },
     poster: 'dies',
   }),
   createPeerScenario({
     id: 'same-carrier-hairpin',
-    title: 'Carrier NAT: two neighbours and a hairpin',
-    summary: 'The same carrier, but it sends back in what is meant for its own address.',
+    title: 'One carrier-grade NAT with hairpinning',
+    summary: 'The carrier’s NAT loops packets for its own public address back to its customers.',
     isVariant: true,
     pair: { carriers: { shared: CARRIER_HAIRPIN } },
     labels: { dies, enters },
@@ -185,9 +182,9 @@ const advancedScenarios: readonly AnyScenario[] = [
   }),
   createPeerScenario({
     id: 'same-carrier-mapped',
-    title: 'Carrier NAT: neighbours that offer 100.64',
+    title: 'One carrier-grade NAT and port mappings',
     summary:
-      'Each asks its own router for a port. The address is no use outside, and all between neighbours.',
+      'Both hosts request a port mapping. Their 100.64 addresses work inside the carrier’s network.',
     isVariant: true,
     pair: { carriers: { shared: CARRIER }, portMapping: ['a', 'b'] },
     labels: { granted: ({ events }) => events.some(({ kind }) => kind === 'grant') },
@@ -198,9 +195,9 @@ const advancedScenarios: readonly AnyScenario[] = [
   }),
   createPeerScenario({
     id: 'double-nat',
-    title: 'A NAT behind a carrier’s NAT',
+    title: 'Double NAT: a router and a carrier',
     summary:
-      'Two translations on the way out, two filters on the way in: the stricter of each is what counts.',
+      'Outbound packets are translated twice, and inbound packets have to pass both filters.',
     isVariant: true,
     pair: { carriers: { a: CARRIER }, relay: true },
     labels: { dies, enters },
@@ -208,8 +205,8 @@ const advancedScenarios: readonly AnyScenario[] = [
   }),
   createPeerScenario({
     id: 'asked-port',
-    title: 'Port mapping: a port that was asked for',
-    summary: 'Two symmetric NATs, one of which gives out a port when it is asked.',
+    title: 'Port mapping between symmetric NATs',
+    summary: 'A requests a port mapping from its router, so that even two symmetric NATs connect directly.',
     pair: { a: 'symmetric', b: 'symmetric', portMapping: ['a'] },
     labels: {
       granted: ({ events }) => events.some(({ kind }) => kind === 'grant'),
@@ -219,8 +216,8 @@ const advancedScenarios: readonly AnyScenario[] = [
   }),
   createPeerScenario({
     id: 'router-restarts',
-    title: 'Port mapping, and a router that restarts',
-    summary: 'It has forgotten the port, and says how long it has been up: A asks again.',
+    title: 'Port mapping and a router restart',
+    summary: 'The router loses the port mapping and announces its restart, so A requests the mapping again.',
     isVariant: true,
     pair: { a: 'symmetric', b: 'symmetric', portMapping: ['a'] },
     intervention: {
@@ -245,7 +242,7 @@ const advancedScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'asked-in-vain',
     title: 'Port mapping behind a carrier',
-    summary: 'The router gives out a port of an address that is not the internet’s.',
+    summary: 'A’s router grants a port mapping, but its address belongs to the carrier’s private network.',
     isVariant: true,
     pair: {
       a: 'symmetric',
@@ -265,8 +262,8 @@ const advancedScenarios: readonly AnyScenario[] = [
   }),
   createPeerScenario({
     id: 'ipv6',
-    title: 'IPv6, and a firewall each',
-    summary: 'Addresses enough for everybody, and the first packet dies all the same.',
+    title: 'IPv6 with two firewalls',
+    summary: 'IPv6 needs no translation, but the firewalls still drop the first probe.',
     pair: { family: 'ipv6', a: 'firewall', b: 'firewall' },
     labels: { dies, enters },
     poster: 'dies',
@@ -274,7 +271,7 @@ const advancedScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'nat64',
     title: 'A phone with IPv6 only',
-    summary: 'Two translators on the way out, and a hole all the same.',
+    summary: 'CLAT and NAT64 both translate the phone’s packets, and hole punching still works.',
     pair: { family: 'nat64' },
     labels: { dies, enters },
     poster: 'enters',
@@ -282,7 +279,7 @@ const advancedScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'tcp',
     title: 'Hole punching with TCP',
-    summary: 'Both call at once: a SYN for a hole, and a SYN through it.',
+    summary: 'Both hosts connect at once. The first SYN is dropped, but creates the entry that accepts the second.',
     isVariant: true,
     pair: { protocol: 'tcp' },
     labels: { dies, enters },

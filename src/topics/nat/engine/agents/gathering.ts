@@ -72,7 +72,7 @@ export function finishGathering(self: PeerContext, agent: HolePuncherState): Age
   return { agent: probing.agent, effects: [signalCandidates(self, agent), ...probing.effects] };
 }
 
-function signalCandidates(
+export function signalCandidates(
   { config, localEndpoint }: PeerContext,
   { candidates, mappingVaries }: HolePuncherState,
 ): AgentEffect {

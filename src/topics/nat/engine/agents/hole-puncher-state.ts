@@ -12,6 +12,8 @@ export interface HolePuncherConfig {
   readonly is: 'puncher';
   /** Host ID of the remote peer. */
   readonly peer: string;
+  /** Whether the peer has no timers, and sends only what the reader makes it send. */
+  readonly isManual: boolean;
   readonly port: number;
   readonly protocol: Protocol;
   /** Servers queried from one socket. Two reveal whether the mapping depends on the destination. */

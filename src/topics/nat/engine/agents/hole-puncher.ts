@@ -1,5 +1,5 @@
 import type { RandomState } from '#core/random.ts';
-import { formatEndpoint, isSameEndpoint } from '../net/address.ts';
+import { formatEndpoint } from '../net/address.ts';
 import type { Packet, Payload } from '../net/types.ts';
 import { openSockets, probeRandomPort } from './birthday-probing.ts';
 import {
@@ -22,6 +22,8 @@ import {
   sendToRelay,
 } from './hole-puncher-state.ts';
 import * as idling from './idling.ts';
+import { MANUAL_TRANSACTION, stepManualPeer, updateReflexiveCandidate } from './manual-peer.ts';
+import { isFromSignalledCandidate, respondToProbe } from './probes.ts';
 import type { AgentReaction } from './react.ts';
 import { registerAgent } from './registry.ts';
 import type { AgentEffect, AgentInput, Signal } from './types.ts';
@@ -38,6 +40,7 @@ export function stepHolePuncher(
   random: RandomState,
 ): AgentReaction<HolePuncherState> {
   const self: PeerContext = { config, localEndpoint: { ip, port: config.port } };
+  if (config.isManual) return { random, ...stepManualPeer(self, agent, input) };
   switch (input.kind) {
     case 'start':
       return {
@@ -139,11 +142,13 @@ function handlePacket(
     isFromPeer(payload) &&
     !isFromSignalledCandidate(agent, packet)
   ) {
-    const text = `nobody has told ${packet.to.ip} of ${formatEndpoint(packet.from)}: its program ignores it`;
+    const text = `the program at ${packet.to.ip} ignores ${formatEndpoint(packet.from)}, because that address was not signalled`;
     return { agent, effects: [{ kind: 'note', text }] };
   }
   switch (payload.is) {
     case 'stun-answer':
+      if (payload.transaction === MANUAL_TRANSACTION && agent.phase !== 'gathering')
+        return updateReflexiveCandidate(self, agent, payload.mapped);
       return handleBindingResponse(self, agent, { ...payload.mapped, kind: 'reflexive' });
     case 'port-answer':
       return handlePortMappingResponse(
@@ -166,24 +171,6 @@ function handlePacket(
 }
 
 const isFromPeer = ({ is }: Payload): boolean => ['probe', 'probe-answer', 'data'].includes(is);
-const isFromSignalledCandidate = (
-  { remoteDescription }: HolePuncherState,
-  { from }: Packet,
-): boolean => remoteDescription?.candidates.some((c) => isSameEndpoint(c, from)) ?? false;
-
-/** Responds to the probe's source, which need not be a signalled candidate. */
-function respondToProbe(agent: HolePuncherState, packet: Packet): AgentUpdate {
-  const payload = packet.payload as Extract<Payload, { is: 'probe' }>;
-  const reply: Payload = {
-    is: 'probe-answer',
-    transaction: payload.transaction,
-    mapped: packet.from,
-  };
-  return {
-    agent: { ...agent, firstProbeAdmissions: agent.firstProbeAdmissions ?? packet.entered },
-    effects: [createSendEffect(packet.to, packet.from, reply, packet.protocol)],
-  };
-}
 
 function handleProbeResponse(
   self: PeerContext,

@@ -6,34 +6,34 @@ const FILTER_NAMES: Readonly<Record<EndpointDependence, string>> = {
   'address-and-port-dependent': 'address-and-port-dependent filter',
 };
 
+/** Returns a clause that can follow “because”. */
 export function formatDropReason(reason: DropReason): string {
   switch (reason.code) {
     case 'no-route':
-      return `nobody has the address ${reason.ip} here`;
+      return `${reason.ip} is not a public address`;
     case 'lost':
-      return 'lost on the way';
-    case 'time-to-live':
-      return 'its time to live was over, as it was meant to be';
     case 'by-hand':
-      return 'dropped by hand';
+      return 'the packet was lost in transit';
+    case 'time-to-live':
+      return 'the packet’s low TTL expired, as intended';
     case 'udp-blocked':
-      return 'policy: no UDP';
+      return 'UDP is blocked';
     case 'no-mapping':
-      return `no mapping for ${reason.outside}`;
+      return `there is no mapping for ${reason.outside}`;
     case 'filtered':
-      return `${FILTER_NAMES[reason.filtering]}: no permission for ${reason.remote}`;
+      return `the ${FILTER_NAMES[reason.filtering]} has no entry for ${reason.remote}`;
     case 'to-the-device':
-      return `the device’s own input took it from ${reason.remote}, and nobody listens there`;
+      return 'the packet goes to the router’s own INPUT';
     case 'no-hairpin':
-      return 'no hairpin: it does not turn packets round';
+      return 'the NAT does not support hairpinning';
     case 'ports-exhausted':
-      return 'no outside port is left';
+      return 'no public port is free';
     case 'port-taken':
-      return `static port: a neighbour sends there from port ${reason.port} already`;
+      return `another host already uses static port ${reason.port}`;
     case 'no-translation':
-      return `${reason.ip} has no counterpart in the other family`;
+      return `${reason.ip} cannot be translated`;
     case 'no-socket':
-      return `nobody listens at port ${reason.port}`;
+      return `no program listens on port ${reason.port}`;
   }
 }
 
@@ -41,7 +41,7 @@ export function getNodeName({ devices, hosts }: Topology, where: string): string
   return devices[where]?.name ?? hosts[where]?.name ?? 'the internet';
 }
 
-/** Formats place and reason: “B’s NAT: address-and-port-dependent filter: no permission for …”. */
+/** Formats place and reason: “B’s NAT: there is no mapping for …”. */
 export function formatDrop(world: Topology, event: Extract<NetEvent, { kind: 'drop' }>): string {
   return `${getNodeName(world, event.where)}: ${formatDropReason(event.reason)}`;
 }

@@ -79,7 +79,8 @@ function drop(
   return { state, events: [{ kind: 'drop', where, packet, reason, local }] };
 }
 
-function emit(state: NetState, packet: Packet, host: string): NetStep {
+/** Sends a packet from a host. */
+export function emit(state: NetState, packet: Packet, host: string): NetStep {
   const { realm } = state.topology.hosts[host]!;
   const sent = routePacket(state, packet, realm);
   return {

@@ -1,13 +1,16 @@
 import type { PairConfig } from '../pair.ts';
+import { hasTraffic } from './manual.ts';
 import { listTableRows, type TableRow } from './rows.ts';
 import { areBothConnected } from './settled.ts';
 import type { TraversalState } from './types.ts';
 
 /** Returns why the run has ended; `null` while it can advance. */
-export function getEndReason({ net, config }: TraversalState): string | null {
-  if (net.queue.length === 0) return 'Nothing is under way any more.';
-  if (areBothConnected(net)) return 'Both are through.';
-  return net.queue[0]!.at > config.until ? 'This run ends here.' : null;
+export function getEndReason({ net, config, manualActionCount }: TraversalState): string | null {
+  if (net.queue.length === 0) return 'No packet is in flight.';
+  // The reader's packets are delivered even after the peers' own run has ended.
+  if (manualActionCount > 0 && hasTraffic(net)) return null;
+  if (areBothConnected(net)) return 'Both hosts are connected.';
+  return net.queue[0]!.at > config.until ? 'The run has reached its time limit.' : null;
 }
 
 /** The row of a device's table that a key names. */

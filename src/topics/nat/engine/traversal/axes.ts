@@ -6,27 +6,27 @@ import { getDeviceBehavior, type PairConfig, type PeerId, withBehavior } from '.
 export type BehaviorAxis = 'mapping' | 'filtering' | 'ports' | 'input';
 
 const DEPENDENCE_LABELS: Readonly<Record<EndpointDependence, string>> = {
-  'endpoint-independent': 'nothing',
-  'address-dependent': 'address',
-  'address-and-port-dependent': 'address and port',
+  'endpoint-independent': 'endpoint-independent',
+  'address-dependent': 'address-dependent',
+  'address-and-port-dependent': 'address-and-port-dependent',
 };
 const PORT_LABELS: Readonly<Record<PortAllocation, string>> = {
-  preserve: 'the one inside',
+  preserve: 'preserved',
   static: 'static, as in pf',
-  sequential: 'the next one',
-  random: 'a random one',
-  linux: 'as Linux does',
+  sequential: 'sequential',
+  random: 'random',
+  linux: 'as on Linux',
 };
 const INPUT_LABELS: Readonly<Record<DeviceBehavior['input'], string>> = {
-  drop: 'are dropped',
-  accept: 'are its own',
-  reject: 'are refused',
+  drop: 'dropped',
+  accept: 'accepted by the router',
+  reject: 'rejected',
 };
 
 const INPUT_DESCRIPTIONS: Readonly<Record<string, string>> = {
-  drop: 'drops packets for nobody',
-  accept: 'takes packets for nobody as its own',
-  reject: 'refuses packets for nobody, and says so',
+  drop: 'drops unsolicited packets',
+  accept: 'accepts unsolicited packets itself',
+  reject: 'rejects unsolicited packets',
 };
 
 /** Title and value labels of each axis. */
@@ -36,17 +36,10 @@ export const AXES: Readonly<
     { readonly title: string; readonly values: Readonly<Record<string, string>> }
   >
 > = {
-  mapping: { title: 'Port depends on', values: DEPENDENCE_LABELS },
-  filtering: {
-    title: 'Lets in',
-    values: {
-      'endpoint-independent': 'anybody',
-      'address-dependent': 'by address',
-      'address-and-port-dependent': 'by address and port',
-    },
-  },
-  ports: { title: 'Port is', values: PORT_LABELS },
-  input: { title: 'Packets for nobody', values: INPUT_LABELS },
+  mapping: { title: 'Mapping', values: DEPENDENCE_LABELS },
+  filtering: { title: 'Filtering', values: DEPENDENCE_LABELS },
+  ports: { title: 'Public port', values: PORT_LABELS },
+  input: { title: 'Unsolicited packets', values: INPUT_LABELS },
 };
 const AXIS_IDS = Object.keys(AXES) as readonly BehaviorAxis[];
 
@@ -67,7 +60,7 @@ export function listEditableAxes(config: PairConfig, side: PeerId): readonly Beh
 export const withAxis = <C extends PairConfig>(config: C, { side, axis, value }: AxisSetting): C =>
   withBehavior(config, side, { [axis]: value });
 
-/** Describes each difference between a side's device and its kind: “lets in by address”. */
+/** Describes each difference between a side's device and its kind: “has address-dependent filtering”. */
 export function describeOverrides(config: PairConfig, side: PeerId): readonly string[] {
   const [own, kind] = [getDeviceBehavior(config, side), getDeviceKind(config[side]).rules];
   if (!own || !kind) return [];
@@ -79,14 +72,10 @@ function describeAxisValue(axis: BehaviorAxis, value: string): string {
   const label = AXES[axis].values[value];
   switch (axis) {
     case 'mapping':
-      return value === 'endpoint-independent'
-        ? 'keeps a socket’s port, whoever it sends to'
-        : `gives a socket another port for each ${label}`;
     case 'filtering':
-      return `lets in ${label}`;
+      return `has ${label} ${axis}`;
     case 'ports':
-      if (value === 'static') return 'has a static port: the one inside or none';
-      return `takes ${value === 'linux' ? 'a port as Linux does' : `${label} as the port outside`}`;
+      return value === 'linux' ? 'assigns ports as Linux does' : `uses ${value === 'static' ? value : label} ports`;
     case 'input':
       return INPUT_DESCRIPTIONS[value]!;
   }

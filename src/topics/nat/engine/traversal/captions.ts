@@ -1,7 +1,7 @@
-import { capitalize } from '#core/format.ts';
+import { capitalize, formatCount, formatList } from '#core/format.ts';
 import { isSettled } from '../connect.ts';
-import { formatDeviceKind, getDeviceKind } from '../kinds.ts';
-import { formatEndpoint } from '../net/address.ts';
+import type { DeviceKindId } from '../kinds.ts';
+import { formatEndpoint, isSameEndpoint } from '../net/address.ts';
 import { getNodeName } from '../net/reasons.ts';
 import type { NetEvent, NetState, Packet } from '../net/types.ts';
 import type { PeerId } from '../pair.ts';
@@ -9,55 +9,59 @@ import { formatDuration } from './action-rules.ts';
 import { describeOverrides } from './axes.ts';
 import { explainDrop } from './packet-drops.ts';
 import { formatPacketName } from './packets.ts';
-import type { TraversalState } from './types.ts';
+import type { TraversalConfig, TraversalEvent, TraversalState } from './types.ts';
 import { describeOutcome } from './verdict.ts';
 
-const formatPort = ({ port: number }: { readonly port: number }): string => `:${number}`;
+type EventOf<Kind> = Extract<NetEvent, { kind: Kind }>;
 
-/** One or two plain sentences: what happened and why. */
-export function caption(state: TraversalState, events: readonly NetEvent[]): string {
-  if (isSettled(state.net)) return describeOutcome(state);
-  const sentences = events.flatMap((event) => describeEvent(state, event) ?? []);
-  return sentences.length > 0 ? sentences.join(' ') : describeInitialState(state);
+/** Describes the frame's decisive event: a drop, or else the last. */
+export function caption(state: TraversalState, events: readonly TraversalEvent[]): string {
+  const { net, config, manualActionCount } = state;
+  const event = events.find(({ kind }) => kind === 'wait' || kind === 'drop') ?? events.at(-1);
+  if (event?.kind === 'wait') return describeWait(net, event.ms, events);
+  if (!config.manual && manualActionCount === 0 && isSettled(net)) return describeOutcome(state);
+  return event ? describeEvent(net, event) : describeInitialState(state);
 }
 
 function describeInitialState({ config, net }: TraversalState): string {
-  const nothing = 'Nothing has been sent.';
-  const [a, b] = [describeDevices(config, 'a'), describeDevices(config, 'b')];
-  if (config.family === 'nat64') {
-    return `A is a phone that has only IPv6, behind its carrier’s NAT64; in front of B: ${b}. ${nothing}`;
-  }
-  const both = net.topology.devices.carrier?.name;
-  const hostName =
-    config.family === 'ipv6'
-      ? 'Two peers with IPv6 addresses of their own. '
-      : both
-        ? `Two peers behind one ${both}. `
-        : '';
-  return `${hostName}In front of A: ${a}; in front of B: ${b}. ${nothing}`;
+  if (config.manual)
+    return 'Both hosts are idle. A STUN request lets a host learn its public address; probes then test a direct path.';
+  const [a, b] = [describeLocation(config, 'a'), describeLocation(config, 'b')];
+  if (config.family === 'nat64') return `A has only IPv6, and reaches IPv4 through NAT64. B ${b}.`;
+  if (config.family === 'ipv6') return `Both hosts have public IPv6 addresses. A ${a}, and B ${b}.`;
+  const shared = net.topology.devices.carrier?.name;
+  if (shared) return `A and B are behind the same ${shared}, so they share one public address.`;
+  return `A ${a}. B ${b}.`;
 }
 
-/** Lists a side's devices from inside to outside, by name or else by kind. */
-function describeDevices(config: TraversalState['config'], side: PeerId): string {
-  const carrier = config.carriers[side];
-  const own =
-    config[side] === 'none' && carrier
-      ? []
-      : [config.names?.[side] ?? describeOwnDevice(config, side)];
-  return [...own, ...(carrier ? [carrier.name ?? 'carrier’s NAT'] : [])].join(', ');
-}
+const DEVICE_PHRASES: Readonly<Record<DeviceKindId, string | null>> = {
+  none: null,
+  firewall: 'a stateful firewall',
+  'full-cone': 'a full cone NAT',
+  'restricted-cone': 'a restricted cone NAT',
+  'port-restricted-cone': 'a port-restricted cone NAT',
+  symmetric: 'a symmetric NAT',
+  linux: 'a Linux NAT',
+  'linux-open': 'a Linux NAT with an open INPUT chain',
+  'linux-random': 'a Linux NAT with random ports',
+  'udp-blocked': 'a NAT that blocks UDP',
+};
 
-/** “port-restricted cone that lets in by address” */
-function describeOwnDevice(config: TraversalState['config'], side: PeerId): string {
+/** Completes “A …” with a side's devices from inside to outside, by name or else by kind. */
+function describeLocation(config: TraversalConfig, side: PeerId): string {
+  const [name, carrier] = [config.names?.[side], config.carriers[side]];
+  const kind = DEVICE_PHRASES[config[side]];
   const rules = describeOverrides(config, side).join(' and ');
-  return `${formatDeviceKind(getDeviceKind(config[side]))}${rules && ` that ${rules}`}`;
+  const own = kind && (name ? `its ${name}` : `${kind}${rules && ` that ${rules}`}`);
+  const devices = [own, carrier && `its ${carrier.name ?? 'carrier’s NAT'}`].filter(Boolean);
+  return devices.length > 0 ? `is behind ${devices.join(' and ')}` : 'has a public address';
 }
 
-function describeEvent(state: TraversalState, event: NetEvent): string | null {
-  const { net } = state;
+function describeEvent(net: NetState, event: NetEvent): string {
+  const getName = (id: string) => capitalize(getNodeName(net.topology, id));
   switch (event.kind) {
     case 'emit':
-      return `${capitalize(formatPacketName(net, event.packet))} leaves for ${formatEndpoint(event.packet.to)}.`;
+      return describeSend(net, event.packet);
     case 'map':
       return describeMapping(net, event);
     case 'rewrite':
@@ -67,102 +71,170 @@ function describeEvent(state: TraversalState, event: NetEvent): string | null {
     case 'drop':
       return explainDrop(net, event);
     case 'receive':
-      return describeReceipt(net, event.packet, event.host);
+      return describeReceipt(net, event);
     case 'signal':
       return describeSignal(net, event);
     case 'expire':
       return describeExpiry(net, event.rows);
     case 'delay':
-      return `${capitalize(formatPacketName(net, event.packet))} is held back for ${formatDuration(event.by)}.`;
+      return `The network delays ${formatPacketName(net, event.packet)} by ${formatDuration(event.by)}, so later packets can overtake it.`;
     case 'double':
-      return `${capitalize(formatPacketName(net, event.packet))} will arrive twice.`;
+      return `The network duplicates ${formatPacketName(net, event.packet)}, so it will arrive twice.`;
     case 'reboot':
-      return `${capitalize(getNodeName(net.topology, event.device))} has restarted: its table is empty.`;
+      return `${getName(event.device)} restarts and loses all entries of its table.`;
     case 'grant':
       return event.outside
-        ? `${capitalize(getNodeName(net.topology, event.device))} gives out ${formatEndpoint(event.outside)}, open to everybody.`
-        : `${capitalize(getNodeName(net.topology, event.device))} has no port to give.`;
+        ? `${getName(event.device)} creates a port mapping at ${formatEndpoint(event.outside)}, which accepts packets from any address.`
+        : `${getName(event.device)} rejects the port mapping request, because no port is free.`;
     case 'note':
-      return event.words;
+      return `${capitalize(event.words)}.`;
     case 'wake':
-      return describeTimer(net, event);
+      return describeTimer(getName(event.host), event.timer);
   }
 }
 
-function describeMapping(net: NetState, event: Extract<NetEvent, { kind: 'map' }>): string {
-  const device = getNodeName(net.topology, event.device);
+/** Returns a host's or a device's name for the start of a sentence. */
+function formatSubject({ topology }: NetState, id: string): string {
+  const name = getNodeName(topology, id);
+  return /^[A-C]($|’)/.test(name) ? name : `The ${name}`;
+}
+
+function describeSend(net: NetState, { by, to, payload, protocol }: Packet): string {
+  const [sender, target] = [formatSubject(net, by), formatEndpoint(to)];
+  const isTcp = protocol === 'tcp';
+  switch (payload.is) {
+    case 'stun-request':
+      return `${sender} sends a request to the STUN server at ${target}, to learn its own public address.`;
+    case 'stun-answer':
+      return `The STUN server copies the request’s source, ${target}, into its response.`;
+    case 'probe':
+      return `${sender} sends a ${isTcp ? 'SYN' : 'probe'} to ${by === 'a' ? 'B' : 'A'} at ${target}.`;
+    case 'probe-answer':
+      return `${sender} sends a ${isTcp ? 'SYN-ACK' : 'reply'} to the source of the ${isTcp ? 'SYN' : 'probe'}, ${target}.`;
+    case 'syn':
+      return `${sender} opens a connection to the relay, as a fallback.`;
+    case 'relayed':
+      return by === 'relay'
+        ? `The relay forwards the data to ${payload.peer.toUpperCase()} at ${target}.`
+        : `${sender} sends data for ${payload.peer.toUpperCase()} to the relay at ${target}.`;
+    case 'port-request':
+      return `${sender} requests a port mapping from its own router.`;
+    case 'port-announce':
+      return `${sender} announces its restart to the hosts of its private network.`;
+    case 'keepalive':
+      return `${sender} sends a keepalive to ${target}, so that its mapping does not expire.`;
+    default:
+      return `${sender} sends application data directly to ${target}.`;
+  }
+}
+
+const formatRemote = (remote: string): string => (remote === '*' ? 'any address' : remote);
+
+function describeMapping(net: NetState, event: EventOf<'map'>): string {
+  const device = formatSubject(net, event.device);
   const mapping = net.tables[event.device]!.mappings.find(({ id }) => id === event.mapping)!;
-  const permission = mapping.filterRules.find(({ id }) => id === event.permission)!;
-  const firewall = net.topology.devices[event.device]!.rules.translation === 'firewall';
-  const lets = permission.remote === '*' ? 'anybody' : permission.remote;
-  const filter = event.opened ? `lets in ${lets} from now on` : `goes on letting in ${lets}`;
-  if (firewall || !event.made) return `${capitalize(device)} ${filter}.`;
-  const taken = event.taken === null ? '' : ` Port ${event.taken} is taken.`;
-  return `${capitalize(device)} shows ${formatEndpoint(mapping.inside)} as ${formatEndpoint(mapping.outside)} outside, and ${filter}.${taken}`;
+  const rule = mapping.filterRules.find(({ id }) => id === event.permission)!;
+  const { port } = mapping.outside;
+  if (!event.opened)
+    return `${device} already has an entry for ${formatPacketName(net, event.packet)}, and restarts that entry’s timer.`;
+  if (net.topology.devices[event.device]!.rules.translation === 'firewall')
+    return `${device} adds a state entry, which accepts inbound packets from ${formatRemote(rule.remote)}.`;
+  if (event.taken !== null)
+    return `${device} cannot use public port ${event.taken}, which is taken, and creates a mapping to port ${port}.`;
+  const otherPorts = net.tables[event.device]!.mappings.filter(
+    ({ inside, protocol }) =>
+      protocol === mapping.protocol && isSameEndpoint(inside, mapping.inside),
+  ).flatMap(({ id, outside }) => (id === mapping.id ? [] : [outside.port]));
+  if (!event.made || otherPorts.includes(port))
+    return `${device} reuses public port ${port}, and adds an entry that accepts packets from ${formatRemote(rule.remote)}.`;
+  return otherPorts.length > 0
+    ? `${device} creates a separate mapping for this destination, with public port ${port} instead of ${otherPorts[0]}.`
+    : `${device} creates a mapping from ${formatEndpoint(mapping.inside)} to public port ${port}.`;
 }
 
-function describeRewrite(net: NetState, event: Extract<NetEvent, { kind: 'rewrite' }>): string {
-  const { packet, was, way: direction } = event;
-  const name = formatPacketName(net, packet);
+function describeRewrite(net: NetState, event: EventOf<'rewrite'>): string {
+  const { packet, way: direction } = event;
+  const [device, name] = [formatSubject(net, event.device), formatPacketName(net, packet)];
   return direction === 'out'
-    ? `${capitalize(name)} leaves as ${formatEndpoint(packet.from)}, no longer ${formatEndpoint(was.from)}.`
-    : `${capitalize(name)} goes on to ${formatEndpoint(packet.to)}, no longer ${formatEndpoint(was.to)}.`;
+    ? `${device} rewrites the source of ${name} to ${formatEndpoint(packet.from)}, and forwards the packet.`
+    : `${device} rewrites the destination of ${name} to ${formatEndpoint(packet.to)}, and forwards the packet.`;
 }
 
-function describePass(net: NetState, event: Extract<NetEvent, { kind: 'pass' }>): string {
-  const device = getNodeName(net.topology, event.device);
-  const name = formatPacketName(net, event.packet);
+function describePass(net: NetState, event: EventOf<'pass'>): string {
+  const start = `${formatSubject(net, event.device)} accepts ${formatPacketName(net, event.packet)}, because`;
   const mapping = net.tables[event.device]!.mappings.find(({ id }) => id === event.mapping);
-  const permission = mapping?.filterRules.find(({ id }) => id === event.permission);
-  if (!permission) return `${capitalize(device)} lets ${name} in: the port was asked for.`;
-  if (permission.remote === '*')
-    return `${capitalize(device)} lets ${name} in: it lets anybody in at ${formatPort(event.packet.to)}.`;
-  return `${capitalize(device)} lets ${name} in: its own side has written to ${permission.remote}.`;
+  const rule = mapping?.filterRules.find(({ id }) => id === event.permission);
+  const { port } = event.packet.to;
+  if (!rule) return `${start} port ${port} has a port mapping.`;
+  if (rule.remote === '*') return `${start} port ${port} accepts packets from any address.`;
+  return mapping!.forwarded
+    ? `${start} port ${port} is forwarded.`
+    : `${start} its table has an entry for ${rule.remote}.`;
 }
 
-function describeReceipt(net: NetState, packet: Packet, host: string): string {
-  const name = capitalize(formatPacketName(net, packet));
+function describeReceipt(net: NetState, { packet, host }: EventOf<'receive'>): string {
   const { payload } = packet;
-  const hostName = getNodeName(net.topology, host);
-  if (payload.is === 'stun-answer')
-    return `${name} tells ${hostName} how it looks from outside: ${formatEndpoint(payload.mapped)}.`;
-  if (payload.is === 'stun-request')
-    return `The server sees ${formatEndpoint(packet.from)}, and answers there.`;
-  if (payload.is === 'port-announce')
-    return `It has restarted, says ${getNodeName(net.topology, packet.by)} to ${hostName}: it has been up for ${payload.epoch} s.`;
-  if (payload.is === 'probe')
-    return `${name} reaches ${hostName}, which answers to ${formatEndpoint(packet.from)}.`;
-  if (payload.is === 'probe-answer')
-    return `${name} reaches ${hostName}: this way works, in both directions.`;
-  return `${name} reaches ${host === 'relay' ? 'the relay' : hostName}.`;
+  const receiver = formatSubject(net, host);
+  const start = `${receiver} receives ${formatPacketName(net, packet)}`;
+  switch (payload.is) {
+    case 'stun-answer':
+      return `${start} and learns its own public address, ${formatEndpoint(payload.mapped)}.`;
+    case 'stun-request':
+    case 'probe':
+      return `${start} from ${formatEndpoint(packet.from)}.`;
+    case 'probe-answer':
+      return `${start}, which proves that the direct path works in both directions.`;
+    case 'port-announce':
+      return `${start}, which reports an uptime of ${payload.epoch} s.`;
+    case 'syn':
+      return `The relay records that ${packet.by.toUpperCase()} can be reached at ${formatEndpoint(packet.from)}.`;
+    case 'relayed': {
+      const relay = net.agents.relay;
+      const peer = payload.peer.toUpperCase();
+      if (host !== 'relay') return `${receiver} receives the other host’s data through the relay.`;
+      return relay?.is === 'server' && relay.clients[payload.peer]
+        ? `${start}, and looks up the address of ${peer}.`
+        : `The relay records ${packet.by.toUpperCase()}’s address, but cannot forward the data until ${peer} has sent to the relay too.`;
+    }
+    default:
+      return `${start}.`;
+  }
 }
 
-function describeSignal(net: NetState, event: Extract<NetEvent, { kind: 'signal' }>): string {
+function describeSignal(net: NetState, event: EventOf<'signal'>): string {
   const [from, to] = [getNodeName(net.topology, event.from), getNodeName(net.topology, event.to)];
-  const { candidates } = event.signal;
-  if (candidates.length === 0) return `${from} has no address to offer ${to}.`;
-  return `${to} hears where ${from} can be tried: ${candidates.map((c) => formatEndpoint(c)).join(', ')}.`;
+  const addresses = event.signal.candidates.map((candidate) => formatEndpoint(candidate));
+  if (addresses.length === 0) return `${from} has no STUN result, so it signals no address to ${to}.`;
+  return `${to} receives ${from}’s ${addresses.length > 1 ? 'addresses' : 'address'}, ${formatList(addresses)}, over the signalling channel.`;
 }
 
-function describeExpiry(
-  net: NetState,
-  rows: Extract<NetEvent, { kind: 'expire' }>['rows'],
-): string {
+function describeExpiry(net: NetState, rows: EventOf<'expire'>['rows']): string {
   const [first] = rows;
-  if (!first) return '';
-  const device = capitalize(getNodeName(net.topology, first.device));
+  if (!first) return 'A mapping without entries expires.';
   if (rows.length > 1)
-    return `${rows.length} rows are over; ${device} no longer lets in ${first.remote}, among others.`;
-  return `${device} no longer lets in ${first.remote === '*' ? 'anybody' : first.remote}: the row is over.`;
+    return `${formatCount(rows.length, 'idle entry', 'idle entries')} expire, so packets that they accepted are now dropped.`;
+  return `${formatSubject(net, first.device)} removes its entry for ${formatRemote(first.remote)}, which has expired.`;
 }
 
-function describeTimer(
-  { topology }: NetState,
-  { host, timer }: Extract<NetEvent, { kind: 'wake' }>,
-): string {
-  const hostName = getNodeName(topology, host);
-  if (timer === 'start') return `${hostName} begins.`;
-  return timer === 'give-up'
-    ? `${hostName} has heard nothing, and gives up.`
-    : `${hostName} goes on listening.`;
+function describeWait(net: NetState, ms: number, events: readonly TraversalEvent[]): string {
+  const start = `The clock advances by ${formatDuration(ms)}.`;
+  const expired = events.flatMap((event) => (event.kind === 'expire' ? event.rows : []));
+  if (expired.length > 0) {
+    const devices = new Set(expired.map(({ device }) => getNodeName(net.topology, device)));
+    const place = devices.size > 2 ? `${devices.size} devices` : formatList([...devices].sort());
+    return `${start} ${formatCount(expired.length, 'idle entry expires', 'idle entries expire')} in ${place}.`;
+  }
+  const expiries = Object.values(net.tables).flatMap(({ mappings }) =>
+    mappings.flatMap((mapping) => [mapping, ...mapping.filterRules].map(({ expires }) => expires)),
+  );
+  if (expiries.length === 0) return `${start} The tables are empty, so nothing expires.`;
+  return `${start} The next entry expires in ${Math.round((Math.min(...expiries) - net.now) / 1000)} s, unless an outbound packet refreshes it.`;
+}
+
+function describeTimer(host: string, timer: string): string {
+  if (timer === 'start') return `${host} starts to gather its addresses.`;
+  if (timer === 'give-up') return `${host} has received no reply to its probes, and times out.`;
+  return timer === 'gathered'
+    ? `${host} has received no STUN response, and times out.`
+    : `${host} waits for a packet from the other host.`;
 }

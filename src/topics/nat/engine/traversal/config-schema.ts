@@ -67,5 +67,6 @@ export const pairConfigSchema: v.GenericSchema<unknown, TraversalConfig> = v.str
   pause: wait,
   keepalive: v.nullable(integerBetween(1000, 600_000)),
   neighbour: v.optional(v.strictObject({ ip: v.pipe(v.string(), v.maxLength(40)), port })),
+  manual: v.optional(v.boolean()),
   until: wait,
 });

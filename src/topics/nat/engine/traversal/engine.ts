@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type ActionOf, nonNegativeInteger } from '#core/action.ts';
+import { type ActionOf, integerBetween, nonNegativeInteger } from '#core/action.ts';
 import type { Step } from '#core/engine.ts';
 import { createEngineTables } from '#core/engine-tables.ts';
 import { formatEndpoint } from '../net/address.ts';
@@ -7,10 +7,12 @@ import { explainsFailure, getNodeName } from '../net/reasons.ts';
 import { createNatTable, createNetState } from '../net/start.ts';
 import { advance, schedule } from '../net/step.ts';
 import type { NatTable, NetEvent, NetState, Packet } from '../net/types.ts';
-import { buildPairTopology } from '../pair.ts';
+import { buildPairTopology, getOtherPeer, PEER_IDS } from '../pair.ts';
 import { findTableRow, formatDuration, getEndReason } from './action-rules.ts';
 import { caption } from './captions.ts';
+import { addUsedPaths } from './connection.ts';
 import { invariants } from './invariants.ts';
+import { getProbeTarget, isManualPacket, MESSAGE_KINDS, passTime, sendMessage } from './manual.ts';
 import { migrate } from './migrate.ts';
 import {
   dropPacket,
@@ -23,9 +25,9 @@ import {
 } from './packets.ts';
 import { rowKeySchema } from './rows.ts';
 import { CONFIG_CHANGES } from './settings.ts';
-import type { TraversalConfig, TraversalState } from './types.ts';
+import type { TraversalConfig, TraversalEvent, TraversalState } from './types.ts';
 
-const { row, engine } = createEngineTables<TraversalConfig, TraversalState, NetEvent>();
+const { row, engine } = createEngineTables<TraversalConfig, TraversalState, TraversalEvent>();
 
 const device = v.pipe(v.string(), v.maxLength(40));
 
@@ -35,19 +37,44 @@ const DEFAULT_DELAY_MS = 100;
 /** Delay from a restart to its announcement; real devices take a minute. */
 const REBOOT_MS = 100;
 
-const NOT_IN_FLIGHT = 'That packet is not under way.';
+/** The wait in the what-if menu, in milliseconds. */
+const DEFAULT_WAIT_MS = 30_000;
+
+const NOT_IN_FLIGHT = 'That packet is not in flight.';
+const MESSAGE_LABELS = {
+  stun: 'sends a STUN request',
+  probe: 'sends a probe',
+  relay: 'sends data via the relay',
+} as const;
 
 export function createInitialState(config: TraversalConfig, seed: number): TraversalState {
-  return { config, seed, net: createNetState(buildPairTopology(config), seed), lastDrop: null };
+  return {
+    config,
+    seed,
+    net: createNetState(buildPairTopology(config), seed),
+    lastDrop: null,
+    usedPaths: { direct: false, relayed: false },
+    manualActionCount: 0,
+  };
 }
 
 const createStep = (
   state: TraversalState,
   net: NetState,
   events: readonly NetEvent[],
-): Step<TraversalState, NetEvent> => ({
-  state: { ...state, net, lastDrop: events.findLast(explainsFailure) ?? state.lastDrop },
+): Step<TraversalState, TraversalEvent> => ({
+  state: {
+    ...state,
+    net,
+    lastDrop: events.findLast(explainsFailure) ?? state.lastDrop,
+    usedPaths: addUsedPaths(state.usedPaths, events),
+  },
   events,
+});
+
+const countManualAction = (state: TraversalState): TraversalState => ({
+  ...state,
+  manualActionCount: state.manualActionCount + 1,
 });
 
 const listPacketsOnLinks = ({ net }: TraversalState): readonly { readonly packet: string }[] =>
@@ -77,19 +104,52 @@ export const traversalEngine = engine({
   actions: {
     next: {
       refusal: getEndReason,
-      label: () => 'Let it go on',
+      label: () => 'Continue',
       apply(state) {
         const { state: net, events } = advance(state.net);
         return createStep(state, net, events);
       },
     },
+    /** Sends a packet from a host now, in addition to those that its timers send. */
+    send: row(
+      { host: v.picklist(PEER_IDS), message: v.picklist(MESSAGE_KINDS) },
+      {
+        candidates: ({ config }) =>
+          config.manual
+            ? PEER_IDS.flatMap((host) => MESSAGE_KINDS.map((message) => ({ host, message })))
+            : [],
+        refusal({ net }, { host, message }) {
+          if (message !== 'probe' || getProbeTarget(net, host)) return null;
+          const peer = getOtherPeer(host).toUpperCase();
+          return `${host.toUpperCase()} does not know ${peer}’s public address yet. ${peer} has to learn it from the STUN server first.`;
+        },
+        label: (_, { host, message }) => `${host.toUpperCase()} ${MESSAGE_LABELS[message]}`,
+        apply(state, message) {
+          const { state: net, events } = sendMessage(state, message);
+          return createStep(countManualAction(state), net, events);
+        },
+      },
+    ),
+    /** Advances the clock by so many milliseconds, in one frame. */
+    wait: row(
+      { ms: integerBetween(1, MAX_DELAY_MS) },
+      {
+        candidates: ({ config }) => (config.manual ? [{ ms: DEFAULT_WAIT_MS }] : []),
+        label: (_, { ms }) => `Wait ${formatDuration(ms)}`,
+        apply(state, { ms }) {
+          const { state: net, events } = passTime(state.net, ms);
+          const step = createStep(countManualAction(state), net, events);
+          return { ...step, events: [{ kind: 'wait', ms }, ...events] };
+        },
+      },
+    ),
     /** Drops the in-flight packet with this key. */
     drop: row(
       { packet: packetKeySchema },
       {
         candidates: listPacketsOnLinks,
         refusal: ({ net }, { packet }) => (findInFlight(net, packet) ? null : NOT_IN_FLIGHT),
-        label: (state, { packet }) => `Lose ${formatPacketByKey(state, packet)}`,
+        label: (state, { packet }) => `Drop ${formatPacketByKey(state, packet)}`,
         apply(state, { packet }) {
           const { net, event } = dropPacket(state.net, packet);
           return createStep(state, net, [event]);
@@ -108,7 +168,7 @@ export const traversalEngine = engine({
             : `A delay is 1 to ${MAX_DELAY_MS} milliseconds.`;
         },
         label: (state, { packet, by }) =>
-          `Hold ${formatPacketByKey(state, packet)} back for ${formatDuration(by)}`,
+          `Delay ${formatPacketByKey(state, packet)} by ${formatDuration(by)}`,
         apply(state, { packet, by }) {
           const flight = findInFlight(state.net, packet)!;
           const net = rescheduleArrival(dropPacket(state.net, packet).net, flight, by);
@@ -121,7 +181,7 @@ export const traversalEngine = engine({
       {
         candidates: listPacketsOnLinks,
         refusal: ({ net }, { packet }) => (findInFlight(net, packet) ? null : NOT_IN_FLIGHT),
-        label: (state, { packet }) => `Let ${formatPacketByKey(state, packet)} arrive twice`,
+        label: (state, { packet }) => `Duplicate ${formatPacketByKey(state, packet)}`,
         apply(state, { packet }) {
           const flight = findInFlight(state.net, packet)!;
           const net = rescheduleArrival(state.net, flight, 0);
@@ -135,12 +195,12 @@ export const traversalEngine = engine({
       {
         candidates: () => [],
         refusal: (state, key) =>
-          findTableRow(state, key) ? null : 'There is no such row in that table.',
+          findTableRow(state, key) ? null : 'That table has no such entry.',
         label(state, key) {
           const { mapping, filterRule } = findTableRow(state, key) ?? {};
           const at = getNodeName(state.net.topology, key.device);
-          if (filterRule) return `Expire ${at}’s permission for ${filterRule.remote}`;
-          return `Expire ${mapping ? `${at}’s mapping to port ${mapping.outside.port}` : `a row of ${at}`}`;
+          if (filterRule) return `Expire the entry for ${filterRule.remote} in ${at}`;
+          return `Expire ${mapping ? `the mapping of port ${mapping.outside.port}` : 'an entry'} in ${at}`;
         },
         apply: expireRow,
       },
@@ -177,15 +237,16 @@ export const traversalEngine = engine({
       { stepSize: 'packet' },
       {
         when: ({ packet }) => packet.payload.is === 'probe-answer',
-        mark: ['a way is found', 'fresh'],
+        mark: ['a direct path works', 'fresh'],
       },
     ],
-    map: { when: ({ opened }) => opened, mark: ['a row is added', 'accent'] },
-    pass: { mark: ['a filter lets a packet in', 'fresh'] },
-    reboot: { mark: ['a row expires', 'soft'] },
-    expire: { mark: ['a row expires', 'soft'], stepSize: 'packet' },
+    map: { when: ({ opened }) => opened, mark: ['an entry is added', 'accent'] },
+    pass: { mark: ['an inbound packet is accepted', 'fresh'] },
+    reboot: { mark: ['a NAT restarts', 'soft'] },
+    expire: { mark: ['an entry expires', 'soft'], stepSize: 'packet' },
     drop: { mark: ['a packet is dropped', 'danger'], stepSize: 'packet' },
     signal: { stepSize: 'packet' },
+    wait: { stepSize: 'packet' },
   },
   stepSizes: { hop: 'Hop', packet: 'Packet' },
   frameGroup: getFrameGroup,
@@ -199,7 +260,7 @@ export type TraversalAction = ActionOf<typeof traversalEngine.actions>;
 function expireRow(
   state: TraversalState,
   key: { readonly device: string; readonly row: string },
-): Step<TraversalState, NetEvent> {
+): Step<TraversalState, TraversalEvent> {
   const { net } = state;
   const { device } = key;
   const { mapping, filterRule, localFlow } = findTableRow(state, key)!;
@@ -236,7 +297,8 @@ const FRAME_GROUPS: Partial<Record<Packet['payload']['is'], string>> = {
   relayed: 'relaying',
 };
 
-function getFrameGroup([event]: readonly NetEvent[]): string | null {
+function getFrameGroup([event]: readonly TraversalEvent[]): string | null {
   if (event?.kind === 'signal') return 'asking';
-  return event && 'packet' in event ? (FRAME_GROUPS[event.packet.payload.is] ?? null) : null;
+  if (!event || !('packet' in event) || isManualPacket(event.packet)) return null;
+  return FRAME_GROUPS[event.packet.payload.is] ?? null;
 }

@@ -18,7 +18,7 @@ function checkUniqueTuples({ topology, tables }: NetState): string | null {
       const key = `${mapping.protocol} ${formatEndpoint(mapping.outside)}${toward}`;
       const other = held.get(key);
       if (other && !isSameEndpoint(other.inside, mapping.inside)) {
-        return `${formatEndpoint(other.inside)} and ${formatEndpoint(mapping.inside)} are both ${formatEndpoint(mapping.outside)} outside.`;
+        return `${formatEndpoint(other.inside)} and ${formatEndpoint(mapping.inside)} are both mapped to ${formatEndpoint(mapping.outside)}.`;
       }
       held.set(key, mapping);
     }
@@ -35,7 +35,7 @@ function checkExpiry({ now, tables, topology }: NetState): string | null {
       ...localFlows,
     ];
     const late = rows.find(({ expires }) => expires < now);
-    if (late) return `A row of ${topology.devices[device]!.name} lives past its time.`;
+    if (late) return `An entry of ${topology.devices[device]!.name} has outlived its timeout.`;
   }
   return null;
 }

@@ -20,14 +20,14 @@ export function migrate(action: unknown, frames: readonly NetFrame[], release: R
     const flight = listInFlight(net).find(
       (task) => toLegacyId(task.packet.id) === packet.output.packet,
     );
-    if (!flight) throw new IllegalAction('That packet is not under way.');
+    if (!flight) throw new IllegalAction('That packet is not in flight.');
     return { ...packet.output, packet: getPacketKey(net, flight.packet.id) };
   }
   const row = v.safeParse(numberedRow, action);
   if (!row.success) return action;
   const table = net.tables[row.output.device];
   const found = table && listTableRows(table).find(({ id }) => toLegacyId(id) === row.output.row);
-  if (!found) throw new IllegalAction('There is no such row in that table.');
+  if (!found) throw new IllegalAction('That table has no such entry.');
   return { ...row.output, row: found.key };
 }
 

@@ -1,48 +1,53 @@
 import { capitalize } from '#core/format.ts';
-import { type Endpoint, formatEndpoint, isSameEndpoint } from '../net/address.ts';
+import { formatEndpoint, isSameEndpoint } from '../net/address.ts';
 import { formatDropReason, getNodeName } from '../net/reasons.ts';
-import type { NetEvent, NetState } from '../net/types.ts';
+import type { FilterRule, NetState, Packet } from '../net/types.ts';
 import { formatPacketName } from './packets.ts';
+import type { DropEvent } from './types.ts';
 
-type Drop = Extract<NetEvent, { kind: 'drop' }>;
-
-/** Prefix of the addresses that the simulated carriers give to their customers (RFC 6598). */
-const CARRIER_PREFIX = '100.64.';
-
-const getPortSuffix = (address: string): string => address.slice(address.lastIndexOf(':'));
-const admits = (remote: string, { ip, port }: Endpoint): boolean =>
-  remote === '*' || remote === ip || remote === formatEndpoint({ ip, port });
-
-/** Returns the caption of a drop, with the NAT table entry that explains it. */
-export function explainDrop(net: NetState, event: Drop): string {
-  const { packet, where, reason } = event;
-  const name = formatPacketName(net, packet);
-  const at =
-    net.topology.devices[where] || net.topology.hosts[where]
-      ? getNodeName(net.topology, where)
-      : '';
-  const plain = `${capitalize(name)} dies at ${at || 'the network'}: ${formatDropReason(reason)}.`;
-  if (reason.code === 'no-route' && reason.ip.startsWith(CARRIER_PREFIX))
-    return `${capitalize(name)} dies: the internet knows no way to ${reason.ip}.`;
-  if (reason.code !== 'filtered' && reason.code !== 'no-mapping') return plain;
-  const sender = getNodeName(net.topology, packet.by);
-  const rules = net.tables[where]!.mappings.flatMap(({ protocol, outside, filterRules }) =>
-    protocol === packet.protocol ? filterRules.map(({ remote }) => ({ outside, remote })) : [],
+/** Lists the filter rules of the public port to which an inbound packet is addressed. */
+const listPortRules = ({ tables }: NetState, device: string, packet: Packet) =>
+  tables[device]!.mappings.flatMap(({ protocol, outside, filterRules }) =>
+    protocol === packet.protocol && isSameEndpoint(outside, packet.to) ? filterRules : [],
   );
-  const elsewhere = rules.find(
-    ({ outside, remote }) => !isSameEndpoint(outside, packet.to) && admits(remote, packet.from),
+
+/** Finds a rule that has the address of an inbound packet's source, but a different port. */
+export function findPortMismatch(
+  net: NetState,
+  device: string,
+  packet: Packet,
+): FilterRule | undefined {
+  const source = formatEndpoint(packet.from);
+  const prefix = source.slice(0, source.lastIndexOf(':') + 1);
+  return listPortRules(net, device, packet).findLast(
+    ({ remote }) => remote !== source && remote.startsWith(prefix),
   );
-  if (elsewhere) {
-    const other = net.topology.hosts[packet.by === 'a' ? 'b' : 'a'];
-    return `${sender} knocks at :${packet.to.port}, where the server saw ${other!.name}. But for ${sender}, ${at} has opened another port, :${elsewhere.outside.port}, and nobody has told ${sender}.`;
+}
+
+/** Returns the cause of a drop as a short clause, in terms of the table of the device. */
+export function describeDropCause(net: NetState, { packet, where, reason }: DropEvent): string {
+  const { port } = packet.to;
+  if (reason.code === 'no-mapping') {
+    const isFirewall = net.topology.devices[where]!.rules.translation === 'firewall';
+    return `port ${port} has no ${isFirewall ? 'state entry' : 'mapping'}`;
   }
-  const near = rules.find(
-    ({ outside, remote }) =>
-      isSameEndpoint(outside, packet.to) &&
-      remote.startsWith(packet.from.ip) &&
-      remote.includes(':'),
-  );
-  if (near)
-    return `${capitalize(name)} comes from :${packet.from.port}. But ${at} lets ${sender} in only from ${getPortSuffix(near.remote)}, where the server saw it.`;
-  return `${capitalize(at)} has no row for ${sender}, so ${name} dies there.`;
+  if (reason.code !== 'filtered') return formatDropReason(reason);
+  const expected = findPortMismatch(net, where, packet)?.remote.split(':').at(-1);
+  if (expected) return `the source port is ${packet.from.port} instead of ${expected}`;
+  const { ip, additionalIps = [] } = net.topology.hosts.stun!;
+  const isStunServer = ({ remote }: FilterRule) =>
+    [ip, ...additionalIps].includes(remote.replace(/^\[|\]?:\d+$/g, '')) || remote === ip;
+  const rules = listPortRules(net, where, packet);
+  return rules.length > 0 && rules.every(isStunServer)
+    ? `port ${port} accepts only the STUN server`
+    : `no entry accepts ${formatEndpoint(packet.from)}`;
+}
+
+/** Returns the caption of a drop. */
+export function explainDrop(net: NetState, event: DropEvent): string {
+  const name = formatPacketName(net, event.packet);
+  if (event.reason.code === 'by-hand' || event.reason.code === 'lost')
+    return `The network drops ${name} in transit.`;
+  const place = capitalize(getNodeName(net.topology, event.where));
+  return `${place} drops ${name}, because ${describeDropCause(net, event)}.`;
 }

@@ -14,7 +14,7 @@ export const listInFlight = ({ queue }: NetState): readonly InFlightTask[] =>
  * Indexes in-flight packets by sender and payload: “a probe”, then “a probe 2”. Links use these
  * keys because they are independent of ID numbering.
  */
-function indexInFlight(state: NetState): ReadonlyMap<string, InFlightTask> {
+export function indexInFlight(state: NetState): ReadonlyMap<string, InFlightTask> {
   const found = new Map<string, InFlightTask>();
   for (const flight of [...listInFlight(state)].sort((a, b) => a.packet.id - b.packet.id)) {
     const { by, payload } = flight.packet;
@@ -54,37 +54,36 @@ export const packetKeySchema = v.pipe(v.string(), v.maxLength(60));
 
 const PAYLOAD_NAMES: Readonly<Record<Packet['payload']['is'], string>> = {
   'stun-request': 'STUN request',
-  'stun-answer': 'STUN answer',
+  'stun-answer': 'STUN response',
   probe: 'probe',
-  'probe-answer': 'answer',
+  'probe-answer': 'reply',
   data: 'data',
-  'port-request': 'request for a port',
-  'port-answer': 'answer about a port',
-  'port-announce': 'announcement',
-  relayed: 'data for the relay',
-  syn: 'connection to the relay',
-  refusal: 'refusal',
-  'syn-ack': 'answer to the connection',
+  'port-request': 'port mapping request',
+  'port-answer': 'port mapping response',
+  'port-announce': 'restart announcement',
+  relayed: 'data',
+  syn: 'connection request',
+  refusal: 'rejection',
+  'syn-ack': 'SYN-ACK',
   check: 'check',
-  'check-answer': 'answer to the check',
-  'check-error': 'refusal of the check',
+  'check-answer': 'check response',
+  'check-error': 'error response',
   keepalive: 'keepalive',
   'turn-request': 'TURN request',
-  'turn-answer': 'TURN answer',
+  'turn-answer': 'TURN response',
   'turn-send': 'Send indication',
   'turn-data': 'Data indication',
 };
 
-/** “A’s probe”, “the STUN server’s answer”. */
+/** “A’s probe”, “the STUN response”. */
 export function formatPacketName(
   { topology }: NetState,
   { by, payload, protocol }: Packet,
 ): string {
-  const name = topology.hosts[by]?.name ?? topology.devices[by]?.name ?? by;
+  const name = topology.hosts[by]?.name;
   if (payload.is === 'relayed' && by === 'relay') return 'the relayed data';
-  const owner = name.length > 1 && !topology.devices[by] ? `the ${name}’s` : `${name}’s`;
+  const owner = name?.length === 1 ? `${name}’s` : 'the';
   if (protocol === 'tcp' && payload.is === 'probe') return `${owner} SYN`;
   if (protocol === 'tcp' && payload.is === 'probe-answer') return `${owner} SYN-ACK`;
-  if (payload.is === 'stun-answer') return `${owner} answer`;
   return `${owner} ${PAYLOAD_NAMES[payload.is]}`;
 }

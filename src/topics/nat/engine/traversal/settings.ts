@@ -1,10 +1,8 @@
 import { type DeviceKindId, formatDeviceKind, getDeviceKind } from '../kinds.ts';
-import { getDeviceBehavior, getUpstreamBehavior, type PeerId } from '../pair.ts';
+import { getDeviceBehavior, getUpstreamBehavior, PEER_IDS, type PeerId } from '../pair.ts';
 import { describeLead, getLeadMs } from './action-rules.ts';
 import { describeOverrides, withAxis } from './axes.ts';
 import type { TraversalConfig } from './types.ts';
-
-const SIDES = ['a', 'b'] as const;
 
 /** Configuration changes that the figure offers, by name. */
 export const CONFIG_CHANGES = {
@@ -40,7 +38,7 @@ const getCarrierHairpin = ({ carriers: { shared } }: TraversalConfig) =>
 
 /** Lists configurations that each enable one traversal aid that is off. */
 export const listAlternatives = (config: TraversalConfig): readonly TraversalConfig[] => [
-  ...SIDES.filter(
+  ...PEER_IDS.filter(
     (side) => getDeviceBehavior(config, side)?.portMapping && !config.portMapping.includes(side),
   ).map((side) => CONFIG_CHANGES.ask(config, { side })),
   ...(getCarrierHairpin(config) === 'none' ? [CONFIG_CHANGES.hairpin(config)] : []),
@@ -49,18 +47,18 @@ export const listAlternatives = (config: TraversalConfig): readonly TraversalCon
 ];
 
 export function describeSettings(config: TraversalConfig): readonly string[] {
-  const ofSides = SIDES.flatMap((side) => {
+  const ofSides = PEER_IDS.flatMap((side) => {
     const name = side.toUpperCase();
     const rules = describeOverrides(config, side).map((rule) => `${name}’s device ${rule}`);
-    const asks = config.portMapping.includes(side) ? [`Let ${name} ask its router for a port`] : [];
+    const asks = config.portMapping.includes(side) ? [`${name} requests a port mapping`] : [];
     return [`${name} behind: ${formatDeviceKind(getDeviceKind(config[side]))}`, ...rules, ...asks];
   });
   const carrier = config.carriers.shared?.name ?? 'carrier’s NAT';
   return [
     ...ofSides,
     describeLead(getLeadMs(config)),
-    ...(getCarrierHairpin(config) === 'external' ? [`Let ${carrier} turn packets round`] : []),
-    ...(config.relay ? ['Give them a relay'] : []),
-    ...(config.offersHost ? ['Let them offer their own addresses'] : []),
+    ...(getCarrierHairpin(config) === 'external' ? [`Enable hairpinning on the ${carrier}`] : []),
+    ...(config.relay ? ['Add a relay'] : []),
+    ...(config.offersHost ? ['Signal host candidates too'] : []),
   ];
 }

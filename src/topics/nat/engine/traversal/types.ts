@@ -3,8 +3,14 @@ import type { PairConfig } from '../pair.ts';
 
 /** Configuration of the interactive, packet-by-packet simulation of two peers. */
 export interface TraversalConfig extends PairConfig {
-  /** Simulated time limit, in milliseconds. */
+  /** Simulated time limit of the peers' own timers, in milliseconds. */
   readonly until: number;
+}
+
+/** Paths that have carried traffic between the peers so far. */
+export interface UsedPaths {
+  readonly direct: boolean;
+  readonly relayed: boolean;
 }
 
 export interface TraversalState {
@@ -12,5 +18,13 @@ export interface TraversalState {
   readonly seed: number;
   readonly net: NetState;
   /** The last packet that was dropped, for the verdict. */
-  readonly lastDrop: Extract<NetEvent, { kind: 'drop' }> | null;
+  readonly lastDrop: DropEvent | null;
+  readonly usedPaths: UsedPaths;
+  /** Number of `send` and `wait` actions so far. */
+  readonly manualActionCount: number;
 }
+
+export type DropEvent = Extract<NetEvent, { kind: 'drop' }>;
+
+/** A `wait` event is followed by the events of the milliseconds that passed. */
+export type TraversalEvent = NetEvent | { readonly kind: 'wait'; readonly ms: number };

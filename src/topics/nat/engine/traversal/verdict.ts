@@ -1,56 +1,55 @@
-import { capitalize } from '#core/format.ts';
 import { getHolePunchers, getOutcome } from '../connect.ts';
 import { formatEndpoint } from '../net/address.ts';
 import { getNodeName } from '../net/reasons.ts';
 import type { NetState } from '../net/types.ts';
 import { formatDuration } from './action-rules.ts';
+import { describeDropCause } from './packet-drops.ts';
 import type { TraversalState } from './types.ts';
 
 const PATH_PHRASES = {
   direct: 'directly',
-  punched: 'through punched holes',
-  birthday: 'by a lucky guess',
+  punched: 'by hole punching',
+  birthday: 'by port guessing',
 };
 
 /** Describes how a run ended, and which device caused a failure. */
 export function describeOutcome({ config, net, lastDrop }: TraversalState): string {
-  const { connected, path, learned, reason } = getOutcome(net, lastDrop);
+  const { connected, path, learned } = getOutcome(net, lastDrop);
+  const obstacle = findObstacle(net, lastDrop);
   if (!connected || !path) {
-    return `No way was found. ${reason ? `The last word: ${reason}.` : ''}`.trim();
+    if (obstacle) return `A and B cannot connect, because ${obstacle}.`;
+    return lastDrop
+      ? `A and B cannot connect: ${getNodeName(net.topology, lastDrop.where)} dropped the last packet, because ${describeDropCause(net, lastDrop)}.`
+      : 'A and B cannot connect, because no probe was answered.';
   }
   if (path === 'relayed')
-    return `A and B meet only over the relay. ${explainRelayFallback(net, lastDrop)}`.trim();
-  const seen = learned ? ', at an address that nobody had offered' : '';
-  const lost = getHolePunchers(net).some(({ afterPause }) => afterPause === 'awaited');
-  const shut = lost
-    ? ` But after ${formatDuration(config.pause)} of silence a door is shut, and nothing comes through any more.`
-    : '';
-  return `A and B meet, ${PATH_PHRASES[path]}${seen}.${shut}`;
+    return `A and B connect only through the relay${obstacle ? `, because ${obstacle}` : ''}.`;
+  const start = `A and B connect ${PATH_PHRASES[path]}`;
+  if (getHolePunchers(net).some(({ afterPause }) => afterPause === 'awaited'))
+    return `${start}, but a mapping expires during ${formatDuration(config.pause)} without keepalives.`;
+  return learned
+    ? `${start}, using a peer-reflexive address: the source of a received probe.`
+    : `${start}, and data flows without a relay.`;
 }
 
-/** Explains from the NAT tables why no direct path exists; empty if they do not show it. */
-function explainRelayFallback(net: NetState, lastDrop: TraversalState['lastDrop']): string {
+/** Explains from the NAT tables why no direct path exists; `null` if they do not show it. */
+function findObstacle(net: NetState, lastDrop: TraversalState['lastDrop']): string | null {
   const { devices } = net.topology;
   const name = (id: string) => getNodeName(net.topology, id);
   const blocked = Object.values(devices).find(({ rules }) => rules.udp === 'blocked');
-  if (blocked) return `${capitalize(blocked.name)} lets no UDP out.`;
+  if (blocked) return `${blocked.name} blocks UDP`;
   const splitDevices = Object.keys(devices).filter((id) => hasSplitMapping(net, id));
   const early = splitDevices.find((id) => net.tables[id]!.localFlows.length > 0);
-  if (early) {
-    const [own, other] = getOwnerAndPeer(early);
-    return `${other}’s packet came too early: ${name(early)} took it for its own, and has given ${own} another port since.`;
-  }
-  if (lastDrop?.reason.code === 'no-hairpin') {
-    return `Both are behind one ${name(lastDrop.where)}, which does not send back in what is meant for its own address.`;
-  }
-  const [one, two] = splitDevices;
-  if (one && two) {
-    return `${capitalize(name(one))} and ${name(two)} each open another port for each peer, and the other knocks at the one made for the server.`;
-  }
-  if (one) {
-    return `${capitalize(name(one))} opens another port for each peer, and ${getOwnerAndPeer(one)[1]} knocks at the one made for the server.`;
-  }
-  return '';
+  if (early) return `${getOwnerAndPeer(early)[1]}’s early probe occupied the port on ${name(early)}`;
+  if (lastDrop?.reason.code === 'no-hairpin')
+    return `their shared ${name(lastDrop.where)} does not support hairpinning`;
+  const symmetric = splitDevices.filter(
+    (id) => devices[id]!.rules.mapping !== 'endpoint-independent',
+  );
+  const [one] = symmetric;
+  const two = symmetric.find((id) => getOwnerAndPeer(id)[0] !== getOwnerAndPeer(one!)[0]);
+  if (one && two) return `${name(one)} and ${name(two)} are both symmetric`;
+  return one ? `${name(one)} is symmetric and ${getOwnerAndPeer(one)[1]}’s side filters by port` : null;
 }
 
 const getOwnerAndPeer = (device: string) => (device.endsWith('-b') ? ['B', 'A'] : ['A', 'B']);

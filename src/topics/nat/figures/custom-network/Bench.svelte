@@ -5,23 +5,23 @@ import {
   getSlotSide,
   type InsertionPoint,
 } from '../../engine/custom-network/device-chain.ts';
-import type { Scene } from '../network/scene.ts';
+import type { Layout } from '../network/layout.ts';
 
 /** Overlay with a button on each device, and a plus at each insertion point. */
 interface Props {
-  scene: Scene;
+  layout: Layout;
   selectedDevice: DeviceSlot | null;
   insertionPoints: readonly InsertionPoint[];
   onselect: (slot: DeviceSlot | null) => void;
   oninsert: (gap: InsertionPoint) => void;
 }
-const { scene, selectedDevice, insertionPoints, onselect, oninsert }: Props = $props();
+const { layout, selectedDevice, insertionPoints, onselect, oninsert }: Props = $props();
 
 /** Half of the line is on each side of what stands in the middle. */
 const MIDDLE = 0.5;
 /** A machine’s width, in CSS pixels. */
 const MACHINE = 56;
-const xOf = (slot: DeviceSlot) => scene.walls.find(({ id }) => id === slot)?.x ?? null;
+const xOf = (slot: DeviceSlot) => layout.walls.find(({ id }) => id === slot)?.x ?? null;
 
 /** Halfway between its neighbours: a share of the picture, and CSS pixels from there. */
 function getInsertionLeft({ slot, displaces }: InsertionPoint): string {
@@ -37,10 +37,10 @@ function getInsertionLeft({ slot, displaces }: InsertionPoint): string {
 </script>
 
 <div class="bench">
-  {#if scene.sharedRouterName}
-    {@render device('carrier', scene.sharedRouterName, '50%', true)}
+  {#if layout.shared}
+    {@render device('carrier', layout.shared.name, '50%', true)}
   {/if}
-  {#each scene.walls as { id, x, name } (id)}
+  {#each layout.walls as { id, x, name } (id)}
     {@render device(id as DeviceSlot, name, `${x * 100}%`, false)}
   {/each}
   {#each insertionPoints as gap (`${gap.slot} ${gap.displaces}`)}
@@ -49,8 +49,8 @@ function getInsertionLeft({ slot, displaces }: InsertionPoint): string {
       class="gap"
       data-gap="{gap.slot} {gap.displaces}"
       aria-label={gap.slot === 'carrier'
-        ? 'Put it in front of both'
-        : `Put it here, on ${getSlotSide(gap.slot)!.toUpperCase()}’s side`}
+        ? 'Insert in front of both hosts'
+        : `Insert here, on ${getSlotSide(gap.slot)!.toUpperCase()}’s side`}
       style:left={getInsertionLeft(gap)}
       onclick={() => oninsert(gap)}
     >
@@ -66,7 +66,7 @@ function getInsertionLeft({ slot, displaces }: InsertionPoint): string {
     class:roof
     data-device={slot}
     aria-pressed={selectedDevice === slot}
-    aria-label="{name}: how it is set"
+    aria-label="Settings of {name}"
     style:left={x}
     onclick={() => onselect(selectedDevice === slot ? null : slot)}
   ></button>
@@ -79,21 +79,21 @@ button {
 .device {
   top: 2px;
   width: 52px;
-  height: 214px;
+  height: calc(100% - 4px);
 }
 /* The picture shows it. */
 [aria-pressed='true']:not(:focus-visible) {
   box-shadow: none !important;
 }
 .roof {
-  top: 40px;
-  width: 20%;
+  top: 76px;
+  width: 50%;
   height: 44px;
 }
 .gap {
-  top: 62px;
+  top: 28%;
   width: 44px;
-  height: 120px;
+  height: 48%;
 }
 span {
   display: grid;

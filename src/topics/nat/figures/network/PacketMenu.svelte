@@ -1,27 +1,21 @@
 <script lang="ts">
 import { onMount } from 'svelte';
 import type { TraversalAction } from '../../engine/traversal/engine.ts';
+import { listPacketActions } from './packet-actions.ts';
 
 /** Pop-up menu to drop, delay or duplicate an in-flight packet. */
 interface Props {
   name: string;
   /** Key of the packet. */
   packet: string;
-  /** Position: `x` as a CSS length, `y` in pixels. */
+  /** Position: CSS lengths from the picture's corner. */
   x: string;
-  y: number;
+  y: string;
   onact: (action: TraversalAction) => void;
   onleave: (byKey: boolean) => void;
 }
 const { name, packet, x, y, onact, onleave }: Props = $props();
-const WIDTH = 232;
-/** Delay longer than the transit time, so that another packet overtakes. */
-const DELAY_MS = 100;
-const choices: readonly { readonly label: string; readonly action: TraversalAction }[] = $derived([
-  { label: 'Lose it', action: { type: 'drop', packet } },
-  { label: `Hold it back ${DELAY_MS} ms`, action: { type: 'delay', packet, by: DELAY_MS } },
-  { label: 'Let it arrive twice', action: { type: 'duplicate', packet } },
-]);
+const WIDTH = 180;
 let menu: HTMLElement;
 
 onMount(() => menu.querySelector('button')?.focus({ preventScroll: true }));
@@ -45,13 +39,13 @@ function onfocusout(event: FocusEvent) {
   aria-label={name}
   tabindex="-1"
   style:left="clamp(0px, calc({x} - {WIDTH / 2}px), 100% - {WIDTH}px)"
-  style:top="{y + 18}px"
+  style:top="calc({y} + 18px)"
   style:width="{WIDTH}px"
   {onkeydown}
   {onfocusout}
 >
   <p>{name}</p>
-  {#each choices as { label, action } (label)}
+  {#each listPacketActions(packet) as { label, action } (label)}
     <button type="button" onclick={() => onact(action)}>{label}</button>
   {/each}
 </div>

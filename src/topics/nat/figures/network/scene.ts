@@ -1,264 +1,285 @@
-import { formatEndpoint } from '../../engine/net/address.ts';
-import type { Packet } from '../../engine/net/types.ts';
-import { getLaneSide, type LanePosition, type Lanes, type PeerId } from './lanes.ts';
-import type { PacketTrace } from './traces.ts';
-import type { DeviceView, MappingView, NetworkView } from './view.ts';
+import { capitalize } from '#core/format.ts';
+import { formatEndpoint, isSameEndpoint } from '../../engine/net/address.ts';
+import { getExternalDestination } from '../../engine/net/nat-device.ts';
+import { INTERNET } from '../../engine/net/topology.ts';
+import type { NetState, Packet } from '../../engine/net/types.ts';
+import {
+  formatPacketName,
+  type InFlightTask,
+  indexInFlight,
+} from '../../engine/traversal/packets.ts';
+import type { TraversalFrame } from '../../scenarios/peer.ts';
+import { createHeader, type Focus, findFocus, type Header } from './focus.ts';
+import { getHistory, getRoute, type History, type PastDrop, type Stop } from './history.ts';
+import type { Layout, Point } from './layout.ts';
+import { findPort, getParty, type PortShape, placePorts } from './ports.ts';
 
-/**
- * Geometry of the network figure: routers are drawn as walls, and their external ports as doors.
- * `x` is a share of the picture's width; `dx` and `y` are CSS pixels.
- */
+/** Everything of the network picture that changes from frame to frame. */
 
-export interface Door {
-  /** ID that is stable across frames. */
-  readonly id: string;
-  readonly y: number;
-  /** Whether the port admits the other peer, or any source. */
-  readonly open: boolean;
-  readonly port: string;
-  readonly note: string;
+/** Place beside a shape. The style sheet has the distance, which depends on the picture's width. */
+export interface Spot extends Point {
+  readonly beside: 'host' | 'server' | 'port' | 'shared' | 'nothing';
+  /** 1 for the right of the shape, and -1 for its left. */
+  readonly side: number;
 }
 
-export interface Wall {
+export interface PacketShape extends Spot {
+  /** ID that is stable across frames, and differs between the copies of a duplicated packet. */
   readonly id: string;
+  /** Key in actions; `null` once the packet has arrived. */
+  readonly key: string | null;
   readonly name: string;
-  readonly x: number;
-  /** Side that faces away from the wall's peer. */
-  readonly opensTo: 'left' | 'right';
-  readonly doors: readonly Door[];
-  /** Vertical ranges of the wall segments between doors. */
-  readonly bars: readonly (readonly [number, number])[];
-}
-
-export interface PacketSprite {
-  readonly id: number;
-  readonly name: string;
-  /** Text on the packet: its recipient. */
   readonly label: string;
-  readonly x: number;
-  /** Offset from `x`, in CSS pixels. */
-  readonly dx: number;
-  readonly y: number;
   readonly direction: 'left' | 'right';
-  readonly lost: boolean;
-  readonly isInFlight: boolean;
+  readonly isFocus: boolean;
+  /** Number of packets that were placed at the same spot before this one. */
+  readonly stackIndex: number;
 }
 
-export const HEIGHT = 250;
-/** Bottom of the walls; their names are below. */
-const GROUND_Y = 214;
-/** The wire between two peers that need one door each. */
-export const WIRE_Y = 122;
-/** Rows come one after the other, so a new door does not move the old ones. */
-const DOOR_YS = [WIRE_Y, 186, 58];
-const DOOR_HEIGHT = 44;
-const PACKET_WIDTH = 46;
-/** Vertical distance between packets at the same position. */
-const STACK_OFFSET = 34;
-const BESIDE_WALL = 12 + PACKET_WIDTH / 2;
-const BESIDE_PEER = 60 + PACKET_WIDTH / 2;
+export interface DropShape extends Spot {
+  readonly path: string;
+  readonly summary: string;
+  readonly lines: readonly [string, string];
+}
 
-const WALL_XS: Readonly<Record<number, readonly number[]>> = {
-  1: [0.34],
-  2: [0.24, 0.4],
-  3: [0.18, 0.3, 0.42],
+/** Path data has `x` from 0 to 100, and `y` as in the layout. */
+export interface Scene {
+  readonly ports: readonly (PortShape & { readonly isUsed: boolean })[];
+  readonly packets: readonly PacketShape[];
+  readonly header: Header;
+  readonly drop: DropShape | null;
+  /** Paths of earlier packets, and of the packet in focus so far and up to its next stop. */
+  readonly trail: string;
+  readonly travelled: string;
+  readonly ahead: string;
+}
+
+interface Context {
+  readonly net: NetState;
+  readonly layout: Layout;
+  readonly ports: readonly PortShape[];
+  readonly history: History;
+}
+
+interface Anchor extends Point {
+  readonly kind: Spot['beside'];
+}
+
+/** Distance from the edge at which a path ends under a host. */
+const HOST_INSET = 0.04;
+/** Distance from a server's centre from which a path runs level. */
+const SERVER_REACH = 0.1;
+
+const LABELS: Partial<Record<Packet['payload']['is'], string>> = {
+  'stun-request': 'STUN',
+  'stun-answer': 'STUN',
+  probe: 'probe',
+  'probe-answer': 'reply',
+  relayed: 'data',
+  data: 'data',
+  syn: 'open',
+  keepalive: 'ping',
+  refusal: 'error',
 };
 
-/** Routers from left to right, with where they stand. */
-function layOutWalls({ a, b, shared }: Lanes): ReadonlyMap<string, number> {
-  const left = a.devices.map((id, i) => [id, WALL_XS[a.devices.length]![i]!] as const);
-  const right = b.devices.map((id, i) => [id, 1 - WALL_XS[b.devices.length]![i]!] as const);
-  return new Map([...left, ...(shared ? [[shared, 0.5] as const] : []), ...right.toReversed()]);
+const getCentre = ({ layout }: Context): Anchor => ({
+  kind: 'nothing',
+  x: layout.middle,
+  y: layout.rows.peer,
+});
+
+/** Returns the position of a stop. A port without a mapping is a closed part of its wall. */
+function locate(context: Context, stop: Stop): Anchor {
+  const { layout, ports } = context;
+  const isNode = ({ id }: { readonly id: string }) => id === stop.node;
+  const [host, server] = [layout.hosts.find(isNode), layout.servers.find(isNode)];
+  if (host) return { kind: 'host', x: host.x, y: host.y };
+  if (server) return { kind: 'server', x: server.x, y: server.y };
+  const port = findPort(ports, stop);
+  if (layout.shared && isNode(layout.shared))
+    return { kind: 'shared', x: (port ?? layout.shared).x, y: layout.shared.y };
+  const wall = layout.walls.find(isNode);
+  if (!wall) return getCentre(context);
+  const { peer, stun, relay } = layout.rows;
+  const isClosed = (y: number) => !ports.some((each) => each.device === wall.id && each.y === y);
+  const closedY = stop.port === null ? peer : ([peer, stun, relay].find(isClosed) ?? peer);
+  return { kind: 'port', x: wall.x, y: port?.y ?? closedY };
 }
 
-/** Linux has a mapping for each flow; with one port they are one door. */
-function groupByPort({ mappings }: DeviceView): readonly Pick<MappingView, 'outside' | 'rows'>[] {
-  const outsides = [...new Set(mappings.map(({ outside }) => outside))];
-  return outsides.map((outside) => ({
-    outside,
-    rows: mappings.flatMap((mapping) => (mapping.outside === outside ? mapping.rows : [])),
-  }));
-}
+const formatPoint = ({ x, y }: Point): string =>
+  `${(100 * Math.min(1 - HOST_INSET, Math.max(HOST_INSET, x))).toFixed(1)} ${y}`;
 
-function createWall(device: DeviceView, x: number): Wall {
-  const ports = groupByPort(device);
-  const doors = ports.map(({ outside, rows }, i): Door => {
-    const peer = rows.find(({ badge }) => badge !== 'S' && badge !== 'R');
-    const row = peer ?? rows.at(-1);
-    const lets = row
-      ? `lets in ${NAMES[row.badge] ?? portOf(row.remote)}${device.firewall ? '' : ' through'}`
-      : '';
-    const [me, other] = device.side === 'b' ? ['B', 'A'] : ['A', 'B'];
-    /** Whether the port toward the peer is separate from the one that STUN reported. */
-    const apart = device.side && ports.length > 1 && peer?.badge === other;
-    return {
-      id: `${device.id} ${i}`,
-      y: DOOR_YS[i]!,
-      open: peer !== undefined,
-      port: device.firewall ? '' : portOf(outside),
-      note:
-        device.side && row?.badge === 'S'
-          ? `the server saw ${me} at`
-          : apart
-            ? `${me} writes to ${other} from`
-            : lets,
-    };
+/** Returns a smooth path that is level at each point. */
+function drawThrough([first, ...rest]: readonly Point[]): string {
+  const curves = rest.map((to, i) => {
+    const from = rest[i - 1] ?? first!;
+    const x = (from.x + to.x) / 2;
+    return `C${formatPoint({ x, y: from.y })} ${formatPoint({ x, y: to.y })} ${formatPoint(to)}`;
   });
-  if (doors.length === 0) {
-    const open = typeof device.translationLabel === 'string';
-    doors.push({
-      id: `${device.id} 0`,
-      y: WIRE_Y,
-      open,
-      port: '',
-      note: open ? '' : 'lets in nobody',
+  return `M${formatPoint(first!)}${curves.join('')}`;
+}
+
+/** Whether a link leads from one side of the picture to the other. */
+const crossesMiddle = ({ layout: { middle } }: Context, from: Anchor, to: Anchor): boolean =>
+  [from, to].every(({ kind }) => kind === 'host' || kind === 'port') &&
+  from.x < middle !== to.x < middle;
+
+function drawLink(context: Context, from: Anchor, to: Anchor): string {
+  if (crossesMiddle(context, from, to)) return drawThrough([from, getCentre(context), to]);
+  const [server, other] = from.kind === 'server' ? [from, to] : [to, from];
+  if (server.kind !== 'server' || other.kind === 'shared') return drawThrough([from, to]);
+  const approach = { x: server.x + SERVER_REACH * Math.sign(other.x - server.x), y: server.y };
+  return drawThrough([from, approach, to]);
+}
+
+function drawRoute(context: Context, stops: readonly Stop[]): string {
+  const anchors = stops.map((stop) => locate(context, stop));
+  return anchors
+    .slice(1)
+    .map((to, i) => drawLink(context, anchors[i]!, to))
+    .join('');
+}
+
+/** Returns the stop at the end of a packet's link. Outbound, that is the mapping it will use. */
+function getNextStop({ net }: Context, task: Extract<InFlightTask, { kind: 'cross' }>): Stop {
+  const { packet, target: node, realm } = task;
+  const device = net.topology.devices[node];
+  if (!device || device.rules.translation === 'clat') return { node, port: null };
+  if (device.insideRealm !== realm) return { node, port: packet.to.port };
+  const to = getExternalDestination(device, packet.to);
+  const mapping = net.tables[node]!.mappings.find(
+    ({ inside, protocol, destinationScope }) =>
+      protocol === packet.protocol &&
+      isSameEndpoint(inside, packet.from) &&
+      ['*', to.ip, formatEndpoint(to)].includes(destinationScope),
+  );
+  return { node, port: mapping?.outside.port ?? null };
+}
+
+/** Returns the side of a stop on which its peer's hosts are, or else that of the internet. */
+function getFace({ layout }: Context, { node }: Stop, face: 'inner' | 'outer'): number {
+  const outward = layout.walls.find(({ id }) => id === node)?.outward ?? 0;
+  return face === 'outer' ? outward : -outward;
+}
+
+interface Placement {
+  readonly spot: Spot;
+  /** 1 if the packet travels to the right, and -1 if to the left. */
+  readonly heading: number;
+}
+
+const toSpot = ({ kind, x, y }: Anchor, side: number): Spot => ({ beside: kind, x, y, side });
+const getHeading = (from: Point, to: Point): number => (to.x < from.x ? -1 : 1);
+
+/** Places a packet before the port that will rewrite it, or after the stop that it has left. */
+function placeInFlight(context: Context, task: InFlightTask, isFocus: boolean): Placement {
+  const { stops } = getRoute(context.history, task.packet);
+  if (task.kind !== 'cross') {
+    const stop = stops.findLast(({ node }) => node === task.device) ?? stops.at(-1)!;
+    const side = getFace(context, stop, task.kind === 'leave' ? 'inner' : 'outer');
+    return { spot: toSpot(locate(context, stop), side), heading: -side };
+  }
+  // The first copy of a duplicated packet may have gone further already.
+  const passed = stops.findIndex(({ node }, i) => i > 0 && node === task.target);
+  const from = locate(context, stops.at(passed < 0 ? -1 : passed - 1)!);
+  const to = locate(context, getNextStop(context, task));
+  const heading = getHeading(from, to);
+  const isCentred = isFocus && crossesMiddle(context, from, to);
+  return { spot: isCentred ? toSpot(getCentre(context), 0) : toSpot(from, heading), heading };
+}
+
+function placeArrived(context: Context, packet: Packet): Placement {
+  const anchors = getRoute(context.history, packet).stops.map((stop) => locate(context, stop));
+  const heading = getHeading(anchors.at(-2) ?? anchors[0]!, anchors.at(-1)!);
+  return { spot: toSpot(anchors.at(-1)!, -heading), heading };
+}
+
+function placePackets(context: Context, focus: Focus | null): readonly PacketShape[] {
+  const shapes: PacketShape[] = [];
+  const add = (packet: Packet, key: string | null, isFocus: boolean, place: Placement) => {
+    const { spot, heading } = place;
+    const copies = shapes.filter(({ id }) => Number.parseInt(id, 10) === packet.id).length;
+    const isHere = ({ x, y, side }: Spot) => x === spot.x && y === spot.y && side === spot.side;
+    shapes.push({
+      ...spot,
+      id: `${packet.id} ${copies}`,
+      key,
+      name: formatPacketName(context.net, packet),
+      label: LABELS[packet.payload.is] ?? 'PCP',
+      direction: heading < 0 ? 'left' : 'right',
+      isFocus,
+      stackIndex: shapes.filter(isHere).length,
     });
-  }
-  const cuts = doors.map(({ y }) => y).toSorted((a, b) => a - b);
-  const ends = [6, ...cuts.flatMap((y) => [y - DOOR_HEIGHT / 2, y + DOOR_HEIGHT / 2]), GROUND_Y];
-  const bars = cuts.map((_, i) => [ends[2 * i]!, ends[2 * i + 1]!] as const);
-  return {
-    id: device.id,
-    // The position already shows the owner.
-    name: device.name.replace(/^[AB]’s /, ''),
-    x,
-    opensTo: device.side === 'b' ? 'left' : 'right',
-    doors,
-    bars: [...bars, [ends.at(-2)!, ends.at(-1)!]],
   };
-}
-
-const NAMES = {
-  S: 'the server',
-  R: 'the relay',
-  A: 'A',
-  B: 'B',
-  '∗': 'anybody',
-  '?': null,
-} as const;
-
-const portOf = (address: string): string => address.slice(address.lastIndexOf(':'));
-
-export interface Scene {
-  readonly walls: readonly Wall[];
-  /** Line segments as `[x1, y1, x2, y2]`. */
-  readonly wires: readonly (readonly [number, number, number, number])[];
-  readonly packets: readonly PacketSprite[];
-  readonly showsServer: boolean;
-  /** Name of the router drawn above two peers on one network; otherwise `null`. */
-  readonly sharedRouterName: string | null;
-}
-
-/** Wires from two peers up to their shared router. */
-const SHARED_ROUTER_WIRES = [
-  [0.05, WIRE_Y, 0.42, 70],
-  [0.58, 70, 0.95, WIRE_Y],
-] as const;
-
-const DROP_VISIBLE_MS = 60;
-
-export function createScene(view: NetworkView): Scene {
-  const { a, b, shared } = view.lanes;
-  const roof = shared && a.devices.length + b.devices.length === 0 ? shared : null;
-  const places = layOutWalls(view.lanes);
-  const walls = roof
-    ? []
-    : [...places].map(([id, x]) => createWall(view.devices.find((d) => d.id === id)!, x));
-  const knots = [0.05, ...walls.map(({ x }) => x), 0.95];
-  /** Between two walls all wires meet. */
-  const meet = (i: number) =>
-    i === 0 || i === walls.length ? knots[i === 0 ? 0 : i + 1]! : (knots[i]! + knots[i + 1]!) / 2;
-  const wires = walls.flatMap(({ x, doors }, i) =>
-    doors.flatMap(({ y }) => [
-      [meet(i), WIRE_Y, x - 0.03, y] as const,
-      [x - 0.03, y, x + 0.03, y] as const,
-      [x + 0.03, y, meet(i + 1), WIRE_Y] as const,
-    ]),
-  );
-  const visibleTraces = view.traces.filter(
-    ({ packet, state, nextPoint, points }) =>
-      packet === view.currentPacketId ||
-      (state === 'live' && nextPoint !== null) ||
-      (state === 'dead' && view.now - points.at(-1)!.at < DROP_VISIBLE_MS),
-  );
-  const packets: PacketSprite[] = [];
-  for (const trace of visibleTraces) {
-    const packet = placePacket(trace, view, walls);
-    const near = packets.filter(
-      ({ x, dx, y }) =>
-        Math.abs(x - packet.x) < 0.1 &&
-        Math.abs(dx - packet.dx) < 40 &&
-        Math.abs(y - packet.y) <= STACK_OFFSET,
-    );
-    packets.push({ ...packet, y: packet.y + near.length * STACK_OFFSET });
+  const end = focus?.event?.kind;
+  if (focus && (end === 'receive' || end === 'grant'))
+    add(focus.packet, null, true, placeArrived(context, focus.packet));
+  for (const [key, task] of indexInFlight(context.net)) {
+    const isTaken = end === 'drop' || shapes.some(({ isFocus }) => isFocus);
+    const isFocus = !isTaken && task.packet.id === focus?.packet.id;
+    add(task.packet, key, isFocus, placeInFlight(context, task, isFocus));
   }
-  const showsServer = visibleTraces.some(
-    ({ header }) => getPacketLabel(header, view) === 'S' || !'ab'.includes(header.by),
-  );
+  return shapes;
+}
+
+/** Returns the stop at which a packet was dropped; `null` if that happened on a link. */
+function getDropStop({ net }: Context, { event, from }: PastDrop): Stop | null {
+  const { devices, hosts } = net.topology;
+  const device = devices[event.where];
+  if (!device) return hosts[event.where] ? { node: event.where, port: null } : null;
+  const { realm } = hosts[from.node] ?? { realm: devices[from.node]!.outsideRealm };
+  return { node: device.id, port: realm === device.insideRealm ? null : event.packet.to.port };
+}
+
+function placeDrop(context: Context, drop: PastDrop, isNew: boolean): DropShape {
+  const { layout, net } = context;
+  const { packet, where } = drop.event;
+  const from = locate(context, drop.from);
+  const stop = getDropStop(context, drop);
+  const name = capitalize(drop.name);
+  const isToServer = getParty(net, packet.to.ip) !== 'peer';
+  const texts = {
+    summary: `${name.replace(/^The /, '')} dropped`,
+    lines: [`${name}${isToServer ? '' : ` to :${packet.to.port}`} was dropped, because`, drop.cause],
+  } as const;
+  if (!stop) {
+    const inward = from.x < layout.middle ? 1 : -1;
+    const isInside = where !== INTERNET && from.kind === 'port';
+    return { ...toSpot(from, isInside ? -inward : inward), ...texts, path: '' };
+  }
+  const at = locate(context, stop);
+  const side = -getHeading(from, at);
+  if (isNew || !crossesMiddle(context, from, at) || layout.shared)
+    return { ...toSpot(at, side), ...texts, path: drawLink(context, from, at) };
+  // An earlier drop is drawn above the middle row, which belongs to the current packet.
+  const end = { ...at, y: at.y === layout.rows.peer ? at.y - 26 : at.y };
+  const [y, reach] = [layout.dropNoteY - 17, 0.62 * Math.abs(at.x - layout.middle)];
+  const crest = [side, -side].map((sign) => ({ x: layout.middle + sign * reach, y }));
+  return { ...toSpot(end, side), ...texts, path: drawThrough([from, ...crest, end]) };
+}
+
+export function createScene(frames: readonly TraversalFrame[], index: number, layout: Layout): Scene {
+  const frame = frames[index]!;
+  const { net } = frame.state;
+  const history = getHistory(frames, index);
+  const ports = placePorts(net, layout);
+  const context = { net, layout, ports, history };
+  const focus = findFocus(frame);
+  const stops = focus ? getRoute(history, focus.packet).stops : [];
+  const packets = placePackets(context, focus);
+  const task = indexInFlight(net).get(packets.find(({ isFocus }) => isFocus)?.key ?? '');
+  const isDrawn = (stop: Stop) => stop.port === null || findPort(ports, stop) !== undefined;
+  const { drop } = history;
   return {
-    walls,
-    wires:
-      walls.length > 0
-        ? wires
-        : [[0.05, WIRE_Y, 0.95, WIRE_Y], ...(roof ? SHARED_ROUTER_WIRES : [])],
+    ports: ports.map((port) => ({ ...port, isUsed: stops.some((stop) => findPort([port], stop)) })),
     packets,
-    showsServer,
-    sharedRouterName: view.devices.find(({ id }) => id === roof)?.name ?? null,
+    header: createHeader(frame, focus),
+    drop: drop && placeDrop(context, drop, drop.event === focus?.event),
+    trail: [...history.hops.values()]
+      .map((hop) => (hop.every(isDrawn) ? drawRoute(context, hop) : ''))
+      .join(''),
+    travelled: drawRoute(context, stops),
+    ahead:
+      task?.kind === 'cross' ? drawRoute(context, [stops.at(-1)!, getNextStop(context, task)]) : '',
   };
-}
-
-const isPeer = (id: string): id is PeerId => id === 'a' || id === 'b';
-
-/** Returns the recipient's label; empty if the direction implies it, as for a server's response. */
-function getPacketLabel({ by, to, payload }: Packet, { servers }: NetworkView): string {
-  if (servers.includes(to.ip)) return 'S';
-  if (payload.is.startsWith('port-')) return 'port';
-  return by === 'a' ? 'B' : by === 'b' ? 'A' : '';
-}
-
-function placePacket(trace: PacketTrace, view: NetworkView, walls: readonly Wall[]): PacketSprite {
-  const { packet: id, name, header, points, nextPoint, state } = trace;
-  const at = points.at(-1)!;
-  const common = { id, name, lost: state === 'dead', isInFlight: nextPoint !== null };
-  const [from, next] = nextPoint ? [at, nextPoint] : [points.at(-2) ?? at, at];
-  // A packet that is dropped where it stood keeps its sender's direction.
-  const step = getX(next, view, walls) - getX(from, view, walls) || (header.by === 'b' ? -1 : 1);
-  const direction = step > 0 ? 'right' : 'left';
-  const label = getPacketLabel(header, view) || (direction === 'left' ? 'A' : 'B');
-  const side = getLaneSide(view.lanes, at.lane);
-  const wall = walls.find((w) => w.id === at.lane);
-  if (wall) {
-    const outward = wall.opensTo === 'right' ? 1 : -1;
-    const dx = (at.edge === 'outer' ? outward : -outward) * BESIDE_WALL;
-    const device = view.devices.find((d) => d.id === wall.id)!;
-    const ends = [formatEndpoint(header.from), formatEndpoint(header.to)];
-    // A socket that has several ports outside leaves from the one that was opened last.
-    const used =
-      device.mappings.find((m) => ends.includes(m.outside)) ??
-      device.mappings.findLast((m) => ends.includes(m.inside));
-    const row = groupByPort(device).findIndex(({ outside }) => outside === used?.outside);
-    return { ...common, label, x: wall.x, dx, y: DOOR_YS[Math.max(0, row)]!, direction };
-  }
-  if (!side)
-    return {
-      ...common,
-      label,
-      x: 0.5,
-      dx: 0,
-      y: label === 'S' || !isPeer(header.by) ? 74 : WIRE_Y,
-      direction,
-    };
-  const dx = side === 'a' ? BESIDE_PEER : -BESIDE_PEER;
-  return { ...common, label, x: side === 'a' ? 0 : 1, dx, y: WIRE_Y, direction };
-}
-
-function getX(
-  { lane, edge }: LanePosition,
-  { lanes }: NetworkView,
-  walls: readonly Wall[],
-): number {
-  const wall = walls.find((w) => w.id === lane);
-  if (wall) return wall.x + (edge === 'outer' ? 0.01 : -0.01) * (wall.opensTo === 'right' ? 1 : -1);
-  const side = getLaneSide(lanes, lane);
-  return side === 'a' ? 0 : side === 'b' ? 1 : 0.5;
 }

@@ -1,0 +1,42 @@
+import { getHolePunchers } from '../connect.ts';
+import { advance } from '../net/step.ts';
+import type { NetEvent } from '../net/types.ts';
+import { getOtherPeer, PEER_IDS } from '../pair.ts';
+import { type Message, sendMessage } from './manual.ts';
+import type { TraversalState, UsedPaths } from './types.ts';
+
+/** State of the peers' connection; `lost` if it has worked, but the NAT tables no longer allow it. */
+export type Connection = 'none' | 'direct' | 'relayed' | 'lost';
+
+/** Adds the paths that the events prove: a probe was answered, or relayed data arrived. */
+export function addUsedPaths(paths: UsedPaths, events: readonly NetEvent[]): UsedPaths {
+  const received = events.flatMap((event) =>
+    event.kind === 'receive' && event.host !== 'relay' ? [event.packet.payload.is] : [],
+  );
+  return {
+    direct: paths.direct || received.includes('probe-answer'),
+    relayed: paths.relayed || received.includes('relayed'),
+  };
+}
+
+/** Tests whether a packet that is sent now, with no other traffic, would reach the other peer. */
+function wouldArrive(state: TraversalState, message: Message): boolean {
+  let step = sendMessage({ ...state, net: { ...state.net, queue: [] } }, message);
+  const peer = getOtherPeer(message.host);
+  while (!step.events.some((event) => event.kind === 'receive' && event.host === peer)) {
+    if (step.state.queue.length === 0) return false;
+    step = advance(step.state);
+  }
+  return true;
+}
+
+export function getConnection(state: TraversalState): Connection {
+  const { direct, relayed } = state.usedPaths;
+  const peers = getHolePunchers(state.net);
+  const senders = PEER_IDS.filter((_, i) => peers[i]!.path?.relayed === false);
+  const canProbe = (host: Message['host']) => wouldArrive(state, { host, message: 'probe' });
+  if (direct && senders.length > 0 && senders.every(canProbe)) return 'direct';
+  if (relayed && PEER_IDS.some((host) => wouldArrive(state, { host, message: 'relay' })))
+    return 'relayed';
+  return direct || relayed ? 'lost' : 'none';
+}

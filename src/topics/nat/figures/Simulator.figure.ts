@@ -1,0 +1,12 @@
+import type { FigureSpec } from '#player/stage.ts';
+import { customNetworkScenarios } from '../scenarios/custom-network.ts';
+import { manualScenarios } from '../scenarios/manual.ts';
+import { traversalScenarios } from '../scenarios/traversal.ts';
+import SimulatorStage from './SimulatorStage.svelte';
+
+export default {
+  title: 'NAT traversal simulator',
+  extraHeight: 160,
+  stage: SimulatorStage,
+  scenarios: [...manualScenarios, ...traversalScenarios, ...customNetworkScenarios],
+} satisfies FigureSpec;

@@ -1,0 +1,94 @@
+<script lang="ts">
+import type { StageProps } from '#player/stage.ts';
+import { PEER_IDS } from '../engine/pair.ts';
+import type { TraversalAction, traversalEngine } from '../engine/traversal/engine.ts';
+import type { TraversalConfig } from '../engine/traversal/types.ts';
+import { ALL_PARTIES, createLayout } from './network/layout.ts';
+import MappingTables from './network/MappingTables.svelte';
+import NatTypes from './network/NatTypes.svelte';
+import NetworkLegend from './network/NetworkLegend.svelte';
+import NetworkPicture from './network/NetworkPicture.svelte';
+import { createScene } from './network/scene.ts';
+import { createTables } from './network/tables.ts';
+import Controls from './simulator/Controls.svelte';
+import { press } from './simulator/controls.ts';
+import RulesPanel from './simulator/RulesPanel.svelte';
+
+/** The whole network with both mapping tables, and controls for everything that a reader can do. */
+const props: StageProps<typeof traversalEngine> = $props();
+const { frame, frames, controller } = $derived(props);
+
+/** One entry each for the STUN server, the other peer and the relay. */
+const ROW_COUNT = 3;
+
+const initial = $derived(frames[0]!.state);
+const layout = $derived(createLayout(initial, ALL_PARTIES));
+const scene = $derived(createScene(frames, frame.index, layout));
+const tables = $derived(createTables(frames, frame.index, layout, ROW_COUNT));
+let showsRules = $state(false);
+
+function onpress(action: TraversalAction): void {
+  if (controller) press(controller, props, action);
+}
+const onchange = (config: TraversalConfig): void => controller?.configure?.(config);
+</script>
+
+<NetworkPicture
+  {layout}
+  {scene}
+  {panel}
+  isPanelBrief
+  onact={controller && onpress}
+  settings={controller && settings}
+/>
+<div class="tables">
+  <MappingTables
+    {tables}
+    rowCount={ROW_COUNT}
+    onexpire={controller && ((device, row) => onpress({ type: 'expire', device, row }))}
+  />
+</div>
+<div class="key"><NetworkLegend /></div>
+
+{#snippet panel()}<div class="dense"><Controls {frame} {onpress} /></div>{/snippet}
+
+{#snippet settings()}
+  <div class="dense">
+    <NatTypes config={initial.config} sides={PEER_IDS} {onchange} />
+    <details bind:open={showsRules}>
+      <summary>Mapping and filtering rules</summary>
+      {#if showsRules}<RulesPanel config={initial.config} {onchange} />{/if}
+    </details>
+  </div>
+{/snippet}
+
+<style>
+.tables {
+  margin-top: 4px;
+}
+.key {
+  margin-top: 6px;
+}
+summary {
+  margin-bottom: -4px;
+  line-height: 24px;
+  color: var(--accent);
+  cursor: pointer;
+}
+@media (pointer: fine) {
+  .dense {
+    --control-height: 34px;
+  }
+}
+@media (pointer: coarse) {
+  summary {
+    line-height: 44px;
+  }
+}
+@container (max-width: 559px) {
+  .key :global(ul) {
+    gap: 0 10px;
+    font-size: 12px;
+  }
+}
+</style>

@@ -1,0 +1,196 @@
+<script lang="ts">
+import type { TableView } from './tables.ts';
+
+/** The tables of all devices, side by side. */
+interface Props {
+  tables: readonly TableView[];
+  /** Number of rows for which each table has room. */
+  rowCount: number;
+  /** Removes an entry before its timer expires. */
+  onexpire?: ((device: string, key: string) => void) | undefined;
+}
+const { tables, rowCount, onexpire }: Props = $props();
+</script>
+
+<div class="tables" style:--rows={rowCount}>
+  {#each tables as table (table.device)}
+    {@const { device, name, kind, isFirewall, entries, hiddenCount, unmatchedSource } = table}
+    <div class="device">
+      <table data-device-table={device}>
+        <caption>
+          <b>{name}: {isFirewall ? 'state' : 'mapping'} table</b>
+          {hiddenCount > 0 ? `and ${hiddenCount} older` : kind}
+        </caption>
+        <thead>
+          <tr>
+            <th scope="col" class="private">{isFirewall ? 'Host' : 'Private'}</th>
+            {#if !isFirewall}<th scope="col" class="public">Public</th>{/if}
+            <th scope="col">Accepts packets from</th>
+            <th scope="col" class="expires">Expires</th>
+          </tr>
+        </thead>
+        <tbody>
+          {#each entries as entry (entry.id)}
+            {@const { key } = entry}
+            <tr class="entry {entry.tone}" data-shared-id="entry {entry.id}" data-motion-phase="2">
+              <td><span class="ip">{entry.privateIp}</span>{entry.privatePort}</td>
+              {#if !isFirewall}<td>{entry.publicPort}</td>{/if}
+              <td>{entry.remoteAddress}<span class="port">{entry.remotePort}</span></td>
+              <td class="expires">
+                {#if onexpire && key}
+                  <button
+                    type="button"
+                    class="has-content"
+                    title="Expire this entry now"
+                    aria-label="{entry.timeLeft}: expire the entry for {entry.remoteAddress}{entry.remotePort} now"
+                    onclick={() => onexpire(device, key)}
+                  >
+                    <span>{entry.timeLeft}</span>
+                  </button>
+                {:else}{entry.timeLeft}{/if}
+              </td>
+            </tr>
+          {/each}
+          {#if entries.length === 0 || (unmatchedSource && entries.length < rowCount)}
+            <tr data-shared-id="remark {device}" data-motion-phase="2">
+              <td class="remark" class:unmatched={unmatchedSource} colspan={isFirewall ? 3 : 4}>
+                {unmatchedSource
+                  ? `No entry accepts ${unmatchedSource}`
+                  : 'Empty: all inbound packets are dropped'}
+              </td>
+            </tr>
+          {/if}
+        </tbody>
+      </table>
+    </div>
+  {/each}
+</div>
+
+<style>
+.tables {
+  --row: 24px;
+  --head: 21px;
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(min(100%, 310px), 1fr));
+  gap: 4px 12px;
+}
+.device {
+  container-type: inline-size;
+  min-height: calc(2 * var(--head) + var(--rows) * var(--row));
+  border-radius: 4px;
+  background: linear-gradient(transparent var(--head), var(--card) 0);
+}
+table {
+  width: 100%;
+  border-collapse: collapse;
+  table-layout: fixed;
+  font-size: max(13px, var(--min-font, 0px));
+  white-space: nowrap;
+}
+caption {
+  padding: 0 4px;
+  line-height: var(--head);
+  color: var(--soft);
+  text-align: left;
+}
+b {
+  margin-right: 4px;
+  color: var(--ink);
+}
+th,
+td {
+  padding: 0 0 0 4px;
+  border: 0;
+  text-align: left;
+}
+th {
+  font-size: 1em;
+  font-weight: 600;
+  line-height: var(--head);
+  color: var(--soft);
+}
+td {
+  font-family: var(--mono);
+  line-height: var(--row);
+  letter-spacing: -0.04em;
+}
+.private,
+.public {
+  width: calc(3.6em + 6px);
+}
+.expires {
+  width: calc(3.5em + 4px);
+  padding: 0 4px 0 0;
+  text-align: right;
+}
+.ip {
+  display: none;
+}
+.used td {
+  background: var(--active);
+  color: var(--on-active);
+}
+.mismatch td {
+  background: color-mix(in oklab, var(--danger) 14%, var(--card));
+}
+.mismatch .port {
+  font-weight: 800;
+  color: var(--danger-ink);
+}
+.remark {
+  font-family: var(--sans);
+  letter-spacing: 0;
+  color: var(--soft);
+}
+.unmatched {
+  color: var(--danger-ink);
+}
+button {
+  display: block;
+  width: 100%;
+  min-height: 0;
+  padding: 0;
+  border: 0;
+  background: none;
+  color: inherit;
+  font: inherit;
+  letter-spacing: inherit;
+  text-align: right;
+  cursor: pointer;
+}
+button:hover {
+  text-decoration: underline;
+}
+@container (min-width: 460px) {
+  .private {
+    width: 12em;
+  }
+  .ip {
+    display: inline;
+  }
+}
+@container (max-width: 309px) {
+  table {
+    font-size: 12px;
+  }
+  caption {
+    white-space: normal;
+  }
+}
+/* Rows this low are no targets for a finger. */
+@container (max-width: 559px) {
+  .tables {
+    --row: 18px;
+    --head: 18px;
+  }
+}
+@media (pointer: coarse) {
+  button {
+    pointer-events: none;
+  }
+}
+:global([data-min-font]) .tables {
+  --row: calc(1.35 * var(--min-font));
+  --head: calc(1.35 * var(--min-font));
+}
+</style>

@@ -1,0 +1,70 @@
+<script lang="ts">
+import { DEVICE_KINDS, type DeviceKindId } from '../../engine/kinds.ts';
+import type { PeerId } from '../../engine/pair.ts';
+import { describeOverrides } from '../../engine/traversal/axes.ts';
+import { CONFIG_CHANGES } from '../../engine/traversal/settings.ts';
+import type { TraversalConfig } from '../../engine/traversal/types.ts';
+
+/** A menu of NAT types for each side, with what the chosen type does. */
+interface Props {
+  config: TraversalConfig;
+  sides: readonly PeerId[];
+  onchange: (config: TraversalConfig) => void;
+}
+const { config, sides, onchange }: Props = $props();
+
+const CUSTOM = 'custom';
+const SUMMARIES: Readonly<Record<DeviceKindId, string>> = {
+  none: 'A public address, without a filter',
+  firewall: 'No translation; filters by address and port',
+  'full-cone': 'One public port; accepts any source',
+  'restricted-cone': 'One public port; filters by address',
+  'port-restricted-cone': 'One public port; filters by address and port',
+  symmetric: 'A new public port for each destination',
+  linux: 'Keeps the port while it is free',
+  'linux-open': 'An early inbound packet can take the port',
+  'linux-random': 'A random public port for each destination',
+  'udp-blocked': 'Drops all UDP; only TCP passes',
+};
+</script>
+
+<div class="types">
+  {#each sides as side (side)}
+    {@const isCustom = describeOverrides(config, side).length > 0}
+    <div>
+      <label>
+        {side.toUpperCase()}’s NAT
+        <select
+          data-name="type-{side}"
+          value={isCustom ? CUSTOM : config[side]}
+          onchange={({ currentTarget: { value } }) =>
+            onchange(CONFIG_CHANGES.kind(config, { side, kind: value as DeviceKindId }))}
+        >
+          {#if isCustom}<option value={CUSTOM} disabled>Custom rules</option>{/if}
+          {#each DEVICE_KINDS as { id, title } (id)}<option value={id}>{title}</option>{/each}
+        </select>
+      </label>
+      <p>{isCustom ? 'Mapping and filtering are set separately' : SUMMARIES[config[side]]}</p>
+    </div>
+  {/each}
+</div>
+
+<style>
+.types {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(min(100%, 270px), 1fr));
+  gap: 3px 28px;
+}
+label {
+  display: grid;
+  grid-template-columns: 56px minmax(0, 1fr);
+  align-items: center;
+  gap: 6px;
+  font-weight: 700;
+}
+p {
+  margin: 0;
+  font-size: 13px;
+  color: var(--soft);
+}
+</style>

@@ -1,0 +1,282 @@
+<script lang="ts">
+import type { Snippet } from 'svelte';
+import Packet from '#drawing/Packet.svelte';
+import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
+import { toPercent } from '#drawing/percent.ts';
+import Stage from '#drawing/Stage.svelte';
+import type { TraversalAction } from '../../engine/traversal/engine.ts';
+import HeaderCard from './HeaderCard.svelte';
+import HeaderStrip from './HeaderStrip.svelte';
+import type { Layout } from './layout.ts';
+import Nodes from './Nodes.svelte';
+import PacketButtons from './PacketButtons.svelte';
+import type { Scene } from './scene.ts';
+
+/** Hosts, NATs and servers with the packets between them, and the stage's other parts. */
+interface Props extends StageParts {
+  layout: Layout;
+  scene: Scene;
+  /** Takes an action on a packet; absent if the figure cannot be operated. */
+  onact?: ((action: TraversalAction) => void) | undefined;
+  /** Further contents of the picture, and further buttons over it. */
+  annotations?: Snippet;
+  buttons?: Snippet | undefined;
+  /** ID of the device that is being edited. */
+  selectedDevice?: string | null;
+}
+const { layout, scene, onact, annotations, buttons, selectedDevice = null, ...parts }: Props = $props();
+
+const toY = (y: number): string => toPercent(y / layout.height);
+const focus = $derived(scene.packets.find(({ isFocus }) => isFocus));
+const isFocusCentred = $derived(focus?.beside === 'nothing');
+</script>
+
+<div
+  class="network"
+  class:crowded={layout.isCrowded}
+  class:dense={layout.isDense}
+  class:low-labels={layout.walls.some(({ hasLowLabel }) => hasLowLabel)}
+  style:--narrow-picture="{layout.narrowHeight}px"
+>
+  <Stage height={layout.height} {picture} overlay={onact && overlay} {...parts} />
+  <HeaderStrip header={scene.header} />
+</div>
+
+{#snippet picture()}
+  {#each layout.zones as { from, to, side, name } (from)}
+    <rect class="well" class:outer={!name} x={toPercent(from)} width={toPercent(to - from)} height="100%" />
+    {#if name}
+      <text
+        class="small full"
+        x={side === 'a' ? '0' : '100%'}
+        y="100%"
+        dx={side === 'a' ? 6 : -6}
+        dy="-5"
+        text-anchor={side === 'a' ? 'start' : 'end'}
+      >
+        {name}
+      </text>
+    {/if}
+  {/each}
+  <svg class="paths" viewBox="0 0 100 {layout.height}" preserveAspectRatio="none">
+    <path class="trail" d={scene.trail} />
+    <path class="lost" d={scene.drop?.path ?? ''} />
+    <path class="ahead" d={scene.ahead} />
+    <path class="travelled" d={scene.travelled} />
+  </svg>
+  <Nodes {layout} {selectedDevice} />
+  {@render annotations?.()}
+  {#each scene.ports as { device, port, x, y, isUsed } (`${device} ${port}`)}
+    <svg x={toPercent(x)} y={toY(y)} overflow="visible">
+      <g class="port" class:used={isUsed} data-shared-id="port {device} {port}" data-motion-phase="2">
+        <rect x="-30" y="-12" width="60" height="24" rx="12" />
+        <text y="4.5">:{port}</text>
+      </g>
+    </svg>
+  {/each}
+  {#if scene.drop}
+    {@const { x, y, beside, side, summary, lines } = scene.drop}
+    <g class="drop" data-shared-id="drop {lines[0]}" data-motion-phase="2">
+      <svg x={toPercent(x)} y={toY(y)} overflow="visible">
+        <path class="cross by-{beside}" style:--side={side} d="M-6 -6 6 6M6 -6 -6 6" />
+      </svg>
+      <svg x={toPercent(layout.middle)} y={toY(layout.dropNoteY)} overflow="visible">
+        <text class="full halo">{lines[0]}</text>
+        <text class="full halo" y="16">{lines[1]}</text>
+        <text class="compact halo" y="10">{summary}</text>
+      </svg>
+    </g>
+  {/if}
+  {#each scene.packets as { id, x, y, beside, side, label, direction, isFocus, stackIndex } (id)}
+    <svg x={toPercent(x)} y={toY(y)} overflow="visible">
+      <g data-shared-id="packet {id}">
+        <g
+          class="token by-{beside}"
+          class:high={y < layout.rows.peer}
+          style:--side={side}
+          style:--stack={stackIndex}
+        >
+          <Packet text="" width={52} height={24} {direction} state={isFocus ? 'moving' : 'late'} />
+          <text class:waiting={!isFocus} x={direction === 'right' ? -3 : 3} y="4.5">{label}</text>
+        </g>
+      </g>
+    </svg>
+  {/each}
+  <svg x={toPercent(layout.middle)} y={toY(layout.rows.peer)} overflow="visible">
+    <HeaderCard header={scene.header} direction={isFocusCentred ? focus!.direction : null} />
+  </svg>
+{/snippet}
+
+{#snippet overlay()}
+  {@render buttons?.()}
+  <PacketButtons packets={scene.packets} height={layout.height} onact={onact!} />
+{/snippet}
+
+<style>
+/* A part with the class `full` needs a wide middle. One with `compact` replaces it. */
+.network {
+  --full: inline;
+  --compact: none;
+  --compact-grid: none;
+}
+.network :global(.full) {
+  display: var(--full);
+}
+.network :global(.compact) {
+  display: var(--compact);
+}
+.network :global(.halo) {
+  paint-order: stroke;
+  stroke: var(--board);
+  stroke-width: 4px;
+  stroke-linejoin: round;
+}
+/* Offsets of a packet, and of its button, from the shape beside it. */
+.network :global(:is(.token, .cross)) {
+  --gap: 0px;
+  --lift: 0px;
+  translate: calc(var(--side) * var(--gap)) calc(var(--lift) + var(--stack, 0) * 27px);
+}
+.network :global(.by-host) {
+  --gap: 80px;
+}
+.network :global(.by-port) {
+  --gap: 58px;
+}
+.network :global(.by-server) {
+  --gap: 112px;
+}
+.network :global(.by-shared) {
+  --lift: 26px;
+}
+.network .cross.by-port {
+  --gap: 42px;
+}
+.outer {
+  opacity: 0.5;
+}
+.paths path {
+  fill: none;
+  stroke-linecap: round;
+  vector-effect: non-scaling-stroke;
+}
+.trail {
+  stroke: var(--edge);
+  stroke-width: 1.6;
+  stroke-dasharray: 1 5;
+}
+.travelled,
+.ahead {
+  stroke: var(--active-line);
+  stroke-width: 3;
+}
+.ahead {
+  stroke-dasharray: 1 7;
+}
+.lost {
+  stroke: var(--danger);
+  stroke-width: 1.8;
+  stroke-dasharray: 6 5;
+}
+.cross {
+  stroke: var(--danger);
+  stroke-width: 3.5;
+  stroke-linecap: round;
+}
+.drop text {
+  font-size: 13px;
+  fill: var(--danger-ink);
+  text-anchor: middle;
+}
+.port rect {
+  fill: var(--card);
+  stroke: var(--fresh);
+  stroke-width: 2;
+}
+.port text {
+  font: 700 13px var(--mono);
+  letter-spacing: -0.04em;
+  text-anchor: middle;
+}
+.used rect {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
+.used text,
+.token text {
+  fill: var(--on-active);
+}
+.token text {
+  font-size: 13px;
+  font-weight: 700;
+  text-anchor: middle;
+}
+.token .waiting {
+  fill: var(--ink);
+}
+/* In a wide picture the header card covers a packet in the middle. */
+.token.by-nothing text {
+  display: var(--compact);
+}
+.dense.low-labels :global(.sheet) {
+  margin-bottom: 34px;
+}
+:global(.figure):has(.network) {
+  --min-slide-width: 720px;
+}
+@container (max-width: 859px) {
+  .crowded {
+    --full: none;
+    --compact: inline;
+    --compact-grid: grid;
+  }
+  .crowded :global(.by-server) {
+    --gap: 52px;
+  }
+  .low-labels :global(.sheet) {
+    margin-bottom: 34px;
+  }
+}
+@container (max-width: 659px) {
+  .network {
+    --full: none;
+    --compact: inline;
+    --compact-grid: grid;
+  }
+  .network :global(.sheet) {
+    height: var(--narrow-picture) !important;
+  }
+  .network :global(.token:is(.by-host, .by-port)) {
+    --gap: 34px;
+    --lift: -21px;
+    scale: 0.55;
+  }
+  .network :global(.token.by-host) {
+    --gap: 46px;
+  }
+  .network :global(.token.by-port.high) {
+    --lift: 21px;
+  }
+  .network :global(.by-server) {
+    --gap: 40px;
+    scale: 0.55;
+  }
+  .network .cross.by-port {
+    --gap: 37px;
+  }
+  .token:is(.by-host, .by-port, .by-server) text,
+  .dense .port text {
+    display: none;
+  }
+  .port rect {
+    scale: 0.88;
+  }
+  .dense .port rect {
+    scale: 0.45 0.88;
+  }
+  .port text,
+  .drop text {
+    font-size: 12px;
+  }
+}
+</style>

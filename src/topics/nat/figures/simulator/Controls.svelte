@@ -1,0 +1,182 @@
+<script lang="ts">
+import { PEER_IDS } from '../../engine/pair.ts';
+import { type Connection, getConnection } from '../../engine/traversal/connection.ts';
+import type { TraversalAction } from '../../engine/traversal/engine.ts';
+import type { TraversalFrame } from '../../scenarios/peer.ts';
+import { listPacketActions } from '../network/packet-actions.ts';
+import { getStunResult } from '../network/stun-result.ts';
+import { findSelectedPacket, listSendControls, WAIT_CONTROLS } from './controls.ts';
+
+/** The reader's actions, and what the hosts have achieved. */
+const { frame, onpress }: { frame: TraversalFrame; onpress: (action: TraversalAction) => void } =
+  $props();
+
+const CONNECTION_LABELS: Readonly<Record<Connection, string>> = {
+  none: 'none yet',
+  direct: 'direct',
+  relayed: 'through the relay',
+  lost: 'lost',
+};
+const { net } = $derived(frame.state);
+const packet = $derived(findSelectedPacket(frame));
+const connection = $derived(getConnection(frame.state));
+</script>
+
+<div class="controls by-hand">
+  {#each PEER_IDS as host (host)}
+    {@const name = host.toUpperCase()}
+    <div class="row send" role="group" aria-label="{name} sends">
+      <b>{name} sends</b>
+      {#each listSendControls(host) as { label, action } (label)}
+        <button type="button" onclick={() => onpress(action)}>
+          <small aria-hidden="true">{name}</small>{label}
+        </button>
+      {/each}
+    </div>
+  {/each}
+  <div class="row packet" role="group" aria-label="Packet in flight">
+    <b>Packet{#if packet === null}<span>none now</span>{/if}</b>
+    {#each listPacketActions(packet ?? '') as { label, action } (label)}
+      <button
+        type="button"
+        disabled={packet === null}
+        title={packet === null ? 'No packet is in flight' : undefined}
+        onclick={() => onpress(action)}
+      >
+        {label}
+      </button>
+    {/each}
+  </div>
+  <div class="row wait" role="group" aria-label="Wait">
+    <b>Wait</b>
+    {#each WAIT_CONTROLS as { label, action } (label)}
+      <button type="button" onclick={() => onpress(action)}>
+        <small aria-hidden="true">Wait</small>{label}
+      </button>
+    {/each}
+  </div>
+</div>
+<dl>
+  {#each PEER_IDS as host (host)}
+    {@const result = getStunResult(net, host)}
+    <div class="address">
+      <dt>{host.toUpperCase()}’s <span>public</span> address</dt>
+      <dd class:known={result} data-name="address-{host}">{result ?? 'unknown: send STUN'}</dd>
+    </div>
+  {/each}
+  <div>
+    <dt>Connection</dt>
+    <dd class={connection} data-connection={connection}>{CONNECTION_LABELS[connection]}</dd>
+  </div>
+  <div>
+    <dt>Clock</dt>
+    <dd class="known" data-name="clock">{(net.now / 1000).toFixed(2)} s</dd>
+  </div>
+</dl>
+
+<style>
+.controls {
+  display: grid;
+  gap: 4px;
+  margin-bottom: 6px;
+}
+.row {
+  display: flex;
+  align-items: center;
+  gap: 4px;
+}
+b {
+  flex: none;
+  width: 58px;
+  line-height: 1.1;
+  white-space: nowrap;
+}
+b span {
+  display: block;
+  font-size: 12px;
+  font-weight: 400;
+  color: var(--soft);
+}
+button {
+  flex: auto;
+  padding: 0 4px;
+  white-space: nowrap;
+}
+button:disabled {
+  border-color: var(--rule);
+}
+.packet button:first-of-type:enabled {
+  color: var(--danger-ink);
+}
+small {
+  display: none;
+}
+dl {
+  margin: 0;
+}
+dl div {
+  display: flex;
+  justify-content: space-between;
+  align-items: baseline;
+  gap: 6px;
+  white-space: nowrap;
+}
+dd {
+  margin: 0;
+  color: var(--soft);
+}
+.known {
+  font: 700 13px var(--mono);
+  letter-spacing: -0.04em;
+  color: var(--ink);
+}
+.direct,
+.relayed,
+.lost {
+  font-weight: 750;
+  color: var(--fresh-ink);
+}
+.lost {
+  color: var(--danger-ink);
+}
+/* Below the picture the controls take two rows, and each button names its group. */
+@container (min-width: 300px) {
+  .controls {
+    grid-template-columns: auto auto;
+    gap: 4px 10px;
+    margin: -2px -6px 4px;
+  }
+  b {
+    display: none;
+  }
+  .row {
+    gap: 3px;
+  }
+  button {
+    padding: 0 2px;
+    font-size: 13px;
+    line-height: 1.15;
+  }
+  small {
+    display: block;
+    font-size: 12px;
+    font-weight: 400;
+  }
+  dl {
+    display: grid;
+    grid-template-columns: auto auto;
+    justify-content: space-between;
+    margin: 0 -6px -4px;
+    font-size: 13px;
+  }
+  dl div {
+    justify-content: start;
+    gap: 4px;
+  }
+}
+@container (300px <= width < 560px) {
+  .address {
+    grid-column: 1 / -1;
+  }
+}
+</style>
