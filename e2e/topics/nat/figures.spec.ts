@@ -1,3 +1,4 @@
+import type { Page } from '@playwright/test';
 import { RESPONSE_IPV6 } from '#topics/nat/engine/stun/testing/vectors.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 import { expectNoLongTask } from '../../support/tasks.ts';
@@ -6,7 +7,14 @@ import { getShareLink, goToEnd, pressControl } from '../paxos/support.ts';
 /** Interaction with the NAT figures: device choice, packet loss, port guessing and STUN bytes. */
 
 const locateNatMenu = (figure: FigureView, side: string) =>
-  figure.root.getByLabel(`In front of ${side}`, { exact: true });
+  figure.root.locator(`[data-name=type-${side.toLowerCase()}]`);
+
+async function openSimulatorRules(page: Page, scenario: string): Promise<FigureView> {
+  const path = `/simulators/nat/?figure=simulator&scenario=${scenario}&f=0`;
+  const figure = await FigureView.open(page, path, 'simulator');
+  await figure.root.locator('.settings summary').click();
+  return figure;
+}
 
 test('a firewall’s table shows the entry that an outbound packet adds', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/two-doors/');
@@ -21,13 +29,14 @@ test.describe('the network', () => {
     page,
   }) => {
     const figure = await FigureView.open(page, '/embed/nat/two-cones/');
+    await figure.openSettings();
     await locateNatMenu(figure, 'B').selectOption('symmetric');
     await expect(figure.tabs).toHaveCount(2);
     await goToEnd(figure);
-    await expect(figure.caption).toContainText(/gives up|No way was found/);
+    await expect(figure.caption).toContainText('cannot connect');
     await locateNatMenu(figure, 'A').selectOption('restricted-cone');
     await goToEnd(figure);
-    await expect(figure.caption).toContainText('at an address that nobody had offered');
+    await expect(figure.caption).toContainText('peer-reflexive');
     // The runs before it stay, and can be set beside it.
     await expect(figure.tabs).toHaveText([
       'Main line',
@@ -46,26 +55,27 @@ test.describe('the network', () => {
   }) => {
     const figure = await FigureView.open(page, '/embed/nat/a-minute-late/end/');
     await figure.press('What if…');
-    await figure.press('Give them a relay');
+    await figure.press('Add a relay');
     await figure.expectFrame(0);
     await goToEnd(figure);
-    await expect(figure.caption).toContainText('over the relay');
+    await expect(figure.caption).toContainText('through the relay');
     const link = new URL(await getShareLink(figure));
     const again = await FigureView.open(page, link.pathname + link.search);
-    await expect(again.tabs).toHaveText(['Main line', 'Give them a relay']);
-    await expect(again.caption).toContainText('over the relay');
+    await expect(again.tabs).toHaveText(['Main line', 'Add a relay']);
+    await expect(again.caption).toContainText('through the relay');
   });
 
   test('remedies apply to one pair, which can be restored', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/nat/two-cones/');
+    await figure.openSettings();
     await locateNatMenu(figure, 'B').selectOption('symmetric');
     await goToEnd(figure);
-    await figure.press('What would fix it?');
+    await figure.press('Find a fix');
     await figure.press('With the remedy');
-    await expect(figure.caption).toContainText('A and B meet', { timeout: 15_000 });
+    await expect(figure.caption).toContainText('A and B connect', { timeout: 15_000 });
     await figure.press('As it is');
     await expect(locateNatMenu(figure, 'B')).toHaveValue('symmetric');
-    await expect(figure.caption).toContainText('No way was found', { timeout: 15_000 });
+    await expect(figure.caption).toContainText('cannot connect', { timeout: 15_000 });
     await locateNatMenu(figure, 'B').selectOption('full-cone');
     await expect(figure.button('As it is')).toHaveCount(0);
   });
@@ -74,48 +84,44 @@ test.describe('the network', () => {
     const figure = await FigureView.open(page, '/embed/nat/two-cones/a-sends/');
     await figure.press('Step');
     await figure.press('Step');
-    await figure.root.getByRole('button', { name: /^A’s probe: lose it/ }).click();
-    await figure.root.getByRole('button', { name: 'Lose it', exact: true }).click();
-    await expect(figure.caption).toContainText('dropped by hand');
-    await figure.root.getByRole('button', { name: /^Expire the row for 198\.51/ }).click();
-    await expect(figure.caption).toContainText('no longer lets in 198.51.100.20:40002');
+    await figure.root.getByRole('button', { name: /duplicate A’s probe/ }).click();
+    await figure.root.getByRole('button', { name: 'Drop', exact: true }).click();
+    await expect(figure.caption).toContainText('drops A’s probe');
+    await figure.root.getByRole('button', { name: /expire .* 198\.51/ }).click();
+    await expect(figure.caption).toContainText(/198.51.100.20:40002.*expired/);
   });
 
   test('a packet’s menu is opened and left by keys, and holds it back', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/nat/two-cones/a-sends/');
-    const packet = figure.root.getByRole('button', { name: /^A’s probe: lose it/ });
+    const packet = figure.root.getByRole('button', { name: /duplicate A’s probe/ });
     await packet.focus();
     await page.keyboard.press('Enter');
-    await expect(figure.root.getByRole('button', { name: 'Lose it', exact: true })).toBeFocused();
+    await expect(figure.root.getByRole('button', { name: 'Drop', exact: true })).toBeFocused();
     await page.keyboard.press('Escape');
     await expect(packet).toBeFocused();
     await page.keyboard.press('Enter');
-    await figure.root.getByRole('button', { name: 'Hold it back 100 ms' }).click();
-    await expect(figure.caption).toContainText('is held back for 100 ms');
+    await figure.root.getByRole('button', { name: 'Delay' }).click();
+    await expect(figure.caption).toContainText('delays A’s probe');
     // The keys are the figure’s again.
     await page.keyboard.press('ArrowLeft');
-    await expect(figure.caption).toContainText('A’s probe leaves for');
+    await expect(figure.caption).toContainText('A sends a probe');
   });
 
   test('a rule is changed by itself, and the link has it', async ({ page }) => {
-    const figure = await FigureView.open(page, '/embed/nat/hard-and-easy/');
-    await figure.openSettings();
-    const side = figure.root.getByRole('group', { name: 'In front of B' });
-    await side.getByRole('combobox', { name: 'Lets in' }).selectOption('by address');
-    await expect(figure.root.getByRole('combobox', { name: 'In front of B' })).toHaveValue(
-      'changed',
-    );
+    const figure = await openSimulatorRules(page, 'hard-and-easy');
+    const side = figure.root.getByRole('group', { name: /B’s NAT/ });
+    await side.getByRole('combobox', { name: 'Filtering' }).selectOption('address-dependent');
+    await expect(locateNatMenu(figure, 'B')).toHaveValue('custom');
     await figure.root.getByRole('slider', { name: /^Frame/ }).press('End');
-    await expect(figure.caption).toContainText('at an address that nobody had offered');
+    await expect(figure.caption).toContainText('peer-reflexive');
   });
 
   test('a slider sets the first sender', async ({ page }) => {
-    const figure = await FigureView.open(page, '/embed/nat/linux-first/');
-    await figure.openSettings();
-    await figure.root.getByRole('slider', { name: 'Who sends first' }).fill('2');
+    const figure = await openSimulatorRules(page, 'linux-first');
+    await figure.root.getByRole('slider', { name: 'First probe' }).fill('2');
     await expect(figure.root.locator('.lead')).toContainText('B sends 100 ms before A');
     await goToEnd(figure);
-    await expect(figure.caption).not.toContainText('punched holes');
+    await expect(figure.caption).not.toContainText('hole punching');
   });
 });
 
@@ -152,9 +158,9 @@ test('a cell that is left with the relay is opened with one, whatever the circum
   const opened = await openPackets(figure, /ipv6/);
   await expect(locateNatMenu(opened, 'B')).toHaveValue('udp-blocked');
   await goToEnd(opened);
-  await expect(opened.caption).toContainText('over the relay');
+  await expect(opened.caption).toContainText('through the relay');
   // The server that is drawn is the one that is talked to.
-  await expect(opened.picture.getByText('relay', { exact: true })).toBeVisible();
+  await expect(opened.picture.getByText('[2001:db8::9]:443').first()).toBeVisible();
 });
 
 test('ports are guessed cell by cell, and the page answers meanwhile', async ({ page }) => {
@@ -250,20 +256,20 @@ test('what stands in front of a host is found out, whatever it is', async ({ pag
 test('a pasted test is read, and what would fix the connection is played', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/home-and-phone/');
   await figure.root.getByLabel(/^B is/).selectOption('behind a usual home router');
-  await expect(figure.caption).toContainText('through punched holes');
+  await expect(figure.caption).toContainText('hole punching');
   const field = figure.root.getByLabel('What a test of the connection printed').last();
   await field.fill('* UDP: true\n* MappingVariesByDestIP: true\n* PortMapping: \nmy cat');
   await expect(figure.root.getByText('A hard router: it opens another port')).toBeVisible();
   await expect(figure.root.getByText('Not understood, and left out.')).toBeVisible();
-  await expect(figure.caption).toContainText('over the relay');
-  await figure.press('What would fix it?');
+  await expect(figure.caption).toContainText('through the relay');
+  await figure.press('Find a fix');
   await figure.root.getByRole('button', { name: 'Keep the port of outgoing packets' }).click();
-  await expect(figure.caption).toContainText('through punched holes', { timeout: 15_000 });
+  await expect(figure.caption).toContainText('hole punching', { timeout: 15_000 });
   await expect(figure.root.getByText('Firewall › NAT › Outbound').first()).toBeVisible();
   // The others can still be tried.
   await expect(figure.root.getByText('Gets through')).toBeVisible();
   await figure.press('As it is');
-  await expect(figure.caption).toContainText('over the relay', { timeout: 15_000 });
+  await expect(figure.caption).toContainText('through the relay', { timeout: 15_000 });
   await expect(figure.root.getByRole('button', { name: 'With the remedy' })).toBeVisible();
 });
 
@@ -273,7 +279,7 @@ test('a text without facts about the router removes the previous one from the pi
   const figure = await FigureView.open(page, '/embed/nat/home-and-phone/');
   const field = figure.root.getByLabel('What a test of the connection printed').last();
   await field.fill('* UDP: false');
-  await expect(figure.caption).toContainText('lets no UDP out');
+  await expect(figure.caption).toContainText('blocks UDP');
   await field.fill('* UDP: true');
   await expect(figure.root.getByText('This text does not show')).toBeVisible();
   await expect(figure.caption).toContainText('B’s phone company');
@@ -281,26 +287,24 @@ test('a text without facts about the router removes the previous one from the pi
 
 test.describe('a line of devices between two peers', () => {
   const device = (figure: FigureView, name: string) =>
-    figure.root.getByRole('button', { name: `${name}: how it is set` });
+    figure.root.getByRole('button', { name: new RegExp(`^Settings of .*${name}`) });
 
   test('each switch changes the answer, and a link holds them', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/nat/home-and-phone/');
     await goToEnd(figure);
-    await expect(figure.caption).toContainText(
-      'B’s phone company opens another port for each peer',
-    );
+    await expect(figure.caption).toContainText(/B’s phone company .*symmetric/);
     await device(figure, 'phone company').click();
     await figure.press('one for all');
-    await expect(figure.caption).toContainText('through punched holes');
+    await expect(figure.caption).toContainText('hole punching');
     await figure.press('Embed');
     const link = await figure.root.getByLabel(/^A link to frame/).inputValue();
     const again = await FigureView.open(page, new URL(link).href.replace(/^https?:..[^/]+/, ''));
-    await expect(again.caption).toContainText('through punched holes');
+    await expect(again.caption).toContainText('hole punching');
     await expect(again.tabs).toHaveCount(0);
     await device(again, 'phone company').click();
     await again.press('30 s');
-    await expect(again.caption).toContainText('after 45 s of silence a door is shut');
-    await again.press('What would fix it?');
+    await expect(again.caption).toContainText(/expires.*45 s/);
+    await again.press('Find a fix');
     await expect(again.root.getByText('Send a small packet every 15 seconds.')).toBeVisible();
   });
 
@@ -313,11 +317,11 @@ test.describe('a line of devices between two peers', () => {
     const { x, y, height } = (await figure.picture.boundingBox())!;
     await page.mouse.move(x + 90, y + height / 2, { steps: 8 });
     await page.mouse.up();
-    await expect(figure.caption).toContainText('A’s office firewall lets no UDP out');
-    await expect(figure.picture.locator('.name')).toHaveText([
-      'office firewall',
-      'home router',
-      'phone company',
+    await expect(figure.caption).toContainText('A’s office firewall blocks UDP');
+    await expect(figure.picture.locator('.device:not(.low) .name')).toHaveText([
+      'A’s office firewall',
+      'A’s home router',
+      'B’s phone company',
     ]);
     await figure.press('Take it away');
     await expect(device(figure, 'office firewall')).toHaveCount(0);
@@ -328,7 +332,7 @@ test.describe('a line of devices between two peers', () => {
     await figure.root.getByRole('button', { name: 'same Wi-Fi' }).focus();
     await page.keyboard.press('Enter');
     await expect(
-      figure.root.getByRole('button', { name: 'Put it in front of both' }),
+      figure.root.getByRole('button', { name: 'Insert in front of both hosts' }),
     ).toBeFocused();
     await page.keyboard.press('Enter');
     await expect(figure.caption).toContainText('directly');
@@ -340,10 +344,10 @@ test('the article’s failed pair offers its remedies in view, on a phone', asyn
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/articles/nat-traversal/#yours');
   const figure = new FigureView(page, 'yours');
-  await figure.press('Let them try');
+  await figure.press('Try to connect');
   await figure.press('Skip');
-  await expect(figure.button('What would fix it?')).toBeInViewport({ ratio: 1 });
-  await figure.press('What would fix it?');
+  await expect(figure.button('Find a fix')).toBeInViewport({ ratio: 1 });
+  await figure.press('Find a fix');
   await expect(figure.root.getByText(/UPnP/).filter({ visible: true }).first()).toBeInViewport();
 });
 
@@ -354,6 +358,6 @@ test('a search for remedies whose script does not arrive ends with a message', a
     (route) => route.fulfill({ contentType: 'text/javascript', body: 'throw new Error()' }),
     { times: 1 },
   );
-  await figure.press('What would fix it?');
-  await expect(figure.root.getByRole('alert')).toContainText('could not be tried');
+  await figure.press('Find a fix');
+  await expect(figure.root.getByRole('alert')).toContainText('could not');
 });

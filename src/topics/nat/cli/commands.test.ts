@@ -47,7 +47,7 @@ describe('nat connect', () => {
   test('reports the drop reason for a relayed path', async () => {
     const { output } = await run('connect', { a: 'symmetric', b: 'port-restricted-cone' });
     expect(output).toMatchObject({ connected: true, path: 'relayed' });
-    expect(output.reason).toMatch(/address-and-port-dependent filter: no permission for/);
+    expect(output.reason).toMatch(/address-and-port-dependent filter has no entry for/);
   });
   test('send order decides behind Linux with an open INPUT chain', async () => {
     const kinds = { a: 'linux-open', b: 'linux', lead: '200' };

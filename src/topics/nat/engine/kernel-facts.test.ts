@@ -181,7 +181,7 @@ describe('4. neighbours behind one carrier', () => {
   } as const;
   test('are relayed without hairpinning', () => {
     expect(simulateConnection(pair, 5).path).toBe('relayed');
-    expect(simulateConnection(pair, 5).reason).toContain('no hairpin');
+    expect(simulateConnection(pair, 5).reason).toContain('hairpinning');
   });
   test('connect with external-source hairpinning', () => {
     expect(simulateConnection({ ...pair, carriers: { shared: CARRIER_HAIRPIN } }, 5).path).toBe(

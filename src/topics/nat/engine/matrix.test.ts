@@ -61,6 +61,6 @@ describe('two on one network', () => {
   });
   test('a dropped probe to a private address is not the reported reason', () => {
     const { reason } = simulateConnection({ ...DEFAULT_PAIR, a: 'symmetric', relay: true }, 7);
-    expect(reason).toMatch(/no permission for/);
+    expect(reason).toMatch(/no entry for/);
   });
 });

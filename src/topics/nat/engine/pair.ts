@@ -162,7 +162,8 @@ const WAN = createLosslessLink(40);
 /** NAT-PMP and PCP listen here. RFC 6886 §3.1, RFC 6887 §19. */
 const PORT_CONTROL = 5351;
 
-export const getLocalPort = ({ ports }: PairConfig, side: PeerId): number => ports?.[side] ?? PORTS[side];
+export const getLocalPort = ({ ports }: PairConfig, side: PeerId): number =>
+  ports?.[side] ?? PORTS[side];
 
 function createPuncherConfig(config: PairConfig, side: PeerId): HolePuncherConfig {
   const requestsMapping = config.portMapping.includes(side);

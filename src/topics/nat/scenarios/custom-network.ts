@@ -10,7 +10,8 @@ export const customNetworkScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'home-and-phone',
     title: 'A home router and a mobile carrier',
-    summary: 'Hole punching works between two homes, but fails behind a mobile carrier’s symmetric NAT.',
+    summary:
+      'Hole punching works between two homes, but fails behind a mobile carrier’s symmetric NAT.',
     describeConfig: () => ({
       title: 'Two hosts and the NATs between them',
       summary: 'A packet-by-packet simulation of whether the two hosts can connect.',
@@ -22,7 +23,8 @@ export const customNetworkScenarios: readonly AnyScenario[] = [
     },
     opening: {
       from: 0,
-      prompt: 'A is behind a home router, and B behind a mobile carrier’s symmetric NAT. Can they connect directly?',
+      prompt:
+        'A is behind a home router, and B behind a mobile carrier’s symmetric NAT. Can they connect directly?',
       buttonLabel: 'Try to connect',
     },
     poster: 'end',

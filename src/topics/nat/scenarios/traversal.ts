@@ -24,7 +24,8 @@ const basicScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'two-cones',
     title: 'Two port-restricted cones',
-    summary: 'Both hosts send a probe. The first is dropped, but creates the entry that accepts the second.',
+    summary:
+      'Both hosts send a probe. The first is dropped, but creates the entry that accepts the second.',
     pair: {},
     labels: { dies, enters },
     poster: 'dies',
@@ -32,7 +33,8 @@ const basicScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'two-firewalls',
     title: 'Two firewalls, no NAT',
-    summary: 'Firewalls rewrite no addresses, but drop unsolicited packets, so hole punching is still needed.',
+    summary:
+      'Firewalls rewrite no addresses, but drop unsolicited packets, so hole punching is still needed.',
     pair: { a: 'firewall', b: 'firewall' },
     labels: { dies, enters },
     poster: 'dies',
@@ -57,7 +59,8 @@ const basicScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'try-again',
     title: 'Hole punching with retries',
-    summary: 'B starts a minute late, but A retries every 20 seconds, which keeps its entry from expiring.',
+    summary:
+      'B starts a minute late, but A retries every 20 seconds, which keeps its entry from expiring.',
     isVariant: true,
     pair: { waits: { a: 0, b: 60_000 }, rounds: 6, interval: 20_000 },
     labels: { dies, enters },
@@ -81,7 +84,8 @@ const natTypeScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'hard-and-easy',
     title: 'Symmetric NAT and port-restricted cone',
-    summary: 'A’s probes leave from a port that STUN did not report, so both NATs drop the other host’s probes.',
+    summary:
+      'A’s probes leave from a port that STUN did not report, so both NATs drop the other host’s probes.',
     pair: { a: 'symmetric', rounds: 2, relay: true },
     questions: {
       meets: {
@@ -124,7 +128,8 @@ const linuxInputScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'linux-first',
     title: 'Linux with an open INPUT: A sends first',
-    summary: 'A’s router accepts packets addressed to itself. A sends first, so it keeps its public port.',
+    summary:
+      'A’s router accepts packets addressed to itself. A sends first, so it keeps its public port.',
     isVariant: true,
     pair: { a: 'linux-open', b: 'linux', waits: { a: 0, b: 100 } },
     labels: { enters },
@@ -133,7 +138,8 @@ const linuxInputScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'linux-second',
     title: 'Linux with an open INPUT: B sends first',
-    summary: 'B’s early probe creates a conntrack entry on A’s router, which forces A onto a different port.',
+    summary:
+      'B’s early probe creates a conntrack entry on A’s router, which forces A onto a different port.',
     pair: { a: 'linux-open', b: 'linux', waits: { a: 100, b: 0 }, rounds: 2, relay: true },
     labels: {
       taken: matchPacketEvent('drop', 'b', 'probe', 'nat-a'),
@@ -206,7 +212,8 @@ const advancedScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'asked-port',
     title: 'Port mapping between symmetric NATs',
-    summary: 'A requests a port mapping from its router, so that even two symmetric NATs connect directly.',
+    summary:
+      'A requests a port mapping from its router, so that even two symmetric NATs connect directly.',
     pair: { a: 'symmetric', b: 'symmetric', portMapping: ['a'] },
     labels: {
       granted: ({ events }) => events.some(({ kind }) => kind === 'grant'),
@@ -217,7 +224,8 @@ const advancedScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'router-restarts',
     title: 'Port mapping and a router restart',
-    summary: 'The router loses the port mapping and announces its restart, so A requests the mapping again.',
+    summary:
+      'The router loses the port mapping and announces its restart, so A requests the mapping again.',
     isVariant: true,
     pair: { a: 'symmetric', b: 'symmetric', portMapping: ['a'] },
     intervention: {
@@ -242,7 +250,8 @@ const advancedScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'asked-in-vain',
     title: 'Port mapping behind a carrier',
-    summary: 'A’s router grants a port mapping, but its address belongs to the carrier’s private network.',
+    summary:
+      'A’s router grants a port mapping, but its address belongs to the carrier’s private network.',
     isVariant: true,
     pair: {
       a: 'symmetric',
@@ -279,7 +288,8 @@ const advancedScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'tcp',
     title: 'Hole punching with TCP',
-    summary: 'Both hosts connect at once. The first SYN is dropped, but creates the entry that accepts the second.',
+    summary:
+      'Both hosts connect at once. The first SYN is dropped, but creates the entry that accepts the second.',
     isVariant: true,
     pair: { protocol: 'tcp' },
     labels: { dies, enters },

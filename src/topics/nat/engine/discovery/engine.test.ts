@@ -54,7 +54,7 @@ describe('captions', () => {
     ).toBe(true);
     expect(hasCaption(frames, /to answer from its other port, 192\.0\.2\.1:3479\.$/)).toBe(true);
     expect(
-      hasCaption(frames, /^The answer dies at the NAT: address-and-port-dependent filter/),
+      hasCaption(frames, /^The answer dies at the NAT: the address-and-port-dependent filter/),
     ).toBe(true);
     expect(hasCaption(frames, /^Filtering test II: no answer in 2 s\./)).toBe(true);
     expect(frames.at(-1)!.caption).toContain(

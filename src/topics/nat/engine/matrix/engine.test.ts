@@ -114,7 +114,7 @@ describe('circumstances', () => {
     const row = { type: 'row', a: 'symmetric' } as const;
     const { state, events } = matrixEngine.step(begin('carrier'), row);
     expect(matrixEngine.caption(state, events)).toMatch(
-      /^One carrier, no hairpin\. .*1 of 10 .*The last word in 8 of them: carrier’s NAT: no hairpin/,
+      /^One carrier, no hairpin\. .*1 of 10 .*The last word in 8 of them: carrier’s NAT: .*hairpinning/,
     );
   });
   test.each(MATRIX_VARIANT_IDS)('%s: no invariant breaks', (id) => {

@@ -75,7 +75,9 @@ function describeAxisValue(axis: BehaviorAxis, value: string): string {
     case 'filtering':
       return `has ${label} ${axis}`;
     case 'ports':
-      return value === 'linux' ? 'assigns ports as Linux does' : `uses ${value === 'static' ? value : label} ports`;
+      return value === 'linux'
+        ? 'assigns ports as Linux does'
+        : `uses ${value === 'static' ? value : label} ports`;
     case 'input':
       return INPUT_DESCRIPTIONS[value]!;
   }

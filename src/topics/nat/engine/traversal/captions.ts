@@ -204,7 +204,8 @@ function describeReceipt(net: NetState, { packet, host }: EventOf<'receive'>): s
 function describeSignal(net: NetState, event: EventOf<'signal'>): string {
   const [from, to] = [getNodeName(net.topology, event.from), getNodeName(net.topology, event.to)];
   const addresses = event.signal.candidates.map((candidate) => formatEndpoint(candidate));
-  if (addresses.length === 0) return `${from} has no STUN result, so it signals no address to ${to}.`;
+  if (addresses.length === 0)
+    return `${from} has no STUN result, so it signals no address to ${to}.`;
   return `${to} receives ${from}’s ${addresses.length > 1 ? 'addresses' : 'address'}, ${formatList(addresses)}, over the signalling channel.`;
 }
 

@@ -14,13 +14,13 @@ import { type BehaviorAxis, describeOverrides, listEditableAxes, withAxis } from
 import { pairConfigSchema } from './config-schema.ts';
 import { traversalEngine } from './engine.ts';
 import { CONFIG_CHANGES, describeSettings, listAlternatives } from './settings.ts';
-import type { TraversalConfig, TraversalState } from './types.ts';
+import type { TraversalConfig, TraversalEvent, TraversalState } from './types.ts';
 
 const SEED = 20_261_121;
 
 interface Frame {
   readonly state: TraversalState;
-  readonly events: readonly NetEvent[];
+  readonly events: readonly TraversalEvent[];
   readonly caption: string;
 }
 
@@ -48,17 +48,17 @@ const findCaption = (frames: readonly Frame[], text: RegExp): number =>
 describe('two port-restricted cones', () => {
   const frames = playToEnd({});
   test('the first probe is dropped, but opens the filter for the second', () => {
-    const dies = findCaption(frames, /^B’s NAT has no row for A, so A’s probe dies there/);
-    const enters = findCaption(frames, /^A’s NAT lets B’s probe in: its own side has written to/);
+    const dies = findCaption(frames, /^B’s NAT drops A’s probe/);
+    const enters = findCaption(frames, /^A’s NAT accepts B’s probe/);
     expect(dies).toBeGreaterThan(0);
     expect(enters).toBeGreaterThan(dies);
-    expect(frames.at(-1)!.caption).toContain('through punched holes');
+    expect(frames.at(-1)!.caption).toContain('hole punching');
   });
   test('a probe takes 42 ms to the peer’s device', () => {
     const at = (text: RegExp) => frames[findCaption(frames, text)]!.state.net.now;
-    const sent = at(/^A’s probe leaves for/);
-    expect(at(/so A’s probe dies there/) - sent).toBe(42);
-    expect(at(/^B’s probe leaves for/) - sent).toBe(50);
+    const sent = at(/^A sends a probe/);
+    expect(at(/drops A’s probe/) - sent).toBe(42);
+    expect(at(/^B sends a probe/) - sent).toBe(50);
   });
   test('every frame has a complete caption', () => {
     for (const { caption: text } of frames) {
@@ -71,24 +71,24 @@ describe('two port-restricted cones', () => {
 test('a hole that was opened a minute ago is closed; trying again opens it', () => {
   const late = { waits: { a: 0, b: 60_000 }, interval: 500 };
   const once = playToEnd({ ...late, rounds: 1 });
-  expect(once.at(-1)!.caption).not.toContain('through');
+  expect(once.at(-1)!.caption).toContain('cannot connect');
   const closed = once.find(({ events }) => events.some((e) => e.kind === 'expire'));
-  expect(closed?.caption).toContain('no longer lets in');
+  expect(closed?.caption).toContain('expire');
   const again = playToEnd({ ...late, rounds: 200 });
-  expect(again.at(-1)!.caption).toContain('through punched holes');
+  expect(again.at(-1)!.caption).toContain('hole punching');
 });
 
 describe('manual interventions', () => {
   const frames = playToEnd({});
-  const flying = frames.find(({ caption: text }) => text.startsWith('A’s probe leaves as'))!;
+  const flying = frames.find(({ caption: text }) => text.includes('source of A’s probe'))!;
   const packet = flying.state.net.queue.find((task) => task.kind === 'cross')!;
   const id = packet.kind === 'cross' ? packet.packet.id : 0;
   const key = 'a probe';
   test('a packet is lost, held back, or doubled', () => {
     const lost = traversalEngine.step(flying.state, { type: 'drop', packet: key });
-    expect(traversalEngine.caption(lost.state, lost.events)).toContain('dropped by hand');
+    expect(traversalEngine.caption(lost.state, lost.events)).toContain('drops A’s probe');
     expect(traversalEngine.refusalReason(lost.state, { type: 'drop', packet: key })).toContain(
-      'not under way',
+      'not in flight',
     );
     const late = traversalEngine.step(flying.state, { type: 'delay', packet: key, by: 100 });
     const moved = late.state.net.queue.find((t) => t.kind === 'cross' && t.packet.id === id)!;
@@ -139,11 +139,11 @@ describe('a router that restarts', () => {
   test('announces the restart; clients renew their mapping and signal again', () => {
     const text = after();
     const first = (test: RegExp) => text.findIndex((w) => test.test(w));
-    const announced = first(/has restarted, says A’s NAT/);
-    const again = first(/request for a port leaves for/);
-    const dies = first(/^A’s NAT has no row for B, so B’s probe dies there/);
-    const signalled = first(/^B hears where A can be tried/);
-    expect(text[0]).toContain('its table is empty');
+    const announced = first(/receives the restart announcement/);
+    const again = first(/requests a port mapping/);
+    const dies = first(/^A’s NAT drops B’s probe/);
+    const signalled = first(/^B receives A’s address/);
+    expect(text[0]).toContain('restarts');
     for (const [one, other] of [
       [0, dies],
       [dies, announced],
@@ -152,7 +152,7 @@ describe('a router that restarts', () => {
     ] as const) {
       expect(other, text.join('\n')).toBeGreaterThan(one);
     }
-    expect(text.at(-1)).toContain('A and B meet');
+    expect(text.at(-1)).toContain('A and B connect');
   });
   test('an epoch that has gone on as the client’s clock did is no restart', () => {
     const granted = flown.find(({ events }) => events.some((e) => e.kind === 'grant'))!;
@@ -199,18 +199,16 @@ describe('one axis at a time', () => {
       config = turn(config, 'mapping', 'address-and-port-dependent', side);
       config = turn(config, 'ports', 'random', side);
     }
-    expect(outcome(config)).toContain('No way was found');
+    expect(outcome(config)).toContain('cannot connect');
     for (const side of ['a', 'b'] as const) {
       config = turn(config, 'filtering', 'endpoint-independent', side);
     }
-    expect(outcome(config)).toContain('at an address that nobody had offered');
+    expect(outcome(config)).toContain('peer-reflexive');
   });
   test('is named before anything is sent, and forgotten with the next kind', () => {
     const changed = turn(cones, 'filtering', 'address-dependent');
-    expect(playToEnd(changed)[0]!.caption).toContain(
-      'in front of B: port-restricted cone that lets in by address. Nothing has been sent.',
-    );
-    expect(describeOverrides(changed, 'b')).toEqual(['lets in by address']);
+    expect(playToEnd(changed)[0]!.caption).toContain('address-dependent filtering');
+    expect(describeOverrides(changed, 'b')).toEqual(['has address-dependent filtering']);
     const again = CONFIG_CHANGES.kind(changed, { side: 'b', kind: 'full-cone' });
     expect(describeOverrides(again, 'b')).toEqual([]);
   });
@@ -229,8 +227,8 @@ describe('one axis at a time', () => {
 
 test('gathering continues with STUN if no gateway responds', () => {
   const frames = playToEnd({ a: 'none', portMapping: ['a'] });
-  expect(findCaption(frames, /^A’s STUN request leaves/)).toBeGreaterThan(0);
-  expect(frames.at(-1)!.caption).toContain('A and B meet');
+  expect(findCaption(frames, /^A sends .* STUN server/)).toBeGreaterThan(0);
+  expect(frames.at(-1)!.caption).toContain('A and B connect');
 });
 
 const RUNS = 400;
@@ -303,24 +301,24 @@ describe('alternative configurations', () => {
     );
   test('offer each feature until it is enabled', () => {
     expect(offered(neighbours)).toEqual([
-      'Let A ask its router for a port',
-      'Let B ask its router for a port',
-      'Let carrier’s NAT turn packets round',
-      'Give them a relay',
-      'Let them offer their own addresses',
+      'A requests a port mapping',
+      'B requests a port mapping',
+      'Enable hairpinning on the carrier’s NAT',
+      'Add a relay',
+      'Signal host candidates too',
     ]);
     let config = neighbours;
     while (listAlternatives(config).length > 0) config = listAlternatives(config)[0]!;
     expect(v.is(pairConfigSchema, config)).toBe(true);
-    expect(offered(pair({ a: 'none', relay: true }))).toEqual(['Let B ask its router for a port']);
+    expect(offered(pair({ a: 'none', relay: true }))).toEqual(['B requests a port mapping']);
   });
   test('connect pairs that failed', () => {
     const alone = pair({ a: 'symmetric', b: 'symmetric', rounds: 1 });
-    expect(playToEnd(alone).at(-1)!.caption).toContain('No way was found');
-    expect(playToEnd(CONFIG_CHANGES.relay(alone)).at(-1)!.caption).toContain('over the relay');
-    expect(playToEnd(neighbours).at(-1)!.caption).toContain('No way was found');
+    expect(playToEnd(alone).at(-1)!.caption).toContain('cannot connect');
+    expect(playToEnd(CONFIG_CHANGES.relay(alone)).at(-1)!.caption).toContain('through the relay');
+    expect(playToEnd(neighbours).at(-1)!.caption).toContain('cannot connect');
     expect(playToEnd(CONFIG_CHANGES.hairpin(neighbours)).at(-1)!.caption).toContain(
-      'through punched holes',
+      'hole punching',
     );
   });
 });

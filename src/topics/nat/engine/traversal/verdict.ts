@@ -40,7 +40,8 @@ function findObstacle(net: NetState, lastDrop: TraversalState['lastDrop']): stri
   if (blocked) return `${blocked.name} blocks UDP`;
   const splitDevices = Object.keys(devices).filter((id) => hasSplitMapping(net, id));
   const early = splitDevices.find((id) => net.tables[id]!.localFlows.length > 0);
-  if (early) return `${getOwnerAndPeer(early)[1]}’s early probe occupied the port on ${name(early)}`;
+  if (early)
+    return `${getOwnerAndPeer(early)[1]}’s early probe occupied the port on ${name(early)}`;
   if (lastDrop?.reason.code === 'no-hairpin')
     return `their shared ${name(lastDrop.where)} does not support hairpinning`;
   const symmetric = splitDevices.filter(
@@ -49,7 +50,9 @@ function findObstacle(net: NetState, lastDrop: TraversalState['lastDrop']): stri
   const [one] = symmetric;
   const two = symmetric.find((id) => getOwnerAndPeer(id)[0] !== getOwnerAndPeer(one!)[0]);
   if (one && two) return `${name(one)} and ${name(two)} are both symmetric`;
-  return one ? `${name(one)} is symmetric and ${getOwnerAndPeer(one)[1]}’s side filters by port` : null;
+  return one
+    ? `${name(one)} is symmetric and ${getOwnerAndPeer(one)[1]}’s side filters by port`
+    : null;
 }
 
 const getOwnerAndPeer = (device: string) => (device.endsWith('-b') ? ['B', 'A'] : ['A', 'B']);

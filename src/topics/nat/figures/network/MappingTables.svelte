@@ -110,16 +110,17 @@ th {
   color: var(--soft);
 }
 td {
+  font-size: 1em;
   font-family: var(--mono);
   line-height: var(--row);
   letter-spacing: -0.04em;
 }
 .private,
 .public {
-  width: calc(3.6em + 6px);
+  width: calc(3.6em + 10px);
 }
 .expires {
-  width: calc(3.5em + 4px);
+  width: calc(3.4em + 4px);
   padding: 0 4px 0 0;
   text-align: right;
 }
@@ -164,6 +165,9 @@ button:hover {
 @container (min-width: 460px) {
   .private {
     width: 12em;
+  }
+  .public {
+    width: 5.5em;
   }
   .ip {
     display: inline;

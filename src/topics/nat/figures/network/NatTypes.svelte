@@ -41,7 +41,9 @@ const SUMMARIES: Readonly<Record<DeviceKindId, string>> = {
             onchange(CONFIG_CHANGES.kind(config, { side, kind: value as DeviceKindId }))}
         >
           {#if isCustom}<option value={CUSTOM} disabled>Custom rules</option>{/if}
-          {#each DEVICE_KINDS as { id, title } (id)}<option value={id}>{title}</option>{/each}
+          {#each DEVICE_KINDS as { id, title } (id)}<option value={id}>
+              {id === 'none' ? 'No NAT' : title}
+            </option>{/each}
         </select>
       </label>
       <p>{isCustom ? 'Mapping and filtering are set separately' : SUMMARIES[config[side]]}</p>

@@ -20,7 +20,9 @@ const { hasDrops = true, hasMismatches = true }: { hasDrops?: boolean; hasMismat
     </LegendItem>
   {/if}
   {#if hasDrops}
-    <LegendItem meaning="dropped" width={12}><path class="cross" d="M-5 -5 5 5M5 -5 -5 5" /></LegendItem>
+    <LegendItem meaning="dropped" width={12}>
+      <path class="cross" d="M-5 -5 5 5M5 -5 -5 5" />
+    </LegendItem>
   {/if}
   <LegendItem meaning="earlier packets" width={20}><path class="trail" d="M-10 0H10" /></LegendItem>
 </Legend>

@@ -24,7 +24,15 @@ interface Props extends StageParts {
   /** ID of the device that is being edited. */
   selectedDevice?: string | null;
 }
-const { layout, scene, onact, annotations, buttons, selectedDevice = null, ...parts }: Props = $props();
+const {
+  layout,
+  scene,
+  onact,
+  annotations,
+  buttons,
+  selectedDevice = null,
+  ...parts
+}: Props = $props();
 
 const toY = (y: number): string => toPercent(y / layout.height);
 const focus = $derived(scene.packets.find(({ isFocus }) => isFocus));
@@ -44,7 +52,13 @@ const isFocusCentred = $derived(focus?.beside === 'nothing');
 
 {#snippet picture()}
   {#each layout.zones as { from, to, side, name } (from)}
-    <rect class="well" class:outer={!name} x={toPercent(from)} width={toPercent(to - from)} height="100%" />
+    <rect
+      class="well"
+      class:outer={!name}
+      x={toPercent(from)}
+      width={toPercent(to - from)}
+      height="100%"
+    />
     {#if name}
       <text
         class="small full"
@@ -68,7 +82,12 @@ const isFocusCentred = $derived(focus?.beside === 'nothing');
   {@render annotations?.()}
   {#each scene.ports as { device, port, x, y, isUsed } (`${device} ${port}`)}
     <svg x={toPercent(x)} y={toY(y)} overflow="visible">
-      <g class="port" class:used={isUsed} data-shared-id="port {device} {port}" data-motion-phase="2">
+      <g
+        class="port"
+        class:used={isUsed}
+        data-shared-id="port {device} {port}"
+        data-motion-phase="2"
+      >
         <rect x="-30" y="-12" width="60" height="24" rx="12" />
         <text y="4.5">:{port}</text>
       </g>

@@ -31,8 +31,16 @@ const toY = (y: number): string => toPercent(y / layout.height);
   {#if layout.shared}
     {@const { id, from, to, x, y } = layout.shared}
     <g class:selected={id === selectedDevice}>
-      <line class="barrier" x1={toPercent(from + 0.02)} x2={toPercent(to - 0.02)} y1={toY(y)} y2={toY(y)} />
-      <svg x={toPercent(x)} overflow="visible"><g class="device">{@render label(layout.shared)}</g></svg>
+      <line
+        class="barrier"
+        x1={toPercent(from + 0.02)}
+        x2={toPercent(to - 0.02)}
+        y1={toY(y)}
+        y2={toY(y)}
+      />
+      <svg x={toPercent(x)} overflow="visible">
+        <g class="device">{@render label(layout.shared)}</g>
+      </svg>
     </g>
   {/if}
 </g>
@@ -51,7 +59,14 @@ const toY = (y: number): string => toPercent(y / layout.height);
     <text class="address wide" x={6 * inward} y={id === 'c' ? 39 : 58}>{address}</text>
   </svg>
   {#if id !== 'c'}
-    <text class="address narrow" x={toPercent(x)} y="100%" dx={2 * inward} dy="-4" text-anchor={x === 0 ? 'start' : 'end'}>
+    <text
+      class="address narrow"
+      x={toPercent(x)}
+      y="100%"
+      dx={2 * inward}
+      dy="-4"
+      text-anchor={x === 0 ? 'start' : 'end'}
+    >
       {address}
     </text>
   {/if}
@@ -60,7 +75,9 @@ const toY = (y: number): string => toPercent(y / layout.height);
   <svg x={toPercent(x)} y={toY(y)} overflow="visible">
     <g class="full">
       <rect class="plate" x="-82" y="-21" width="164" height="42" rx="4" />
-      <g transform="translate(-62 -1)"><Machine isHeadOnly width={28} gaze={[0, id === 'stun' ? 1 : -1]} /></g>
+      <g transform="translate(-62 -1)">
+        <Machine isHeadOnly width={28} gaze={[0, id === 'stun' ? 1 : -1]} />
+      </g>
       <text class="name" x="-42" y="-3">{name}</text>
       <text class="address" x="-42" y="14">{address}</text>
     </g>

@@ -65,7 +65,10 @@ function createSignalHeader({ from, to, signal }: Extract<NetEvent, { kind: 'sig
   };
 }
 
-export function createHeader({ state: { net }, events }: TraversalFrame, focus: Focus | null): Header {
+export function createHeader(
+  { state: { net }, events }: TraversalFrame,
+  focus: Focus | null,
+): Header {
   const [first] = events;
   if (first?.kind === 'signal') return createSignalHeader(first);
   if (!focus)

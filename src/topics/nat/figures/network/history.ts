@@ -80,9 +80,7 @@ function getStop(net: NetState, event: NetEvent): Stop | null {
 function supersedes(event: NetEvent, { event: drop }: PastDrop): boolean {
   if (event.kind === 'emit') return event.packet.payload.is === 'stun-request';
   if (event.kind === 'receive') return event.packet.payload.is === 'probe-answer';
-  return (
-    event.kind === 'pass' && event.device === drop.where && event.packet.by === drop.packet.by
-  );
+  return event.kind === 'pass' && event.device === drop.where && event.packet.by === drop.packet.by;
 }
 
 const formatStop = ({ node, port }: Stop): string => `${node} ${port}`;
@@ -109,6 +107,8 @@ function extendHistory(before: History, { state: { net }, events }: TraversalFra
     routes.set(event.packet.id, { stops: [...earlier, stop], entries: [...entries, ...entry] });
     if (repeated < 0) hops.set([from, stop].map(formatStop).sort().join(), [from, stop]);
   }
-  const live = [...net.queue, ...events].flatMap((each) => ('packet' in each ? [each.packet.id] : []));
+  const live = [...net.queue, ...events].flatMap((each) =>
+    'packet' in each ? [each.packet.id] : [],
+  );
   return { routes: new Map([...routes].filter(([id]) => live.includes(id))), hops, drop };
 }

@@ -34,7 +34,8 @@ function placeOnWall(net: NetState, device: string, x: number, rows: Rows): read
     byPort.set(each.outside.port, [...(byPort.get(each.outside.port) ?? []), each]);
   const { mapping, ports: policy } = net.topology.devices[device]!.rules;
   // A port that the peer's packets will use too takes the middle row from the start.
-  const keepsPort = mapping === 'endpoint-independent' || !['random', 'sequential'].includes(policy);
+  const keepsPort =
+    mapping === 'endpoint-independent' || !['random', 'sequential'].includes(policy);
   const uses = [...byPort].map(([port, mappings]) => ({ port, use: getPortUse(net, mappings) }));
   const free = new Set<keyof Rows>(ROW_ORDER);
   return (['peer', 'relay', 'stun'] as const).flatMap((party) =>

@@ -240,7 +240,10 @@ function placeDrop(context: Context, drop: PastDrop, isNew: boolean): DropShape 
   const isToServer = getParty(net, packet.to.ip) !== 'peer';
   const texts = {
     summary: `${name.replace(/^The /, '')} dropped`,
-    lines: [`${name}${isToServer ? '' : ` to :${packet.to.port}`} was dropped, because`, drop.cause],
+    lines: [
+      `${name}${isToServer ? '' : ` to :${packet.to.port}`} was dropped, because`,
+      drop.cause,
+    ],
   } as const;
   if (!stop) {
     const inward = from.x < layout.middle ? 1 : -1;
@@ -258,7 +261,11 @@ function placeDrop(context: Context, drop: PastDrop, isNew: boolean): DropShape 
   return { ...toSpot(end, side), ...texts, path: drawThrough([from, ...crest, end]) };
 }
 
-export function createScene(frames: readonly TraversalFrame[], index: number, layout: Layout): Scene {
+export function createScene(
+  frames: readonly TraversalFrame[],
+  index: number,
+  layout: Layout,
+): Scene {
   const frame = frames[index]!;
   const { net } = frame.state;
   const history = getHistory(frames, index);

@@ -77,7 +77,9 @@ function createEntry(row: TableRow, now: number, tone: EntryView['tone']): Entry
   const { id, key, mapping, filterRule, localFlow } = row;
   const remote = localFlow ? formatEndpoint(localFlow.remote) : (filterRule?.remote ?? '*');
   const [remoteAddress, remotePort] = splitRemote(remote);
-  const [privateIp, privatePort] = mapping ? splitRemote(formatEndpoint(mapping.inside)) : ['', 'router'];
+  const [privateIp, privatePort] = mapping
+    ? splitRemote(formatEndpoint(mapping.inside))
+    : ['', 'router'];
   return {
     id,
     key: mapping?.isExplicit ? null : key,

@@ -35,7 +35,9 @@ const connection = $derived(getConnection(frame.state));
     </div>
   {/each}
   <div class="row packet" role="group" aria-label="Packet in flight">
-    <b>Packet{#if packet === null}<span>none now</span>{/if}</b>
+    <b>
+      Packet{#if packet === null}<span>none now</span>{/if}
+    </b>
     {#each listPacketActions(packet ?? '') as { label, action } (label)}
       <button
         type="button"

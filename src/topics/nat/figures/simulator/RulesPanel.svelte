@@ -7,8 +7,10 @@ import { CONFIG_CHANGES } from '../../engine/traversal/settings.ts';
 import type { TraversalConfig } from '../../engine/traversal/types.ts';
 
 /** Editor for the behavior axes of each side's device, and for the timing of the first probes. */
-const { config, onchange }: { config: TraversalConfig; onchange: (config: TraversalConfig) => void } =
-  $props();
+const {
+  config,
+  onchange,
+}: { config: TraversalConfig; onchange: (config: TraversalConfig) => void } = $props();
 
 /** Leads of A's first probe over B's, in milliseconds. */
 const LEADS = [-60_000, -200, -100, -50, 0, 50, 100, 200, 60_000];

@@ -1,0 +1,64 @@
+import type { Locator, Page } from '@playwright/test';
+import { ADDRESSES } from '#topics/nat/engine/pair.ts';
+import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
+
+const open = (page: Page): Promise<FigureView> =>
+  FigureView.open(page, '/simulators/nat/', 'simulator');
+
+/** Presses buttons, each given by its row and its name. A press completes the previous packet. */
+async function pressAll(
+  figure: FigureView,
+  ...presses: (readonly [string, string])[]
+): Promise<void> {
+  for (const [group, name] of presses)
+    await figure.root
+      .getByRole('group', { name: group })
+      .getByRole('button', { name, exact: true })
+      .click();
+}
+const PUNCH = [
+  ['A sends', 'STUN'],
+  ['B sends', 'STUN'],
+  ['A sends', 'Probe'],
+  ['B sends', 'Probe'],
+] as const;
+const SHORT_WAIT = ['Wait', '1 s'] as const;
+
+const expectConnection = (figure: FigureView, state: string): Promise<void> =>
+  expect(figure.root.locator('[data-connection]')).toHaveAttribute('data-connection', state);
+const locateEntries = (figure: FigureView, side: string): Locator =>
+  figure.root.locator(`[data-device-table=nat-${side}] .entry`);
+
+test('STUN reveals A’s public address, and probes connect two cone NATs', async ({ page }) => {
+  const figure = await open(page);
+  await pressAll(figure, ['A sends', 'Probe']);
+  await expect(figure.notice).toContainText('STUN');
+  await pressAll(figure, ...PUNCH, SHORT_WAIT);
+  await expect(figure.root.locator('[data-name=address-a]')).toHaveText(
+    `${ADDRESSES.a.outside}:40001`,
+  );
+  await expectConnection(figure, 'direct');
+});
+
+test('a mapping expires during a wait, and the next probe is dropped', async ({ page }) => {
+  const figure = await open(page);
+  await pressAll(figure, ...PUNCH, ['Wait', '60 s']);
+  await expect(locateEntries(figure, 'b')).toHaveCount(0);
+  await expectConnection(figure, 'lost');
+  await pressAll(figure, ['A sends', 'Probe']);
+  await figure.root.press('End');
+  await expect(figure.picture.locator('.drop')).toContainText('no mapping');
+});
+
+test('a symmetric NAT’s probe has the wrong port, and the relay connects', async ({ page }) => {
+  const figure = await open(page);
+  await figure.root.getByRole('combobox', { name: /^A’s NAT/ }).selectOption('symmetric');
+  await pressAll(figure, ...PUNCH, ['A sends', 'Probe']);
+  await figure.root.press('End');
+  const reported = await figure.root.locator('[data-name=address-a]').textContent();
+  await expect(figure.root.locator('[data-device-table=nat-b] .mismatch')).toContainText(reported!);
+  await expect(figure.picture.locator('[data-field=src]')).not.toContainText(reported!);
+  await expectConnection(figure, 'none');
+  await pressAll(figure, ['A sends', 'Via relay'], ['B sends', 'Via relay'], SHORT_WAIT);
+  await expectConnection(figure, 'relayed');
+});

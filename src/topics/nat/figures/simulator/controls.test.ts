@@ -1,0 +1,121 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { findViolation } from '#core/engine.ts';
+import { roundTripRun } from '#core/testing/round-trip.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
+import { getScenario } from '#core/topic.ts';
+import { Player } from '#player/player.svelte.ts';
+import { createStageController } from '#player/stage-controller.ts';
+import { DEVICE_KIND_IDS, type DeviceKindId } from '../../engine/kinds.ts';
+import { PEER_IDS, type PeerId } from '../../engine/pair.ts';
+import { getConnection } from '../../engine/traversal/connection.ts';
+import type { TraversalAction } from '../../engine/traversal/engine.ts';
+import type { MessageKind } from '../../engine/traversal/manual.ts';
+import { CONFIG_CHANGES } from '../../engine/traversal/settings.ts';
+import { simulator } from '../../simulator.ts';
+import { nat } from '../../topic.ts';
+import { ALL_PARTIES, createLayout } from '../network/layout.ts';
+import { listPacketActions } from '../network/packet-actions.ts';
+import { createScene } from '../network/scene.ts';
+import { createTables } from '../network/tables.ts';
+import { findSelectedPacket, listSendControls, press, WAIT_CONTROLS } from './controls.ts';
+
+const SEED = 20_261_226;
+
+function openSimulator(preset: string, a?: DeviceKindId, b?: DeviceKindId) {
+  const player = new Player({ scenario: getScenario(nat, preset) });
+  const controller = createStageController(player, async () => {});
+  for (const [side, kind] of [
+    ['a', a],
+    ['b', b],
+  ] as const)
+    if (kind) player.configure(CONFIG_CHANGES.kind(player.frame.state.config, { side, kind }));
+  const act = (action: TraversalAction): void => press(controller, player, action);
+  /** Sends a packet, and skips the playback by a wait that is too short to expire anything. */
+  const send = (host: PeerId, message: MessageKind): void => {
+    act({ type: 'send', host, message });
+    act({ type: 'wait', ms: 1 });
+  };
+  return { player, act, send };
+}
+
+function punch(a: DeviceKindId, b: DeviceKindId): ReturnType<typeof openSimulator> {
+  const opened = openSimulator('idle', a, b);
+  for (const message of ['stun', 'probe', 'probe'] as const)
+    for (const host of PEER_IDS) opened.send(host, message);
+  return opened;
+}
+
+// RFC 5128 §3.3: a symmetric NAT can only reach a peer whose filter ignores the source port.
+test.each([
+  ['port-restricted-cone', 'port-restricted-cone', 'direct'],
+  ['symmetric', 'full-cone', 'direct'],
+  ['symmetric', 'restricted-cone', 'direct'],
+  ['symmetric', 'port-restricted-cone', 'none'],
+  ['symmetric', 'symmetric', 'none'],
+  ['udp-blocked', 'none', 'none'],
+] as const)('probes sent by hand between %s and %s: %s', (a, b, connection) => {
+  const { player, send } = punch(a, b);
+  expect(getConnection(player.frame.state)).toBe(connection);
+  for (const host of PEER_IDS) send(host, 'relay');
+  expect(getConnection(player.frame.state)).toBe(connection === 'none' ? 'relayed' : 'direct');
+});
+
+test('an unanswered mapping lasts 30 s from its last outbound packet', () => {
+  const { player, act, send } = openSimulator('idle');
+  const countMappings = () => player.frame.state.net.tables['nat-a'].mappings.length;
+  send('a', 'stun');
+  act({ type: 'wait', ms: 29_000 });
+  expect(countMappings()).toBe(1);
+  act({ type: 'wait', ms: 1000 });
+  expect(countMappings()).toBe(0);
+});
+
+test('a probe is refused until the peer has signalled its address', () => {
+  const { player, act } = openSimulator('idle');
+  act({ type: 'send', host: 'a', message: 'probe' });
+  expect([player.index, player.refusedAction?.reason]).toEqual([
+    0,
+    expect.stringContaining('STUN'),
+  ]);
+});
+
+test('random presses keep the invariants, can be drawn and stepped back, and survive a link', async () => {
+  const kind = fc.option(fc.constantFrom(...DEVICE_KIND_IDS), { nil: undefined, freq: 3 });
+  const picks = fc.array(fc.nat(999), { minLength: 15, maxLength: 40 });
+  const preset = fc.constantFrom('idle', ...simulator.presets);
+  const property = fc.asyncProperty(preset, kind, kind, picks, async (id, a, b, choices) => {
+    const { player, act } = openSimulator(id, a, b);
+    for (const choice of choices) {
+      const packet = findSelectedPacket(player.frame);
+      const presses = [
+        ...[
+          ...PEER_IDS.flatMap(listSendControls),
+          ...WAIT_CONTROLS,
+          ...(packet === null ? [] : listPacketActions(packet)),
+        ].map(
+          ({ action }) =>
+            () =>
+              act(action),
+        ),
+        ...(['STEP', 'STEP', 'STEP', 'BACK'] as const).map((type) => () => player.send({ type })),
+      ];
+      presses[choice % presses.length]!();
+      expect(player.notice).toBeNull();
+    }
+    const { frames, scenario, branch } = player;
+    const layout = createLayout(frames[0]!.state, ALL_PARTIES);
+    for (const { index, state } of frames) {
+      expect(findViolation(scenario.engine, state)).toBeNull();
+      expect(state.net.now).toBeGreaterThanOrEqual(frames[index - 1]?.state.net.now ?? 0);
+      const view = [createScene(frames, index, layout), createTables(frames, index, layout, 3)];
+      const texts = [view, player.describeFrame(index), getConnection(state)];
+      expect(JSON.stringify(texts)).not.toMatch(/undefined|NaN/);
+    }
+    for (let left = player.index; left > 0; left -= 1) player.send({ type: 'BACK' });
+    expect(player.index).toBe(0);
+    player.destroy();
+    expect(await roundTripRun(scenario, branch.run)).toEqual(branch.run);
+  });
+  await fc.assert(property, { seed: SEED, numRuns: scaleRuns(150) });
+});
