@@ -100,7 +100,7 @@ test.describe('the network', () => {
     await page.keyboard.press('Escape');
     await expect(packet).toBeFocused();
     await page.keyboard.press('Enter');
-    await figure.root.getByRole('button', { name: 'Delay' }).click();
+    await figure.press('Delay');
     await expect(figure.caption).toContainText('delays A’s probe');
     // The keys are the figure’s again.
     await page.keyboard.press('ArrowLeft');

@@ -6,7 +6,7 @@ import SimulatorStage from './SimulatorStage.svelte';
 
 export default {
   title: 'NAT traversal simulator',
-  extraHeight: 160,
+  extraHeight: 235,
   stage: SimulatorStage,
   scenarios: [...manualScenarios, ...traversalScenarios, ...customNetworkScenarios],
 } satisfies FigureSpec;

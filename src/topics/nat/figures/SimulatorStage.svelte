@@ -85,7 +85,25 @@ summary {
     line-height: 44px;
   }
 }
+/* On a phone the controls leave no room for What if above the transport. */
+@container (max-width: 599px) {
+  :global(.figure:has(.network ~ .key) > footer > .actions) {
+    order: 2;
+    padding-top: 10px;
+  }
+}
 @container (max-width: 559px) {
+  .key {
+    margin-top: 2px;
+  }
+  /* The second table is directly below the first, whose column titles it shares. */
+  .tables :global(.device:nth-child(2):last-child) {
+    min-height: calc(var(--head) + var(--rows) * var(--row));
+  }
+  .tables :global(.device:nth-child(2):last-child th) {
+    line-height: 0;
+    visibility: hidden;
+  }
   .key :global(ul) {
     gap: 0 10px;
     font-size: 12px;

@@ -10,11 +10,11 @@ const titleRow = $derived(header.fields[0]?.before ? 1 : 0);
   {#each header.fields as { name, value, before }, i (i)}
     <p>
       {#if name}<span class="field">{name}</span>{/if}
-      <code class:rewritten={before}>{value}</code>
+      <span class="address" class:rewritten={before}>{value}</span>
       {#if before}
-        <span class="aside">was <code>{before}</code></span>
+        <span class="detail">was <span class="address">{before}</span></span>
       {:else if i === titleRow}
-        <b class="aside">{header.title}</b>
+        <b class="detail">{header.title}</b>
       {/if}
     </p>
   {:else}
@@ -60,11 +60,11 @@ p {
 .field {
   width: 1.6em;
 }
-code {
+.address {
   font-family: var(--mono);
   letter-spacing: -0.05em;
 }
-p > code {
+p > .address {
   padding: 0 2px;
   font-size: 13px;
 }
@@ -74,11 +74,11 @@ p > code {
   color: var(--ink);
   font-weight: 750;
 }
-.aside {
+.detail {
   margin-left: auto;
 }
 @container (max-width: 339px) {
-  .aside {
+  .detail {
     display: none;
   }
 }

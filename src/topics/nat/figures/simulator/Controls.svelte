@@ -61,8 +61,8 @@ const connection = $derived(getConnection(frame.state));
 <dl>
   {#each PEER_IDS as host (host)}
     {@const result = getStunResult(net, host)}
-    <div class="address">
-      <dt>{host.toUpperCase()}’s <span>public</span> address</dt>
+    <div>
+      <dt>{host.toUpperCase()}<span>’s public address</span></dt>
       <dd class:known={result} data-name="address-{host}">{result ?? 'unknown: send STUN'}</dd>
     </div>
   {/each}
@@ -177,8 +177,11 @@ dd {
   }
 }
 @container (300px <= width < 560px) {
-  .address {
-    grid-column: 1 / -1;
+  dt span {
+    display: none;
+  }
+  .known {
+    font-size: 12px;
   }
 }
 </style>
