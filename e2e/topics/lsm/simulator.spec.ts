@@ -45,8 +45,7 @@ test('an acknowledged write is found after a crash, also through the link', asyn
   await put(figure, 'q', '42');
   await figure.press('Crash');
   await expect(getCells(figure, 'memory')).toHaveCount(0);
-  await figure.press('Get');
-  await expect(figure.notice).toContainText('recover');
+  await expect(figure.button('Get')).toBeDisabled();
   await figure.press('Recover');
   await figure.press('Get');
   await expect(page).toHaveURL(/f=4&a=/);

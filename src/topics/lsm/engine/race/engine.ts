@@ -168,7 +168,7 @@ function formatCaption(state: RaceState): string {
   }));
   return race.by === 'written'
     ? `Write amplification is ${a!.factor} for ${a!.name}, compared with ${b!.factor} for ${b!.name}.`
-    : `Peak disk usage is ${a!.peak} for ${a!.name} and ${b!.peak} for ${b!.name}. Their write amplification is ${a!.factor} and ${b!.factor}.`;
+    : `Peak disk usage is ${a!.peak} for ${a!.name} and ${b!.peak} for ${b!.name}.`;
 }
 
 /** Default next action; `null` once the workload has ended. */

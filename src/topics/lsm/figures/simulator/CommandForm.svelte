@@ -63,14 +63,14 @@ function submit(event: SubmitEvent): void {
       onfocus={(event) => event.currentTarget.select()}
     />
   </label>
-  <button class="put" type="submit">Put</button>
-  <button type="button" onclick={() => run('get')}>Get</button>
-  <button type="button" onclick={() => run('delete')}>Delete</button>
-  <button type="button" onclick={() => run('random-writes')}>
+  <button class:put={!isCrashed} type="submit" disabled={isCrashed}>Put</button>
+  <button type="button" disabled={isCrashed} onclick={() => run('get')}>Get</button>
+  <button type="button" disabled={isCrashed} onclick={() => run('delete')}>Delete</button>
+  <button type="button" disabled={isCrashed} onclick={() => run('random-writes')}>
     {RANDOM_WRITE_COUNT} random <span class="long">writes</span>
   </button>
-  <button type="button" onclick={() => run('flush')}>Flush</button>
-  <button type="button" onclick={() => run('compact-all')}>Compact all</button>
+  <button type="button" disabled={isCrashed} onclick={() => run('flush')}>Flush</button>
+  <button type="button" disabled={isCrashed} onclick={() => run('compact-all')}>Compact all</button>
   <button
     type="button"
     class="crash"

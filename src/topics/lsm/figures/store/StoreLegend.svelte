@@ -21,7 +21,7 @@ const hasSnapshot = $derived(frames.some(({ state }) => state.snapshots.length >
 
 <div class:compact={hasSelection}>
   <Legend>
-    {@render swatch('calm', 'key over value')}
+    {@render swatch('calm', 'entry (key, value)')}
     {#if hasTombstone}<li><b>del</b> tombstone</li>{/if}
     {@render swatch('active', 'this step')}
     {#if hasInput}{@render swatch(
