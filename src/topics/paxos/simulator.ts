@@ -1,17 +1,18 @@
 import type { Simulator } from '#core/topic.ts';
 
 export const simulator: Simulator = {
-  figure: 'Board',
+  figure: 'Simulator',
   presets: [
-    'three-rivals',
-    'clean',
-    'dead-leader',
-    'by-letter',
-    'duel',
-    'amnesia',
-    'flexible-quorums',
-    'quorums-apart',
+    'empty-board',
+    'normal-run',
+    'takeover',
+    'unreliable-network',
+    'three-proposers',
+    'livelock',
+    'lost-state',
+    'flexible-paxos',
+    'disjoint-quorums',
   ],
   description:
-    'Step through Paxos, or play it yourself: start ballots, propose values, and choose which messages are delivered.',
+    'Run Paxos message by message: start ballots, propose values, drop messages, crash acceptors, and switch off rules until two values are chosen.',
 };

@@ -4,7 +4,6 @@ import BoardStage from './BoardStage.svelte';
 
 export default {
   title: 'The Paxos board',
-  extraHeight: 90,
   stage: BoardStage,
   scenarios: gameScenarios,
   loadMoreControls: () => import('./board/PastedGame.svelte'),

@@ -1,40 +1,38 @@
 <script lang="ts" module>
 const MEANINGS = {
-  leader: 'leader',
-  vote: 'vote',
-  possible: 'possible vote',
+  vote: 'accepted value',
+  possible: 'value to pick',
   promise: 'promise',
-  closed: 'closed',
+  closed: 'closed by a promise',
   unknown: 'unknown',
-  legal: 'legal move',
-  useful: 'quickest win',
-  changed: 'last move',
-  chosen: 'quorum that has won',
+  chosen: 'chosen',
+  conflict: 'two values chosen',
+  changed: 'this step',
+  request: 'to the acceptor',
+  reply: 'to the proposer',
 } as const;
 export type BoardMark = keyof typeof MEANINGS;
 </script>
 
 <script lang="ts">
-import type { Snippet } from 'svelte';
-import Hat from '#drawing/Hat.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Value from '#drawing/Value.svelte';
 
-/** Legend of the marks that the Paxos boards share. `children` are further entries. */
-const { marks, children }: { marks: readonly BoardMark[]; children?: Snippet } = $props();
+/** Legend of the marks that the Paxos boards share. */
+const { marks }: { marks: readonly BoardMark[] } = $props();
 </script>
 
 <Legend>
-  {@render children?.()}
   {#each marks as mark (mark)}
     <LegendItem meaning={MEANINGS[mark]} width={mark === 'promise' ? 6 : 16}>
-      {#if mark === 'leader'}
-        <g transform="translate(0 4)"><Hat width={18} /></g>
-      {:else if mark === 'vote' || mark === 'possible'}
-        <Value colour="blue" size={14} text="" state={mark === 'vote' ? 'held' : 'open'} />
+      {#if mark === 'vote' || mark === 'possible'}
+        <Value colour="green" size={14} text="" state={mark === 'vote' ? 'held' : 'open'} />
       {:else if mark === 'promise'}
-        <rect class="wall" x="-2.5" y="-8" width="5" height="16" />
+        <rect class="wall" x="-2.5" y="-8" width="5" height="16" rx="2.5" />
+      {:else if mark === 'request' || mark === 'reply'}
+        <circle r="8.5" />
+        <path d={mark === 'request' ? 'M0-5V5M-3.500 1.500 0 5l3.500-3.500' : 'M0 5V-5M-3.500-1.500 0-5l3.500 3.500'} />
       {:else}
         <rect class={mark} x="-7" y="-7" width="14" height="14" rx="2" />
       {/if}
@@ -43,14 +41,23 @@ const { marks, children }: { marks: readonly BoardMark[]; children?: Snippet } =
 </Legend>
 
 <style>
-rect {
+rect,
+circle {
   fill: light-dark(var(--card), var(--paper));
+}
+circle,
+path {
+  stroke: var(--ink);
+  stroke-width: 1.3;
+}
+path {
+  fill: none;
 }
 .wall {
   fill: var(--wall);
 }
 .closed {
-  fill: light-dark(var(--well), var(--board));
+  fill: light-dark(color-mix(in oklab, var(--well), var(--rule)), var(--board));
   stroke: var(--edge);
   stroke-width: 0.5;
 }
@@ -59,19 +66,16 @@ rect {
   stroke: var(--edge);
   stroke-dasharray: 3 3;
 }
-.legal,
-.useful {
-  stroke: var(--accent);
-}
 .changed {
+  fill: var(--active-wash);
   stroke: var(--active-line);
 }
-.chosen {
+.chosen,
+.conflict {
   stroke: var(--ink);
-}
-.useful,
-.changed,
-.chosen {
   stroke-width: 2.5;
+}
+.conflict {
+  stroke: var(--danger);
 }
 </style>

@@ -4,7 +4,7 @@ import CheckerStage from './CheckerStage.svelte';
 import CheckerControls from './checker/CheckerControls.svelte';
 
 export default {
-  title: 'Every position',
+  title: 'Model checking Paxos',
   extraHeight: 200,
   stage: CheckerStage,
   scenarios: gameScenarios,

@@ -3,7 +3,8 @@ import { gameScenarios } from '../scenarios/game.ts';
 import FogStage from './FogStage.svelte';
 
 export default {
-  title: 'In the fog',
+  title: 'Lost, late and duplicated messages',
+  extraHeight: 150,
   stage: FogStage,
   scenarios: gameScenarios,
   loadFormalView: () => import('./formal/FormalPanel.svelte'),

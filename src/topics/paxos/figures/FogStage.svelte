@@ -1,92 +1,94 @@
 <script lang="ts">
 import type { StageProps } from '#player/stage.ts';
 import type { gameEngine } from '../engine/game/engine.ts';
+import { getRecipient } from '../engine/game/messages.ts';
 import { memberName } from '../engine/game/names.ts';
-import type { GameAction, MessageKey } from '../engine/game/types.ts';
 import BoardLegend from './BoardLegend.svelte';
-import { createLocalView, describeGlobalOutcome } from './fog/local-view.ts';
-import { createMessageRows } from './fog/messages-view.ts';
-import MessageTable from './table/MessageTable.svelte';
-import Tools from './table/Tools.svelte';
-import type { MessageView } from './table/table-view.ts';
+import { countColumns } from './board/board-view.ts';
+import CellButtons from './board/CellButtons.svelte';
+import { listCitedCells } from './board/cell-actions.ts';
+import ProposerPanel from './board/ProposerPanel.svelte';
+import { describeKnowledge, toLocalView } from './fog/local-view.ts';
+import BallotGrid from './grid/BallotGrid.svelte';
+import { createGridLayout } from './grid/grid-layout.ts';
+import CellMessages from './messages/CellMessages.svelte';
+import MessageList from './messages/MessageList.svelte';
+import { listMessages } from './messages/message-view.ts';
+import { createMessageBoardView, getCurrentBallot } from './simulator/simulator-view.ts';
 
-/** Figure with per-message delivery, optionally limited to one member's local view. */
-const { frame, controller }: StageProps<typeof gameEngine> = $props();
-/** Member whose local view is displayed; ignored if the model has no such member. */
+/** The board with its messages, whole or as far as one node knows it. */
+const { frame, frames, controller }: StageProps<typeof gameEngine> = $props();
+
+const gameState = $derived(frame.state);
+const rows = $derived(gameState.config.board.acceptors);
+const columns = $derived(countColumns(gameState, frames.at(-1)!.state, 0));
+const layout = $derived(createGridLayout({ rows, columns, rowHeight: 40 }));
+const ballot = $derived(Math.min(columns - 1, controller?.selection.ballot ?? getCurrentBallot(frame)));
+
+/** Node whose view is shown; ignored if the model has no such node. */
 let selectedMember = $state<number | null>(null);
-const observer = $derived(
-  selectedMember !== null && selectedMember < frame.state.config.board.acceptors
-    ? selectedMember
-    : null,
-);
-const TOOLS = ['deliver', 'hold', 'copy', 'lose'] as const;
-let tool = $state<(typeof TOOLS)[number]>('deliver');
-const MESSAGE_KINDS = { '1a': 'prepare', '1b': 'promise', '2a': 'accept', '2b': 'accepted' };
-const knowledge = $derived(
-  observer === null ? [] : createLocalView(frame, observer, undefined).summary,
-);
-
-function applyTool({ message, isHeld }: MessageView<MessageKey>): void {
-  const type = { deliver: 'deliver', hold: 'hold', copy: 'duplicate', lose: 'drop' } as const;
-  const action: GameAction = {
-    type: isHeld && tool === 'hold' ? 'release' : type[tool],
-    ...message,
-  };
-  controller?.act(action);
-}
+const observer = $derived(selectedMember !== null && selectedMember < rows ? selectedMember : null);
+const messages = $derived(listMessages(gameState, frames[frame.index - 1]?.state));
+const board = $derived(createMessageBoardView(frame, messages, columns, ballot));
+const view = $derived(observer === null ? board : toLocalView(board, gameState, observer));
 </script>
 
-<MessageTable
-  rows={createMessageRows(frame, observer)}
-  messageAction={controller ? tool : null}
-  onmessage={applyTool}
-  onmachine={controller &&
-    (({ member }) => (selectedMember = selectedMember === member ? null : member))}
-  selectedMember={observer}
+<BallotGrid
+  {view}
+  {layout}
+  getValuePlace={() => 'left'}
+  citedCells={listCitedCells(gameState, controller?.refusedAction?.action)}
+  panelWidth={284}
 >
+  {#snippet overlay()}
+    {#if observer === null}<CellMessages {messages} {view} {layout} />{/if}
+    {#if controller}<CellButtons state={gameState} {view} {layout} {controller} />{/if}
+  {/snippet}
   {#snippet panel()}
-    <div class="row">
-      {#if controller}<Tools
-          tools={TOOLS}
-          bind:tool
-          label="What to do with a message that you press"
-        />{/if}
-      <div class="known">
-        {#if observer === null}
-          <p>
-            {describeGlobalOutcome(frame.state, null)}{#if controller}&ensp;Press a machine to see
-              what it knows.{/if}
-          </p>
-        {:else}
-          <h3>What {memberName(observer)} knows</h3>
-          <p>{knowledge.join(' ')} {describeGlobalOutcome(frame.state, observer)}</p>
-        {/if}
-      </div>
+    <ProposerPanel state={gameState} {ballot} {controller} />
+    <div class="knowledge">
+      {#if controller}
+        <label>
+          Show what is known to
+          <select bind:value={selectedMember}>
+            <option value={null}>you</option>
+            {#each { length: rows }, member}<option value={member}>{memberName(member)}</option>{/each}
+          </select>
+        </label>
+      {/if}
+      <p data-name="knowledge">{describeKnowledge(gameState, observer)}</p>
     </div>
   {/snippet}
   {#snippet legend()}
-    <BoardLegend marks={['leader', 'vote', 'promise', 'closed', 'unknown', 'chosen']}>
-      {#each Object.entries(MESSAGE_KINDS) as [kind, name] (kind)}<li>
-          <b>{kind}</b>
-          {name}
-        </li>{/each}
-    </BoardLegend>
+    <BoardLegend
+      marks={['vote', 'chosen', 'promise', 'closed', 'request', 'reply', 'changed', 'unknown']}
+    />
   {/snippet}
-</MessageTable>
+</BallotGrid>
+<MessageList
+  state={gameState}
+  messages={messages.filter((each) => observer === null || getRecipient(gameState, each) === observer)}
+  nextAction={frames[frame.index + 1]?.action}
+  {controller}
+  emptyText={observer === null
+    ? 'Every message has been delivered or dropped.'
+    : `No message is in flight to ${memberName(observer)}.`}
+/>
 
 <style>
-.row {
+.knowledge {
+  margin-top: 4px;
+  padding-top: 8px;
+  border-top: 1px solid var(--rule);
+}
+label {
   display: flex;
-  flex-wrap: wrap;
-  align-items: start;
-  gap: 10px 28px;
+  align-items: center;
+  justify-content: space-between;
+  font-weight: 700;
 }
-/* Reserves room for a typical local summary. */
-.known {
-  flex: 1 1 300px;
-  min-height: 4lh;
-}
-.known p {
-  margin: 0;
+p {
+  min-height: 3lh;
+  margin-bottom: 0;
 }
 </style>

@@ -3,7 +3,7 @@ import { logScenarios } from '../scenarios/log.ts';
 import LogStage from './LogStage.svelte';
 
 export default {
-  title: 'One promise for a whole log',
+  title: 'Multi-Paxos: a replicated log',
   stage: LogStage,
   scenarios: logScenarios,
   loadFormalView: () => import('./formal/LogFormal.svelte'),

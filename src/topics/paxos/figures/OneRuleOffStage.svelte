@@ -6,13 +6,14 @@ import Stage from '#drawing/Stage.svelte';
 import Value from '#drawing/Value.svelte';
 import type { StageProps } from '#player/stage.ts';
 import type { gameEngine } from '../engine/game/engine.ts';
-import { valueName } from '../engine/game/names.ts';
+import { getLeader } from '../engine/game/messages.ts';
+import { memberName, valueName } from '../engine/game/names.ts';
 import type { GameAction } from '../engine/game/types.ts';
-import { listChosen } from '../engine/spec/chosen.ts';
-import { listMembers } from '../engine/spec/model-config.ts';
-import { type CellView, createBoardView } from './board/board-view.ts';
+import { createBoardView } from './board/board-view.ts';
+import { describeCell, getCellAction } from './board/cell-actions.ts';
 import { type CellMove, listCellMoves } from './board/cell-moves.ts';
 import { getValueColour } from './colours.ts';
+import type { GridCell } from './grid/grid-view.ts';
 
 /**
  * Board of the one-rule challenges, for newcomers: each legal move is a labelled button, and there
@@ -20,10 +21,10 @@ import { getValueColour } from './colours.ts';
  */
 const { frame, controller }: StageProps<typeof gameEngine> = $props();
 const gameState = $derived(frame.state);
-const view = $derived(createBoardView(frame, undefined));
+const view = $derived(createBoardView(frame, { columns: gameState.config.board.ballots, focusedBallot: null }));
 const hasAmnesia = $derived(gameState.config.board.broken === 'amnesia');
-const chosen = $derived(listChosen(gameState.spec));
-const hasDisagreement = $derived(new Set(chosen.map(({ value }) => value)).size > 1);
+const hasDisagreement = $derived(view.hasDisagreement);
+const VERBS = { ask: 'prepare', promise: 'promise', propose: 'propose', vote: 'accept' } as const;
 
 /** CSS pixels: the ballots and their leaders, then a row each, in which two buttons fit one over the other. */
 const HEADER_HEIGHT = 40;
@@ -38,25 +39,16 @@ const gazeTarget = $derived(
   view.rows.findIndex(({ cells }) => cells.some(({ isChanged }) => isChanged)),
 );
 
-const listMoves = ({ member, ballot }: CellView) =>
+const listMoves = ({ member, ballot }: GridCell) =>
   hasDisagreement ? [] : listCellMoves(gameState, member, ballot);
-const isInChosenQuorum = ({ member, ballot }: CellView) =>
-  chosen.some((c) => c.ballot === ballot && listMembers(c.quorum).includes(member));
 /** Centres votes in their cell, or moves them left if the cell has buttons. */
-function getVoteX(cell: CellView, vote: number): string {
+function getVoteX(cell: GridCell, vote: number): string {
   const share = listMoves(cell).length > 0 ? 0.2 : (vote + 0.5) / cell.votes.length;
   return columnX(cell.ballot, share);
 }
 
 const describeMove = (name: string, ballot: number, { verb, value }: CellMove) =>
-  `${name}, ballot ${ballot}: ${verb}${value === null ? '' : ` ${valueName(value)}`}`;
-
-/**
- * Returns the action to attempt in a cell without legal moves, so that its refusal is displayed.
- */
-function getRefusedAction({ intent, ballot }: CellView): GameAction | null {
-  return intent?.type === 'choose' ? { type: 'propose', ballot, value: 0 } : intent;
-}
+  `${name}, ballot ${ballot}: ${VERBS[verb]}${value === null ? '' : ` ${valueName(value)}`}`;
 
 /** Runs the action, and restores keyboard focus if it removed the pressed button. */
 async function act(event: Event, action: GameAction | null) {
@@ -75,11 +67,12 @@ async function act(event: Event, action: GameAction | null) {
   overlay={controller && presses}
 >
   {#snippet picture()}
-    {#each view.columns as { ballot, leader } (ballot)}
+    <text class="heading" x="-8" y="33" text-anchor="end">Acceptors</text>
+    {#each view.columns as { ballot } (ballot)}
       <text class="label ballot" x={columnX(ballot, 0.5)} y="16" text-anchor="middle">
-        ballot {ballot}
+        Ballot {ballot}
       </text>
-      <text class="small" x={columnX(ballot, 0.5)} y="33" text-anchor="middle">{leader} leads</text>
+      <text class="small" x={columnX(ballot, 0.5)} y="33" text-anchor="middle">proposer {memberName(getLeader(gameState, ballot))}</text>
     {/each}
     {#each view.rows as { member, name, isCrashed, cells } (member)}
       {@const machineY = middle(member) - (hasAmnesia ? 16 : 0)}
@@ -97,8 +90,8 @@ async function act(event: Event, action: GameAction | null) {
           class="cell"
           class:shut={cell.isClosed}
           class:fresh={cell.isChanged}
-          class:saved={isInChosenQuorum(cell)}
-          class:lost={hasDisagreement && isInChosenQuorum(cell)}
+          class:saved={cell.isChosen}
+          class:lost={hasDisagreement && cell.isChosen}
           data-shared-id="cell {member} {cell.ballot}"
           data-motion-phase="2"
           x={columnX(cell.ballot)}
@@ -149,7 +142,7 @@ async function act(event: Event, action: GameAction | null) {
             type="button"
             class="move"
             data-name="restart-{member}"
-            aria-label="{name}: restart, and forget"
+            aria-label="{name}: restart without its state"
             onclick={(event) => act(event, { type: 'crash', member })}
           >
             restart
@@ -173,7 +166,7 @@ async function act(event: Event, action: GameAction | null) {
               aria-label={describeMove(name, cell.ballot, move)}
               onclick={(event) => act(event, move.action)}
             >
-              {move.verb}
+              {VERBS[move.verb]}
               {#if move.value !== null}<svg
                   width="24"
                   height="26"
@@ -188,8 +181,8 @@ async function act(event: Event, action: GameAction | null) {
               type="button"
               class="idle"
               data-name="cell-{member}-{cell.ballot}"
-              aria-label={cell.ariaLabel}
-              onclick={(event) => act(event, getRefusedAction(cell))}
+              aria-label={describeCell(cell)}
+              onclick={(event) => act(event, getCellAction(gameState, cell))}
             ></button>
           {/each}
         </li>
@@ -201,6 +194,10 @@ async function act(event: Event, action: GameAction | null) {
 <style>
 .name {
   font-size: 17px;
+  font-weight: 700;
+}
+.heading {
+  font-size: 14px;
   font-weight: 700;
 }
 .ballot {

@@ -3,7 +3,7 @@ import { pollScenarios } from '../scenarios/poll.ts';
 import PollStage from './PollStage.svelte';
 
 export default {
-  title: 'One vote each',
+  title: 'A majority vote',
   stage: PollStage,
   scenarios: pollScenarios,
 } satisfies FigureSpec;

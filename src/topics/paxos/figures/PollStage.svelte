@@ -1,145 +1,118 @@
 <script lang="ts">
 import { range } from 'd3-array';
-import Machine from '#drawing/Machine.svelte';
-import SharedElement from '#drawing/SharedElement.svelte';
-import Stage from '#drawing/Stage.svelte';
+import { capitalize } from '#core/format.ts';
 import Value from '#drawing/Value.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { memberName, valueName } from '../engine/game/names.ts';
-import {
-  countVotes,
-  getMajorityValue,
-  listViableValues,
-  type pollEngine,
-} from '../engine/majority-vote/poll.ts';
-import { getMajoritySize } from '../engine/spec/model-config.ts';
+import type { pollEngine } from '../engine/majority-vote/poll.ts';
 import { NONE } from '../engine/spec/types.ts';
 import BoardLegend from './BoardLegend.svelte';
 import { getValueColour } from './colours.ts';
+import BallotGrid from './grid/BallotGrid.svelte';
+import { createGridLayout } from './grid/grid-layout.ts';
+import { createPollView, listTallies } from './poll/poll-view.ts';
 
-/** One row per member with its vote, and below a tally per value. */
+/** One ballot without a proposer: each acceptor picks a value, and the panel counts them. */
 const { frame, controller }: StageProps<typeof pollEngine> = $props();
 const pollState = $derived(frame.state);
-const majority = $derived(getMajoritySize(pollState.members));
-const viableValues = $derived(listViableValues(pollState));
-const winner = $derived(getMajorityValue(pollState));
-
-/** CSS pixels: a row for each machine, then the count. */
-const ROW_HEIGHT = 48;
-const PIECE_SIZE = 30;
-const middle = (member: number) => member * ROW_HEIGHT + ROW_HEIGHT / 2 - 2;
-const tallyY = $derived(pollState.members * ROW_HEIGHT + 10);
-/** Width of the vote cell; the buttons for the values follow it. */
-const CELL_WIDTH_PERCENT = 16;
-const choiceWidth = $derived((100 - CELL_WIDTH_PERCENT) / pollState.values);
-const choiceX = (value: number, share = 0.5) =>
-  `${CELL_WIDTH_PERCENT + (value + share) * choiceWidth}%`;
-/** Offset of a tally's piece from the centre of its value's column. */
-const tallyShift = (i: number) => `translate(${18 * (i - (majority - 1) / 2)})`;
+const members = $derived(range(pollState.members));
+const values = $derived(range(pollState.values));
+const layout = $derived(createGridLayout({ rows: members.length, columns: 1, rowHeight: 48 }));
+const getPlace = (value: number): number => (value + 0.5) / values.length;
 </script>
 
-<Stage height={tallyY + 58} hasLaneNames overlay={controller && presses}>
-  {#snippet picture()}
-    {#each range(pollState.members) as member (member)}
-      {@const vote = pollState.votes[member]!}
-      <text class="lane" x="-54" y={middle(member) + 5} text-anchor="end">
-        {memberName(member)}
-      </text>
-      <svg x="-28" y={middle(member)} overflow="visible">
-        <Machine isHeadOnly width={34} gaze={[0.8, 0]} />
-      </svg>
-      <rect
-        class="cell"
-        width="{CELL_WIDTH_PERCENT}%"
-        y={member * ROW_HEIGHT}
-        height={ROW_HEIGHT - 4}
-        rx="3"
-      />
-      {#each range(pollState.values) as value (value)}
-        {#if vote !== value}
-          <svg class:gone={vote !== NONE} x={choiceX(value)} y={middle(member)} overflow="visible">
-            <Value colour={getValueColour(value)} size={PIECE_SIZE * 0.8} state="open" />
-          </svg>
-        {/if}
+<BallotGrid
+  view={createPollView(frame)}
+  {layout}
+  getValuePlace={({ votes }) => getPlace(votes[0]!)}
+  panelWidth={400}
+  isPanelBrief
+>
+  {#snippet extra()}
+    {#each members.filter((member) => pollState.votes[member] === NONE) as member (member)}
+      {#each values as value (value)}
+        <svg x={layout.getX(0, getPlace(value))} y={layout.getMiddle(member)} overflow="visible">
+          <Value colour={getValueColour(value)} size={28} state="open" />
+        </svg>
       {/each}
-      {#if vote !== NONE}
-        <SharedElement
-          name="vote {member}"
-          from="choice {member} {vote}"
-          x="{CELL_WIDTH_PERCENT / 2}%"
-          y={middle(member)}
-        >
-          <Value colour={getValueColour(vote)} size={PIECE_SIZE} />
-        </SharedElement>
-      {/if}
-    {/each}
-    <line class="rule" x1="-80" x2="100%" y1={tallyY - 6} y2={tallyY - 6} />
-    <text class="small" x="-12" y={tallyY + 24} text-anchor="end">it takes {majority}</text>
-    {#each range(pollState.values) as value (value)}
-      {@const votes = Math.min(majority, countVotes(pollState, value))}
-      {#each range(majority) as i (i)}
-        {#if i < votes}
-          <SharedElement name="count {value} {i}" x={choiceX(value)} y={tallyY + 18} isDelayed>
-            <g transform={tallyShift(i)}>
-              <Value colour={getValueColour(value)} size={15} text="" />
-            </g>
-          </SharedElement>
-        {:else}
-          <circle
-            class="spot"
-            cx={choiceX(value)}
-            transform={tallyShift(i)}
-            cy={tallyY + 18}
-            r="5"
-          />
-        {/if}
-      {/each}
-      <text
-        class="small"
-        class:won={winner === value}
-        x={choiceX(value)}
-        y={tallyY + 48}
-        text-anchor="middle"
-      >
-        {winner === value ? 'has won' : viableValues.includes(value) ? 'can win' : 'is out'}
-      </text>
     {/each}
   {/snippet}
-  {#snippet legend()}<BoardLegend marks={['vote', 'possible']} />{/snippet}
-</Stage>
-
-{#snippet presses()}
-  <div>
-    {#each range(pollState.members) as member (member)}
-      {#each range(pollState.values) as value (value)}
-        <button
-          type="button"
-          data-shared-id="choice {member} {value}"
-          data-name="cast-{member}-{value}"
-          aria-label="{memberName(member)} votes {valueName(value)}{pollState.votes[member] === NONE
-            ? ''
-            : ', which is refused'}"
-          style="left: {choiceX(value, 0)}; width: {choiceWidth}%; top: {member *
-            ROW_HEIGHT}px; height: {ROW_HEIGHT - 4}px"
-          onclick={() => controller?.act({ type: 'cast', member, value })}
-        ></button>
-      {/each}
-    {/each}
-  </div>
-{/snippet}
+  {#snippet overlay()}
+    {#if controller}
+      <div>
+        {#each members as member (member)}
+          {#each values as value (value)}
+            <button
+              type="button"
+              data-name="cast-{member}-{value}"
+              aria-label="{memberName(member)} accepts {valueName(value)}"
+              style="{layout.getCellStyle(member, 0)}; left: {layout.getX(0, value / values.length)}; width: calc({layout.cellWidth} / {values.length})"
+              onclick={() => controller.act({ type: 'cast', member, value })}
+            ></button>
+          {/each}
+        {/each}
+      </div>
+    {/if}
+  {/snippet}
+  {#snippet panel()}
+    <table>
+      <thead>
+        <tr><th>Value</th><th>Accepted by</th><th>Outcome</th></tr>
+      </thead>
+      <tbody>
+        {#each listTallies(pollState) as { value, count, needed, outcome } (value)}
+          <tr>
+            <td><b>{capitalize(valueName(value))}</b></td>
+            <td>
+              <span class="tally">
+                <svg width={needed * 22} height="22" aria-hidden="true">
+                  {#each range(needed) as i (i)}
+                    <g transform="translate({10 + 22 * i} 10)">
+                      <Value colour={getValueColour(value)} size={16} text="" state={i < count ? 'held' : 'open'} />
+                    </g>
+                  {/each}
+                </svg>
+                {count} of {needed}
+              </span>
+            </td>
+            <td class={outcome}>{outcome}</td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  {/snippet}
+  {#snippet legend()}<BoardLegend marks={['vote', 'possible', 'changed', 'chosen']} />{/snippet}
+</BallotGrid>
 
 <style>
-.cell {
-  fill: light-dark(var(--card), var(--paper));
+table {
+  display: table;
+  margin: 0;
+  table-layout: fixed;
 }
-.gone {
-  opacity: 0.25;
+th:nth-child(2) {
+  width: 46%;
 }
-.spot {
-  fill: var(--rule);
+td {
+  height: 58px;
+  font-size: 15px;
 }
-.won {
-  fill: var(--ink);
+.tally {
+  display: flex;
+  align-items: center;
+  gap: 4px;
+  white-space: nowrap;
+}
+.chosen {
   font-weight: 700;
+}
+.impossible {
+  color: var(--danger-ink);
+}
+@media (max-width: 963px) {
+  td {
+    height: 30px;
+    font-size: 13px;
+  }
 }
 </style>

@@ -3,7 +3,7 @@ import { proposalScenarios } from '../scenarios/proposal.ts';
 import ProposalStage from './ProposalStage.svelte';
 
 export default {
-  title: 'Leader in the fog',
+  title: 'Which value may you propose?',
   extraHeight: 60,
   stage: ProposalStage,
   scenarios: proposalScenarios,

@@ -2,7 +2,7 @@ import type { FigureSpec } from '#player/stage.ts';
 import SaboteurStage from './SaboteurStage.svelte';
 
 export default {
-  title: 'Paxos, and its saboteur',
+  title: 'Paxos, with you as the network',
   stage: SaboteurStage,
   scenarios: [],
 } satisfies FigureSpec;

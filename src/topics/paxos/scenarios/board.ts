@@ -1,31 +1,21 @@
+import { SCRIPTS } from './scripts.ts';
 import { type AnyScenario, defineScenario } from '#core/engine.ts';
+import { capitalize } from '#core/format.ts';
+import { countPromises } from '../engine/game/messages.ts';
+import { spellNumber, valueName } from '../engine/game/names.ts';
 import { gameEngine } from '../engine/game/engine.ts';
-import { createScriptedGame, isSecondValueChosen, matchEvent } from './scripted-game.ts';
+import { createConfigurableGame, isSecondValueChosen, matchEvent } from './scripted-game.ts';
 
 const FIVE_ACCEPTORS = { acceptors: 5, values: 3, ballots: 6 } as const;
 
 const threeRivals = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: FIVE_ACCEPTORS,
-    moves: `
-      ask 1
-      promise 1: R1 R3 R4
-      propose 1 green
-      vote 1: R1 R3
-      ask 2
-      promise 2: R4 R0 R2
-      propose 2 blue
-      vote 2: R2
-      ask 3
-      promise 3: R0 R3 R2
-      propose 3 blue
-      vote 3: R3 R0 R2
-    `,
+    moves: SCRIPTS.threeRivals,
   }),
   id: 'three-rivals',
-  title: 'Three rival ballots',
-  summary:
-    'Green and blue both have votes when R3 must choose, and its reports leave it one colour.',
+  title: 'Three competing ballots',
+  summary: 'Green and blue have both been accepted, and the highest reported ballot decides what R3 proposes.',
   phases: { 'ballot 1': 0, 'ballot 2': 8, 'ballot 3': 'asked-3' },
   labels: {
     'green-voted': matchEvent('vote', { ballot: 1, member: 3 }),
@@ -36,12 +26,21 @@ const threeRivals = defineScenario(gameEngine, {
     proposed: matchEvent('propose', { ballot: 3 }),
     decided: matchEvent('decide'),
   },
-  figures: ['Board', 'Fog', 'PlainBoard'],
+  questions: {
+    value: {
+      text: 'R3’s quorum reports green from ballot 1 and blue from ballot 2. Which value may R3 propose?',
+      at: 'quorum',
+      reveal: 'proposed',
+      choices: () => ['Only green', 'Only blue', 'Either of them', 'Any value'],
+      answer: ({ events }) => `Only ${valueName(events[0]!.value)}`,
+    },
+  },
+  figures: ['Board', 'Fog', 'Simulator'],
   poster: 'quorum',
 });
 
 const clean = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: FIVE_ACCEPTORS,
     moves: `
       ask 0
@@ -51,8 +50,9 @@ const clean = defineScenario(gameEngine, {
     `,
   }),
   id: 'clean',
-  title: 'A clean run',
-  summary: 'One leader asks, hears a majority, proposes, and three votes decide.',
+  title: 'One ballot, without failures',
+  summary: 'One proposer collects a quorum of promises and proposes green, and a quorum accepts it.',
+  phases: { 'phase 1': 0, 'phase 2': 'proposed' },
   labels: {
     asked: matchEvent('ask'),
     promised: matchEvent('promise', { member: 2 }),
@@ -60,13 +60,13 @@ const clean = defineScenario(gameEngine, {
     decided: matchEvent('decide'),
     'late-vote': matchEvent('vote', { member: 4 }),
   },
-  figures: ['Board', 'Fog'],
+  figures: ['Board', 'Fog', 'Simulator'],
   isVariant: true,
   poster: 'decided',
 });
 
 const singleBallot = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: { acceptors: 5, values: 3, ballots: 1, broken: 'skip-phase-1' },
     moves: `
       propose 0 red
@@ -74,34 +74,35 @@ const singleBallot = defineScenario(gameEngine, {
     `,
   }),
   id: 'one-leader',
-  title: 'One ballot, one leader',
-  summary: 'The leader picks a colour and the others follow, so the vote cannot split.',
-  phases: { propose: 0, vote: 1 },
+  title: 'One ballot with one proposer',
+  summary: 'Only the proposer picks a value, so the acceptors cannot split between values.',
+  phases: { accept: 0, accepted: 2 },
   labels: { picked: matchEvent('vote', { member: 0 }), decided: matchEvent('decide') },
-  next: { buttonLabel: 'Silence the leader', scenario: 'leader-dead', from: 0 },
-  figures: ['Board', 'PlainBoard'],
+  next: { buttonLabel: 'Crash the proposer', scenario: 'leader-dead', from: 0 },
+  figures: ['Board', 'Simulator'],
   isVariant: true,
   poster: 'decided',
 });
 
 const oneLeader = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: { acceptors: 5, values: 3, ballots: 1, broken: 'skip-phase-1' },
     moves: `
       crash R0
     `,
   }),
   id: 'leader-dead',
-  title: 'One ballot, and its leader is gone',
-  summary: 'A single leader cannot split the vote, but nobody can vote without it.',
+  title: 'The only proposer crashes',
+  summary: 'With a single proposer, no value can be chosen once that proposer has crashed.',
+  phases: { crash: 0 },
   labels: { gone: matchEvent('crash') },
-  figures: ['Board', 'PlainBoard'],
+  figures: ['Board', 'Simulator'],
   isVariant: true,
   poster: 'gone',
 });
 
 const uncoordinatedBallots = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: { acceptors: 5, values: 3, ballots: 6, broken: 'skip-phase-1' },
     moves: `
       propose 1 green
@@ -116,19 +117,19 @@ const uncoordinatedBallots = defineScenario(gameEngine, {
   }),
   id: 'many-columns',
   expectedViolations: ['agreement'],
-  title: 'Many ballots, and no care',
-  summary: 'Each column has a leader of its own who picks freely, and two colours win.',
+  title: 'Competing ballots without phase 1',
+  summary: 'Each ballot’s proposer picks freely, and two different values are chosen.',
   phases: { 'ballot 1': 1, 'ballot 2': 4, 'ballot 3': 6, 'ballot 5': 10 },
   labels: {
     'red-wins': matchEvent('decide', { value: 2 }),
     'two-winners': isSecondValueChosen,
   },
-  figures: ['Board', 'PlainBoard'],
+  figures: ['Board', 'Simulator'],
   poster: 'two-winners',
 });
 
 const closedBallot = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: FIVE_ACCEPTORS,
     moves: `
       ask 0
@@ -143,7 +144,7 @@ const closedBallot = defineScenario(gameEngine, {
   }),
   id: 'kill-red',
   title: 'Promises close a ballot',
-  summary: 'Red lacks one vote. Three promises close its column, and it can never win.',
+  summary: 'Red needs one more acceptor in ballot 0. After three promises for ballot 1, it can never get one.',
   phases: { 'ballot 0': 0, 'prepare(1)': 8, 'accept(1)': 12 },
   labels: {
     'red-close': matchEvent('vote', { ballot: 0, member: 1 }),
@@ -151,12 +152,21 @@ const closedBallot = defineScenario(gameEngine, {
     'red-dead': matchEvent('promise', { ballot: 1, member: 4 }),
     decided: matchEvent('decide'),
   },
-  figures: ['Board', 'PlainBoard'],
+  questions: {
+    promises: {
+      text: 'R0 and R1 have accepted red. How many of the other three must promise ballot 1 before ballot 0 can no longer choose red?',
+      at: 'red-close',
+      reveal: 'red-dead',
+      choices: () => ['One', 'Two', 'Three'],
+      answer: ({ state }) => capitalize(spellNumber(countPromises(state, 1))),
+    },
+  },
+  figures: ['Board', 'Simulator'],
   poster: 'red-dead',
 });
 
 const deadLeader = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: FIVE_ACCEPTORS,
     moves: `
       ask 0
@@ -172,15 +182,16 @@ const deadLeader = defineScenario(gameEngine, {
     `,
   }),
   id: 'dead-leader',
-  title: 'A dead leader, and the next ballot',
-  summary: 'R0 falls silent with one vote cast. R1 takes the next ballot and finishes without it.',
+  title: 'A proposer crashes, and the next ballot succeeds',
+  summary: 'R0 crashes after one acceptor has accepted red. R1 runs ballot 1 without it.',
+  phases: { 'ballot 0': 0, 'ballot 1': 'gone' },
   labels: {
     gone: matchEvent('crash'),
     free: matchEvent('promise', { ballot: 1, member: 2 }),
     decided: matchEvent('decide'),
     back: matchEvent('restart'),
   },
-  figures: ['Board', 'Fog'],
+  figures: ['Board', 'Fog', 'Simulator'],
   poster: 'free',
 });
 
@@ -194,7 +205,7 @@ const LOST_PROPOSAL_SCRIPT = `
 `;
 
 const lostAccept = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: FIVE_ACCEPTORS,
     moves: `${LOST_PROPOSAL_SCRIPT}
       promise 1: R1 R2 R3
@@ -203,21 +214,22 @@ const lostAccept = defineScenario(gameEngine, {
     `,
   }),
   id: 'lost-accept',
-  title: 'One vote, unheard',
-  summary: 'Green has one vote, and the next leader’s quorum does not include it: blue wins.',
+  title: 'An accepted value that is not reported',
+  summary: 'Only R0 accepted green, and the next quorum does not include R0, so blue is chosen.',
+  phases: { 'ballot 0': 0, 'ballot 1': 'asked-again' },
   labels: {
     'one-vote': matchEvent('vote', { ballot: 0 }),
     'asked-again': matchEvent('ask', { ballot: 1 }),
     unheard: matchEvent('promise', { ballot: 1, member: 3 }),
     decided: matchEvent('decide'),
   },
-  figures: ['Board', 'Fog'],
+  figures: ['Board', 'Fog', 'Simulator'],
   isVariant: true,
   poster: 'unheard',
 });
 
 const lostAcceptReported = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: FIVE_ACCEPTORS,
     moves: `${LOST_PROPOSAL_SCRIPT}
       promise 1: R1 R2 R0
@@ -226,20 +238,21 @@ const lostAcceptReported = defineScenario(gameEngine, {
     `,
   }),
   id: 'lost-accept-heard',
-  title: 'One vote, heard',
-  summary: 'The same vote, and it is in the next leader’s quorum: green must be carried on.',
+  title: 'An accepted value that is reported',
+  summary: 'Only R0 accepted green, but the next quorum includes R0, so the proposer must adopt green.',
+  phases: { 'ballot 0': 0, 'ballot 1': 'asked-again' },
   labels: {
     'asked-again': matchEvent('ask', { ballot: 1 }),
     heard: matchEvent('promise', { ballot: 1, member: 0 }),
     decided: matchEvent('decide'),
   },
-  figures: ['Board'],
+  figures: ['Board', 'Simulator'],
   isVariant: true,
   poster: 'heard',
 });
 
 const stableDecision = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: FIVE_ACCEPTORS,
     moves: `
       ask 0
@@ -257,19 +270,20 @@ const stableDecision = defineScenario(gameEngine, {
     `,
   }),
   id: 'locked',
-  title: 'Try to change a decision',
-  summary: 'Green has won. Every quorum that a later leader can ask has one of its voters in it.',
+  title: 'A chosen value stays chosen',
+  summary: 'Green is chosen. Every later quorum includes an acceptor that reports green.',
+  phases: { 'ballot 0': 0, 'ballot 1': 9, 'ballot 3': 16 },
   labels: {
     decided: matchEvent('decide'),
     found: matchEvent('promise', { ballot: 1, member: 2 }),
     again: matchEvent('decide', { ballot: 3 }),
   },
-  figures: ['Board'],
+  figures: ['Board', 'Simulator'],
   poster: 'found',
 });
 
 const staleLeader = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: FIVE_ACCEPTORS,
     moves: `
       ask 1
@@ -291,47 +305,28 @@ const staleLeader = defineScenario(gameEngine, {
     `,
   }),
   id: 'stale-leader',
-  title: 'A leader whose time is over',
-  summary: 'R3 may still propose, on promises it was given; its column can no longer win.',
+  title: 'A proposer that has been overtaken',
+  summary: 'R3 may still propose in ballot 3, but a quorum has promised ballot 5, so ballot 3 chooses nothing.',
+  phases: { 'ballots 1 to 3': 0, 'ballot 5': 18, 'accept(3)': 'stale' },
   labels: {
     'as-drawn': matchEvent('vote', { ballot: 5 }),
     stale: matchEvent('propose', { ballot: 3 }),
     'two-votes': matchEvent('vote', { ballot: 3, member: 1 }),
   },
-  figures: ['Board'],
+  figures: ['Board', 'Simulator'],
   poster: 'as-drawn',
 });
 
 const byMessage = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: { acceptors: 5, values: 3, ballots: 3 },
     replies: 'posted',
-    moves: `
-      ask 0
-      deliver 1a 0: R0 R1 R2
-      deliver 1b 0: R0 R2
-      duplicate 1a 0: R1
-      deliver 1b 0: R1
-      propose 0 green
-      deliver 2a 0: R0 R1
-      hold 2a 0: R3
-      drop 2a 0: R4
-      deliver 2b 0: R0
-      deliver 2a 0: R2
-      ask 1
-      deliver 1a 1: R3 R1
-      deliver 1a 0: R1
-      deliver 2b 0: R1
-      deliver 2b 0: R2
-      release 2a 0: R3
-      deliver 2a 0: R3
-    `,
+    moves: SCRIPTS.unreliableNetwork,
   }),
   id: 'by-letter',
-  title: 'Three rival ballots, message by message',
-  summary:
-    'Every message travels by itself: lost, held, copied, late. Nobody sees the whole board.',
-  phases: { prepare: 0, accept: 9, 'ballot 1': 16 },
+  title: 'Lost, late and duplicated messages',
+  summary: 'The network drops, delays and duplicates messages, and green is chosen before any node knows it.',
+  phases: { 'prepare(0)': 0, 'accept(0)': 9, 'ballot 1': 16 },
   labels: {
     asked: matchEvent('ask', { ballot: 0 }),
     heard: matchEvent('hear', { member: 1 }),
@@ -340,7 +335,7 @@ const byMessage = defineScenario(gameEngine, {
     'too-late': matchEvent('ignore', { member: 1 }),
     known: matchEvent('learn'),
   },
-  figures: ['Fog', 'Board'],
+  figures: ['Fog', 'Board', 'Simulator'],
   poster: 'decided',
 });
 

@@ -1,6 +1,7 @@
 import type { AnyScenario } from '#core/engine.ts';
 import { boardScenarios } from './board.ts';
 import { incidentScenarios } from './incident.ts';
+import { presetScenarios } from './presets.ts';
 import { smallScenarios } from './small.ts';
 
 /** All scenarios of `gameEngine`. */
@@ -8,4 +9,5 @@ export const gameScenarios: readonly AnyScenario[] = [
   ...boardScenarios,
   ...smallScenarios,
   ...incidentScenarios,
+  ...presetScenarios,
 ];

@@ -1,7 +1,7 @@
 import { type AnyScenario, defineScenario } from '#core/engine.ts';
 import { gameEngine } from '../engine/game/engine.ts';
 import type { ModelOptions } from '../engine/spec/model-config.ts';
-import { createScriptedGame, isSecondValueChosen, matchEvent } from './scripted-game.ts';
+import { createConfigurableGame, isSecondValueChosen, matchEvent } from './scripted-game.ts';
 
 interface Incident {
   readonly id: string;
@@ -15,14 +15,15 @@ interface Incident {
 
 const defineIncident = ({ board, moves, faultyBallot, ...metadata }: Incident): AnyScenario =>
   defineScenario(gameEngine, {
-    ...createScriptedGame({ board: { acceptors: 3, values: 2, ballots: 2, ...board }, moves }),
+    ...createConfigurableGame({ board: { acceptors: 3, values: 2, ballots: 2, ...board }, moves }),
     ...metadata,
+    phases: { 'ballot 0': 0, [`ballot ${faultyBallot}`]: 'asked-again' },
     labels: {
       'asked-again': matchEvent('ask', { ballot: faultyBallot }),
       'two-winners': isSecondValueChosen,
     },
     expectedViolations: ['agreement'],
-    figures: ['Board'],
+    figures: ['Board', 'Simulator'],
     poster: 'two-winners',
   });
 
@@ -30,8 +31,8 @@ const defineIncident = ({ board, moves, faultyBallot, ...metadata }: Incident): 
 export const incidentScenarios: readonly AnyScenario[] = [
   defineIncident({
     id: 'late-promise',
-    title: 'It happened: a late promise is counted',
-    summary: 'MyPaxos, issue 18: a promise for an old ballot is taken for one for the new ballot.',
+    title: 'Real bug: an old promise is counted',
+    summary: 'MyPaxos, issue 18: a proposer counts a promise for an old ballot towards its new ballot.',
     board: { ballots: 3, broken: 'late-promises' },
     moves: `
       ask 0
@@ -46,9 +47,8 @@ export const incidentScenarios: readonly AnyScenario[] = [
   }),
   defineIncident({
     id: 'vote-expired',
-    title: 'It happened: a vote expires',
-    summary:
-      'ScyllaDB, issue 6149: a vote is gone after some time, and a new leader hears of none.',
+    title: 'Real bug: an accepted value expires',
+    summary: 'ScyllaDB, issue 6149: an accepted value expires, so no promise reports it to the next proposer.',
     board: { broken: 'prune' },
     moves: `
       ask 0
@@ -65,8 +65,8 @@ export const incidentScenarios: readonly AnyScenario[] = [
   }),
   defineIncident({
     id: 'member-replaced',
-    title: 'It happened: a machine is replaced',
-    summary: 'ScyllaDB, issue 5251: old members and new ones are four, and two and two decide.',
+    title: 'Real bug: a node is replaced',
+    summary: 'ScyllaDB, issue 5251: old and new nodes make four acceptors, so two quorums of two can be disjoint.',
     board: { acceptors: 4, quorum1: 2, quorum2: 2 },
     moves: `
       ask 0
@@ -82,8 +82,8 @@ export const incidentScenarios: readonly AnyScenario[] = [
   }),
   defineIncident({
     id: 'vote-passed-over',
-    title: 'It happened: a reported vote is passed over',
-    summary: 'MySQL, bug 92690: a new leader hears of a vote, and proposes its own all the same.',
+    title: 'Real bug: a reported value is ignored',
+    summary: 'MySQL, bug 92690: a promise reports a value, but the new proposer proposes its own.',
     board: { broken: 'ignore-votes' },
     moves: `
       ask 0
@@ -99,8 +99,8 @@ export const incidentScenarios: readonly AnyScenario[] = [
   }),
   defineIncident({
     id: 'ballot-reused',
-    title: 'It happened: a ballot is used twice',
-    summary: 'PaxosCluster, issue 1: a leader restarts, and does not remember what it proposed.',
+    title: 'Real bug: a ballot number is reused',
+    summary: 'PaxosCluster, issue 1: a proposer restarts, and proposes a second value in the same ballot.',
     board: { broken: 'equivocate' },
     moves: `
       ask 0
@@ -114,9 +114,8 @@ export const incidentScenarios: readonly AnyScenario[] = [
   }),
   defineIncident({
     id: 'counted-twice',
-    title: 'It happened: an answer is counted twice',
-    summary:
-      'As reported of xraft, issue 27: one member’s answer arrives twice, and passes for a majority.',
+    title: 'Real bug: a reply is counted twice',
+    summary: 'As reported for xraft, issue 27: one acceptor’s reply arrives twice, and is counted as a quorum.',
     board: { broken: 'count-twice' },
     moves: `
       ask 0
@@ -134,8 +133,8 @@ export const incidentScenarios: readonly AnyScenario[] = [
   }),
   defineIncident({
     id: 'vote-overwritten',
-    title: 'A late vote hides a newer one',
-    summary: 'R2 votes late in an old ballot, and forgets that it has voted in a newer one.',
+    title: 'A late accept overwrites a higher one',
+    summary: 'R2 accepts a value in an old ballot, and overwrites the value that it accepted in a higher ballot.',
     board: { ballots: 3, broken: 'lower-overwrites' },
     moves: `
       ask 0

@@ -1,4 +1,6 @@
-import { createScriptedCourse, type Frame } from '#core/engine.ts';
+import type { Frame } from '#core/engine.ts';
+import { createCourse } from '../engine/game/course.ts';
+import { configSchema, describeSettings } from '../engine/game/settings.ts';
 import { gameEngine } from '../engine/game/engine.ts';
 import { parseScript } from '../engine/game/script.ts';
 import type { GameAction, GameConfig, GameEvent, GameState } from '../engine/game/types.ts';
@@ -14,20 +16,30 @@ export interface ScriptedGame {
   readonly replies?: GameConfig['replies'];
   /** Number of members that lead in turn; all by default. */
   readonly leaders?: number;
+  /** Whether Step delivers the oldest message after the script, and after a reader's action. */
+  readonly deliversInOrder?: true;
   /** Script for `parseScript`, or a list of actions. */
   readonly moves: string | readonly GameAction[];
 }
 
-/** Creates the scenario fields of a scripted game. After a deviation the reader plays on alone. */
+/** Creates the scenario fields of a scripted game. */
 export const createScriptedGame = ({
   board,
   replies = 'at-once',
   leaders,
+  deliversInOrder,
   moves,
 }: ScriptedGame) => ({
-  config: { board: createModelConfig(board), replies, ...(leaders && { leaders }) },
+  config: { board: createModelConfig(board), replies, ...(leaders && { leaders }), ...(deliversInOrder && { deliversInOrder }) },
   maxFrames: MAX_FRAMES,
-  course: createScriptedCourse(typeof moves === 'string' ? parseScript(moves) : moves),
+  course: createCourse(typeof moves === 'string' ? parseScript(moves) : moves),
+});
+
+/** Creates the scenario fields of a scripted game whose settings the simulator can change. */
+export const createConfigurableGame = (game: ScriptedGame) => ({
+  ...createScriptedGame(game),
+  configSchema,
+  describeSettings,
 });
 
 /** Creates a label predicate for an event: `matchEvent('promise', { ballot: 3, member: 2 })`. */

@@ -1,7 +1,8 @@
+import { SCRIPTS } from './scripts.ts';
 import { type AnyScenario, defineScenario } from '#core/engine.ts';
 import { gameEngine } from '../engine/game/engine.ts';
 import { DUELS } from './duels.ts';
-import { createScriptedGame, isSecondValueChosen, matchEvent } from './scripted-game.ts';
+import { createConfigurableGame, isSecondValueChosen, matchEvent } from './scripted-game.ts';
 
 const THREE_ACCEPTORS = { acceptors: 3, values: 2, ballots: 2 } as const;
 const DUEL = { acceptors: 3, values: 2, ballots: 8 } as const;
@@ -9,37 +10,27 @@ const DUEL = { acceptors: 3, values: 2, ballots: 8 } as const;
 const LONG_DUEL = { ...DUEL, ballots: 12 } as const;
 
 const amnesia = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: { ...THREE_ACCEPTORS, broken: 'amnesia' },
-    moves: `
-      ask 0
-      promise 0: R0 R1
-      propose 0 green
-      vote 0: R0 R1
-      crash R1
-      restart R1 lost
-      ask 1
-      promise 1: R1 R2
-      propose 1 blue
-      vote 1: R1 R2
-    `,
+    moves: SCRIPTS.amnesia,
   }),
   id: 'amnesia',
   expectedViolations: ['agreement'],
-  title: 'A crash that forgets',
-  summary: 'Green has won; R1 comes back without its memory, and blue wins too.',
+  title: 'An acceptor loses its state in a crash',
+  summary: 'Green is chosen. R1 restarts without its state, and blue is chosen too.',
+  phases: { 'ballot 0': 0, crash: 7, 'ballot 1': 9 },
   labels: {
     decided: matchEvent('decide', { ballot: 0 }),
     forgot: matchEvent('restart'),
     'two-winners': isSecondValueChosen,
   },
-  figures: ['Board', 'Checker'],
+  figures: ['Board', 'Checker', 'Simulator'],
   poster: 'two-winners',
 });
 
 /** Scenario that hosts counterexamples and pasted games: a `set-up` action replaces its model. */
 export const checkerScenario = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: THREE_ACCEPTORS,
     moves: `
       ask 0
@@ -53,10 +44,11 @@ export const checkerScenario = defineScenario(gameEngine, {
     `,
   }),
   id: 'any-board',
-  title: 'Model checking a small board',
-  summary: 'Three members, two colours, two ballots: small enough to check every position.',
+  title: 'Model checking a small configuration',
+  summary: 'Three acceptors, two values and two ballots have few enough states to check them all.',
+  phases: { 'ballot 0': 0, 'ballot 1': 6 },
   labels: { decided: matchEvent('decide'), end: matchEvent('vote', { ballot: 1, member: 2 }) },
-  figures: ['Checker', 'Board'],
+  figures: ['Checker', 'Board', 'Simulator'],
   poster: 'end',
 });
 
@@ -74,7 +66,7 @@ const TWO_REPORTS_SCRIPT = `
 `;
 
 const threeBallots = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: { acceptors: 3, values: 2, ballots: 3 },
     moves: `${TWO_REPORTS_SCRIPT}
       propose 2 blue
@@ -82,8 +74,8 @@ const threeBallots = defineScenario(gameEngine, {
     `,
   }),
   id: 'three-columns',
-  title: 'Three ballots, the latest vote copied',
-  summary: 'Two votes are reported, from different ballots, and only the higher one may be copied.',
+  title: 'Adopting the highest ballot’s value',
+  summary: 'Two values are reported from different ballots, and the proposer adopts the higher ballot’s value.',
   phases: { 'ballot 0': 0, 'ballot 1': 6, 'ballot 2': 12 },
   labels: {
     'blue-won': matchEvent('decide', { ballot: 1 }),
@@ -91,12 +83,12 @@ const threeBallots = defineScenario(gameEngine, {
     copied: matchEvent('propose', { ballot: 2 }),
     end: matchEvent('decide', { ballot: 2 }),
   },
-  figures: ['Checker', 'Board'],
+  figures: ['Checker', 'Board', 'Simulator'],
   poster: 'two-reports',
 });
 
 const anyVote = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: { acceptors: 3, values: 2, ballots: 3, broken: 'copy-any' },
     moves: `${TWO_REPORTS_SCRIPT}
       propose 2 green
@@ -105,46 +97,39 @@ const anyVote = defineScenario(gameEngine, {
   }),
   id: 'any-vote',
   expectedViolations: ['agreement'],
-  title: 'Three ballots, any vote copied',
-  summary: 'The same reports, the lower vote copied: after 17 moves two colours have won.',
+  title: 'Adopting any reported value',
+  summary: 'The proposer adopts the lower ballot’s value, and after 17 steps two values are chosen.',
+  phases: { 'ballot 0': 0, 'ballot 1': 6, 'ballot 2': 12 },
   labels: {
     'two-reports': matchEvent('promise', { ballot: 2, member: 1 }),
     'wrong-copy': matchEvent('propose', { ballot: 2 }),
     'two-winners': isSecondValueChosen,
   },
-  figures: ['Board', 'Checker'],
+  figures: ['Board', 'Checker', 'Simulator'],
   isVariant: true,
   poster: 'two-winners',
 });
 
 const flexible = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: { ...THREE_ACCEPTORS, quorum1: 3, quorum2: 1 },
-    moves: `
-      ask 0
-      promise 0: R0 R1 R2
-      propose 0 green
-      vote 0: R0
-      ask 1
-      promise 1: R1 R2 R0
-      propose 1 green
-      vote 1: R1
-    `,
+    moves: SCRIPTS.flexibleQuorums,
   }),
   id: 'flexible-quorums',
-  title: 'Quorums: promises of all three, one vote',
-  summary: 'One vote decides, because no leader may propose without hearing every member.',
+  title: 'Quorums of 3 in phase 1 and 1 in phase 2',
+  summary: 'One acceptor can choose a value, because every proposer needs the promises of all three.',
+  phases: { 'ballot 0': 0, 'ballot 1': 7 },
   labels: {
     decided: matchEvent('decide', { ballot: 0 }),
     heard: matchEvent('promise', { ballot: 1, member: 0 }),
     again: matchEvent('decide', { ballot: 1 }),
   },
-  figures: ['Checker', 'Board'],
+  figures: ['Checker', 'Board', 'Simulator'],
   poster: 'heard',
 });
 
 const singlePromise = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: { ...THREE_ACCEPTORS, quorum1: 1, quorum2: 3 },
     moves: `
       ask 0
@@ -158,48 +143,42 @@ const singlePromise = defineScenario(gameEngine, {
     `,
   }),
   id: 'one-promise',
-  title: 'Quorums: one promise, votes of all three',
-  summary: 'A leader needs only its own promise, and a decision needs every member.',
+  title: 'Quorums of 1 in phase 1 and 3 in phase 2',
+  summary: 'One promise is enough for a proposer, because choosing a value takes all three acceptors.',
+  phases: { 'ballot 0': 0, 'ballot 1': 6 },
   labels: {
     own: matchEvent('promise', { ballot: 1 }),
     decided: matchEvent('decide'),
   },
-  figures: ['Checker', 'Board'],
+  figures: ['Checker', 'Board', 'Simulator'],
   isVariant: true,
   poster: 'decided',
 });
 
 const disjointQuorums = defineScenario(gameEngine, {
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: { ...THREE_ACCEPTORS, quorum1: 1, quorum2: 2 },
-    moves: `
-      ask 0
-      promise 0: R0
-      propose 0 green
-      vote 0: R0 R1
-      ask 1
-      promise 1: R2
-      propose 1 blue
-      vote 1: R2 R1
-    `,
+    moves: SCRIPTS.disjointQuorums,
   }),
   id: 'quorums-apart',
   expectedViolations: ['agreement'],
-  title: 'Quorums that need not meet: one promise, two votes',
-  summary: 'R2 alone promises, and knows nothing of the two votes that have decided.',
+  title: 'Quorums of 1 and 2 that do not intersect',
+  summary: 'Only R2 promises ballot 1, and it does not know that R0 and R1 have chosen green.',
+  phases: { 'ballot 0': 0, 'ballot 1': 6 },
   labels: {
     decided: matchEvent('decide', { ballot: 0 }),
     unheard: matchEvent('promise', { ballot: 1 }),
     'two-winners': isSecondValueChosen,
   },
-  figures: ['Checker', 'Board'],
+  figures: ['Checker', 'Board', 'Simulator'],
   poster: 'two-winners',
 });
 
 const duelMetadata = {
-  title: 'Duelling leaders, neither waits',
-  summary: 'Each overtakes the other before its votes arrive, and nothing is ever decided.',
-  figures: ['Board'],
+  title: 'Duelling proposers without backoff',
+  summary: 'Each proposer starts a higher ballot before its rival’s value is accepted, so no value is chosen.',
+  phases: { 'ballot 0': 0, livelock: 'overtaken' },
+  figures: ['Board', 'Simulator'],
   poster: 'end',
 };
 const duellingLabels = {
@@ -208,7 +187,7 @@ const duellingLabels = {
 };
 const longDuel = defineScenario(gameEngine, {
   ...duelMetadata,
-  ...createScriptedGame({
+  ...createConfigurableGame({
     board: LONG_DUEL,
     leaders: 2,
     moves: DUELS.withoutBackoff(LONG_DUEL.ballots),
@@ -220,34 +199,34 @@ const longDuel = defineScenario(gameEngine, {
 });
 const duel = defineScenario(gameEngine, {
   ...duelMetadata,
-  ...createScriptedGame({ board: DUEL, leaders: 2, moves: DUELS.withoutBackoff(DUEL.ballots) }),
+  ...createConfigurableGame({ board: DUEL, leaders: 2, moves: DUELS.withoutBackoff(DUEL.ballots) }),
   id: 'duel',
-  phases: { 'ballot 0': 0, livelock: 'overtaken' },
   labels: { ...duellingLabels, end: matchEvent('promise', { ballot: 7, member: 1 }) },
   former: { scenario: longDuel },
 });
 
 const backoffMetadata = {
-  title: 'Duelling leaders who wait at random',
+  title: 'Duelling proposers with random backoff',
   summary:
-    'An overtaken leader waits a random while, longer each time, and one of them gets through.',
+    'An overtaken proposer waits a random time, longer after each failure, so one ballot completes.',
+  phases: { 'ballot 0': 0, duel: 'overtaken', 'ballot 4': 20 },
   labels: {
     overtaken: matchEvent('vote', { ballot: 0, member: 0 }),
     decided: matchEvent('decide'),
   },
-  figures: ['Board'],
+  figures: ['Board', 'Simulator'],
   isVariant: true,
   poster: 'decided',
 };
 const longBackoff = defineScenario(gameEngine, {
   ...backoffMetadata,
-  ...createScriptedGame({ board: LONG_DUEL, leaders: 2, moves: DUELS.withBackoff }),
+  ...createConfigurableGame({ board: LONG_DUEL, leaders: 2, moves: DUELS.withBackoff }),
   id: 'long-duel-backoff',
   title: `${backoffMetadata.title}, with ${LONG_DUEL.ballots} ballots`,
 });
 const backoff = defineScenario(gameEngine, {
   ...backoffMetadata,
-  ...createScriptedGame({ board: DUEL, leaders: 2, moves: DUELS.withBackoff }),
+  ...createConfigurableGame({ board: DUEL, leaders: 2, moves: DUELS.withBackoff }),
   id: 'duel-backoff',
   former: { scenario: longBackoff },
 });

@@ -1,3 +1,4 @@
+import { isRuleOff } from '../spec/broken-rules.ts';
 import { countMissingPromises } from '../spec/model-config.ts';
 import { countDuplicatePromises, isCrashed, listProposedValues } from './messages.ts';
 import { getRequestedAction, protocolRules } from './protocol.ts';
@@ -6,26 +7,26 @@ import type { GameState } from './types.ts';
 
 /** Yields the candidates for `enabled`, the most useful first. */
 export function* listCandidateActions(state: GameState): Generator<GameAction> {
-  const { board, replies } = state.config;
+  const { board, replies, deliversInOrder } = state.config;
   const pending = state.network.filter((message) => message.inFlight > 0);
   for (const { kind, ballot, member, value } of pending) {
     const key = { kind, ballot, member, value };
     const effect = getRequestedAction(key);
-    if (effect && protocolRules.isLegal(state, effect)) yield effect;
-    else if (replies === 'posted' || !effect) yield { type: 'deliver', ...key };
+    if (effect && !deliversInOrder && protocolRules.isLegal(state, effect)) yield effect;
+    else if (replies === 'posted' || deliversInOrder || !effect) yield { type: 'deliver', ...key };
   }
   for (let ballot = 0; ballot < board.ballots; ballot += 1) {
-    if (listProposedValues(state, ballot).length > 0 && board.broken !== 'equivocate') continue;
+    if (listProposedValues(state, ballot).length > 0 && !isRuleOff(board, 'equivocate')) continue;
     for (let value = 0; value < board.values; value += 1) yield { type: 'propose', ballot, value };
   }
-  if (board.broken === 'count-twice') yield* listPromiseDuplications(state);
+  if (isRuleOff(board, 'count-twice')) yield* listPromiseDuplications(state);
   for (let ballot = 0; ballot < board.ballots; ballot += 1) yield { type: 'ask', ballot };
   for (let member = 0; member < board.acceptors; member += 1) {
-    if (board.broken === 'prune') yield { type: 'prune', member };
+    if (isRuleOff(board, 'prune')) yield { type: 'prune', member };
     if (!isCrashed(state, member)) yield { type: 'crash', member };
     else {
       yield { type: 'restart', member, memory: 'kept' };
-      if (board.broken === 'amnesia') yield { type: 'restart', member, memory: 'lost' };
+      if (isRuleOff(board, 'amnesia')) yield { type: 'restart', member, memory: 'lost' };
     }
   }
   if (replies !== 'posted') return;

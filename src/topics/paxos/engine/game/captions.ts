@@ -1,266 +1,243 @@
-import { capitalize, formatList } from '#core/format.ts';
+import { capitalize } from '#core/format.ts';
+import { isRuleOff, listBrokenRules, RULE_TEXTS } from '../spec/broken-rules.ts';
 import { listChosen } from '../spec/chosen.ts';
 import { isSound, satisfiesInductiveInvariant } from '../spec/invariants.ts';
-import { listMembers } from '../spec/model-config.ts';
+import { getMinQuorumSize, listMembers } from '../spec/model-config.ts';
 import { NONE } from '../spec/types.ts';
+import { describeMessage, findPromise, formatMessage } from './message-text.ts';
 import {
-  countDuplicatePromises,
+  countPromises,
+  findHighestReport,
   getLeader,
+  getLearnedValue,
   getPromiseSenders,
-  hasQuorumWithoutVotes,
+  getReplySenders,
   isCrashed,
   listCountedQuorums,
+  listProposedValues,
   listReceivedPromises,
-  listVotedValues,
-  type Promise1b,
+  listReports,
+  listVoters,
 } from './messages.ts';
-import { formatMembers, memberName, spellNumber, valueName } from './names.ts';
-import { describeMessage } from './network.ts';
-import { protocolRules } from './protocol.ts';
-import type { GameEvent, GameState, ProtocolAction } from './types.ts';
+import { memberName, spellNumber, valueName } from './names.ts';
+import { listProposableValues } from './protocol.ts';
+import type { GameEvent, GameState, MessageKey } from './types.ts';
 
-/** Lists the values that the leader of a ballot may propose now. */
-export function listProposableValues(state: GameState, ballot: number): readonly number[] {
-  const values = Array.from({ length: state.config.board.values }, (_, value) => value);
-  return values.filter((value) => protocolRules.isLegal(state, { type: 'propose', ballot, value }));
-}
-
+/** Creates a frame's caption: actor, action and result, in at most 20 words. */
 export function createCaption(state: GameState, events: readonly GameEvent[]): string {
-  if (events.length === 0) return describeInitialState(state);
-  const caption = events
-    .map((event) => describeEvent(state, event))
-    .filter((sentence) => sentence !== '')
-    .join(' ');
-  const { against } = events[0]!;
-  return against ? `Against the rule, ${caption}${describeForcedOutcome(state, against)}` : caption;
+  const [event] = events;
+  if (!event) return describeInitialState(state);
+  if (event.against && !events.some(({ kind }) => kind === 'decide')) {
+    return `Against the rule, ${describeForcedAction(state, event)}`;
+  }
+  return describeEvent(state, event, events);
 }
 
-/**
- * Notes that a forced action is harmless, or that another rule is disabled too; otherwise empty.
- */
-function describeForcedOutcome({ spec }: GameState, against: ProtocolAction['type']): string {
-  if (!isSound(spec.board)) return ' On this board another rule is off as well.';
-  if (!satisfiesInductiveInvariant(spec)) return '';
-  const reason =
-    against === 'propose'
-      ? 'no other colour can win in an earlier ballot'
-      : 'no leader can be misled by it';
-  return ` This time it does no harm: ${reason}.`;
+function describeForcedAction(state: GameState, event: GameEvent): string {
+  const { kind, ballot, member, value } = event;
+  const verb =
+    kind === 'ask'
+      ? `sends prepare(${ballot})`
+      : kind === 'promise'
+        ? `promises ballot ${ballot}`
+        : `${kind === 'vote' ? 'accepts' : 'proposes'} ${valueName(value)} in ballot ${ballot}`;
+  const isHarmless = satisfiesInductiveInvariant(state.spec);
+  return `${memberName(member)} ${verb}.${isHarmless ? ' In this state, that cannot violate safety.' : ''}`;
 }
 
-function describeInitialState(state: GameState): string {
-  const { board, replies } = state.config;
-  const needed = Math.min(...board.quorums2.map((q) => listMembers(q).length));
-  const deliveryNote = replies === 'posted' ? ' Every message has to be delivered by itself.' : '';
-  return `${capitalize(spellNumber(board.acceptors))} members, and nobody has asked for anything yet. A colour wins with ${spellNumber(needed)} ${needed === 1 ? 'vote' : 'votes'} in one ballot.${deliveryNote}`;
+function describeInitialState({ config: { board } }: GameState): string {
+  const needed = `${getMinQuorumSize(board.quorums2)} of ${board.acceptors}`;
+  const [rule, ...others] = listBrokenRules(board);
+  if (!rule) {
+    return `No ballot has started. A value is chosen once ${needed} acceptors accept it in the same ballot.`;
+  }
+  const fault =
+    others.length > 0
+      ? `${capitalize(spellNumber(others.length + 1))} rules of Paxos are off`
+      : `One rule is off: ${RULE_TEXTS[rule].fault}`;
+  return `${fault}. Can two different values be chosen now?`;
 }
 
-function describeEvent(state: GameState, event: GameEvent): string {
-  const { kind, ballot, member, value, message, forgets } = event;
-  const leader = ballot === NONE ? '' : memberName(getLeader(state, ballot));
+function describeEvent(state: GameState, event: GameEvent, events: readonly GameEvent[]): string {
+  const { kind, ballot, member, message, forgets } = event;
+  const name = memberName(member);
   switch (kind) {
     case 'ask':
-      return `${leader} asks everyone for a promise: to vote in no ballot before ${ballot}.`;
+      return `Proposer ${name} sends prepare(${ballot}), which asks the acceptors to reject all lower ballots.`;
     case 'promise':
       return describePromise(state, event);
     case 'propose':
-      return describeOverruledLeader(state, event) ?? describeProposal(state, event);
+      return describeProposal(state, event);
     case 'vote':
-      return describeVote(state, event);
     case 'decide':
-      return describeDecision(state, event);
+      return describeVote(state, event, events);
     case 'hear':
-      return message === '2b'
-        ? `${memberName(member)}’s vote for ${valueName(value)} in ballot ${ballot} reaches ${leader}.`
-        : `${memberName(member)}’s promise reaches ${leader}. ${describeQuorumProgress(state, ballot)}`;
     case 'learn':
-      return state.config.replies === 'posted'
-        ? `${leader} now knows that ${valueName(value)} has won. It had won before.`
-        : '';
+      return message === '1b'
+        ? describeReceivedPromise(state, event)
+        : describeReceivedVote(state, event, events);
     case 'ignore':
       return describeIgnoredMessage(state, event);
     case 'hold':
-      return `${describeEventMessage(state, event)} is held back.`;
+      return `The network delays ${describeMessage(state, getKey(event))}.`;
     case 'release':
-      return `${describeEventMessage(state, event)} is on its way again.`;
+      return `The delay of ${describeMessage(state, getKey(event))} ends, so it can be delivered.`;
     case 'drop':
-      return `${describeEventMessage(state, event)} is lost. Nobody is told.`;
+      return `The network drops ${describeMessage(state, getKey(event))}. The sender is not notified.`;
     case 'duplicate':
-      return `There are now more copies of ${describeEventMessage(state, event)}.`;
+      return `The network duplicates ${describeMessage(state, getKey(event))}, so it can arrive again.`;
     case 'crash':
-      return `${memberName(member)} goes silent. Nobody can tell whether it is slow or gone.`;
+      return `${name} crashes. The other nodes cannot tell whether it is down or only slow.`;
     case 'restart':
       return forgets
-        ? `${memberName(member)} is back, and remembers neither promise nor vote.`
-        : `${memberName(member)} is back, with the promise and the votes it had written down.`;
+        ? `${name} restarts without its state, so it has forgotten what it promised and accepted.`
+        : `${name} restarts, and reads from its disk what it has promised and accepted.`;
     case 'prune':
-      return `${memberName(member)} deletes its promise and its votes: a colour has won, and it thinks that it needs them no more.`;
+      return `${name} erases what it has promised and accepted, because a value is already chosen.`;
     case 'set-up':
-      return `The board is set up. ${describeInitialState(state)}`;
+      return describeInitialState(state);
   }
 }
 
-const describeEventMessage = (state: GameState, { message, ballot, member, value }: GameEvent) =>
-  describeMessage(state, { kind: message!, ballot, member, value });
+function getKey({ message, ballot, member, value }: GameEvent): MessageKey {
+  return { kind: message!, ballot, member, value };
+}
 
-function findLatestPromise(state: GameState, ballot: number, member: number): Promise1b | null {
-  const all = state.spec.messages.filter(
-    (m): m is Promise1b => m.type === '1b' && m.ballot === ballot && m.acceptor === member,
-  );
-  return all.at(-1) ?? null;
+function describeReport(state: GameState, ballot: number, member: number): string {
+  const promise = findPromise(state, ballot, member);
+  return promise && promise.votedBallot !== NONE
+    ? `${valueName(promise.votedValue)} from ballot ${promise.votedBallot}`
+    : 'no accepted value';
 }
 
 function describePromise(state: GameState, { ballot, member }: GameEvent): string {
-  const report = findLatestPromise(state, ballot, member);
+  const { board } = state.config;
   const name = memberName(member);
   const leader = getLeader(state, ballot);
-  const reportClause =
-    !report || report.votedBallot === NONE
-      ? 'and reports no vote'
-      : `and reports its latest vote: ${valueName(report.votedValue)} in ballot ${report.votedBallot}`;
-  const isReceived = (getPromiseSenders(state, ballot) & (1 << member)) !== 0;
-  const promised = `${name} promises ballot ${ballot} ${reportClause}.${describeRenumbering(state, report)}`;
-  if (isReceived) return `${promised} ${describeQuorumProgress(state, ballot)}`;
+  const promised = `${name} promises ballot ${ballot} and reports ${describeReport(state, ballot, member)}.`;
+  if (isRuleOff(board, 'one-number') && state.spec.maxVBal[member] === ballot) {
+    return `${promised} It now stores that value under ballot ${ballot}.`;
+  }
+  if ((getPromiseSenders(state, ballot) >> member) & 1) {
+    return `${promised} ${describePhase1(state, ballot)}`;
+  }
   return isCrashed(state, leader)
-    ? `${promised} ${memberName(leader)} is away and does not hear it.`
-    : `${promised} The answer is on its way to ${memberName(leader)}.`;
+    ? `${promised} Its proposer, ${memberName(leader)}, has crashed.`
+    : `Acceptor ${promised} Its reply to ${memberName(leader)} is in flight.`;
 }
 
-/** Notes that a promise has overwritten the ballot of the stored vote (`one-number`). */
-function describeRenumbering({ config }: GameState, report: Promise1b | null): string {
-  if (config.board.broken !== 'one-number' || !report || report.votedBallot === NONE) return '';
-  return ` It writes ${report.ballot} over that ${report.votedBallot}, so the vote will look newer than it is.`;
-}
-
-/** Lists the values that have a vote in a ballot below the given one. */
-function listEarlierValues({ spec }: GameState, ballot: number): readonly number[] {
-  const values = spec.messages.flatMap((m) =>
-    m.type === '2b' && m.ballot < ballot ? m.value : [],
-  );
-  return [...new Set(values)];
-}
-
-/** Describes the promises that a leader has received and the values that they allow. */
-function describeQuorumProgress(state: GameState, ballot: number): string {
-  const { board } = state.config;
-  const promiseSenders = getPromiseSenders(state, ballot);
+function describeReceivedPromise(state: GameState, { ballot, member }: GameEvent): string {
   const leader = memberName(getLeader(state, ballot));
-  const count =
-    listMembers(promiseSenders).length + countDuplicatePromises(state, ballot, promiseSenders);
-  const hasQuorum = listCountedQuorums(state, ballot).length > 0;
-  if (!hasQuorum) return `${leader} has ${spellNumber(count)} so far, no quorum yet.`;
+  return `${leader} receives ${memberName(member)}’s promise, which reports ${describeReport(state, ballot, member)}. ${describePhase1(state, ballot)}`;
+}
+
+/** Describes in at most ten words what the received promises allow the ballot's proposer. */
+function describePhase1(state: GameState, ballot: number): string {
+  const { board } = state.config;
+  const leader = memberName(getLeader(state, ballot));
   const allowed = listProposableValues(state, ballot);
-  const votes = listReceivedPromises(state, ballot).filter((r) => r.votedBallot !== NONE);
-  if (allowed.length === 0) return `${leader} has heard ${spellNumber(count)}.`;
-  const excluded = votes.length === 0 && isSound(board) ? listEarlierValues(state, ballot) : [];
-  if (excluded.length > 0) {
-    return `${leader} has its quorum, and nobody in it has voted: ${formatList(excluded.map(valueName))} can no longer win to the left, so ${leader} may propose any colour.`;
+  if (allowed.length === 0 && listProposedValues(state, ballot).length > 0) {
+    return `${leader} has already proposed, so this changes nothing.`;
   }
-  if (votes.length === 0 || allowed.length === board.values) {
-    const reason =
-      votes.length === 0
-        ? ', and nobody in it has voted'
-        : board.broken === null && hasQuorumWithoutVotes(state, ballot)
-          ? ' even without those who have voted'
-          : '';
-    return `${leader} has its quorum${reason}: it may propose any colour.`;
+  if (listCountedQuorums(state, ballot).length === 0) {
+    return `${leader} has ${countPromises(state, ballot)} of the ${getMinQuorumSize(board.quorums1)} promises it needs.`;
   }
-  const highest = Math.max(...votes.map((r) => r.votedBallot));
-  const colours = allowed.map(valueName).join(' or ');
-  const several = new Set(votes.map((r) => r.votedValue)).size > 1;
-  return allowed.length === 1 && board.broken === null
-    ? `${leader} has its quorum. ${several ? 'The highest ballot rules' : `The vote reported is from ballot ${highest}`}, so ${colours} is the one colour it may propose.`
-    : `${leader} has its quorum, and may propose ${colours}.`;
+  if (allowed.length === 0) return `${leader} has a quorum, but has crashed.`;
+  const reports = listReports(state, ballot);
+  const earlier = state.spec.messages.findLast((m) => m.type === '2b' && m.ballot < ballot);
+  if (reports.length === 0 && earlier?.type === '2b' && isSound(board)) {
+    return `Now ballot ${earlier.ballot} can never choose ${valueName(earlier.value)}.`;
+  }
+  if (allowed.length === board.values) return `${leader} has a quorum and may propose any value.`;
+  return new Set(reports.map(({ votedValue }) => votedValue)).size > 1
+    ? `${leader} has a quorum, but the reported values differ.`
+    : `${leader} has a quorum and must propose ${valueName(allowed[0]!)}.`;
 }
 
-/** Describes a legal proposal that copies a later vote than the leader's own; otherwise `null`. */
-function describeOverruledLeader(state: GameState, event: GameEvent): string | null {
-  const { ballot, member, value, against } = event;
-  if (against || state.config.board.broken !== null) return null;
-  const reports = listReceivedPromises(state, ballot).filter((r) => r.votedBallot !== NONE);
-  const own = reports.find(({ acceptor }) => acceptor === member);
-  if (!own || own.votedValue === value) return null;
-  const later = reports.find((r) => r.votedValue === value && r.votedBallot > own.votedBallot);
-  if (!later) return null;
-  return `${capitalize(valueName(value))}: the later vote. ${memberName(member)} proposes it, even though it had voted ${valueName(own.votedValue)} itself.`;
-}
-
-function describeProposal(state: GameState, { ballot, value }: GameEvent): string {
-  const leader = memberName(getLeader(state, ballot));
-  const reports = listReceivedPromises(state, ballot).filter((r) => r.votedBallot !== NONE);
-  const from = reports
-    .filter((r) => r.votedValue === value)
-    .reduce<Promise1b | null>(
-      (best, r) => (best === null || r.votedBallot > best.votedBallot ? r : best),
-      null,
-    );
-  const reason =
-    state.config.board.broken === 'skip-phase-1' || reports.length === 0
-      ? 'its own choice'
-      : from
-        ? `the colour that ${memberName(from.acceptor)} reported from ballot ${from.votedBallot}`
-        : 'a colour that nobody reported';
-  const late = listReceivedPromises(state, ballot).find((r) => r.ballot !== ballot);
-  const lateNote = late
-    ? ` It has counted promises for ballot ${late.ballot}, which came late.`
-    : '';
-  return `${leader} proposes ${valueName(value)} in ballot ${ballot}: ${reason}.${lateNote}`;
-}
-
-function listVoters(state: GameState, ballot: number, value: number): readonly number[] {
-  const members = Array.from({ length: state.config.board.acceptors }, (_, member) => member);
-  return members.filter((m) => listVotedValues(state, m, ballot).includes(value));
-}
-
-function describeVote(state: GameState, { ballot, member, value }: GameEvent): string {
-  const voters = listVoters(state, ballot, value);
-  const needed = Math.min(...state.config.board.quorums2.map((q) => listMembers(q).length));
-  const count = voters.length;
-  const tally =
-    count < needed
-      ? ` ${capitalize(spellNumber(count))} of the ${spellNumber(needed)} it takes.`
-      : '';
-  const voteSentence = `${memberName(member)} votes ${valueName(value)} in ballot ${ballot}.`;
-  return `${voteSentence}${describeStoredVote(state, member, ballot)}${tally}`;
-}
-
-/** Describes which vote stays stored after a vote below an earlier one; otherwise empty. */
-function describeStoredVote(state: GameState, member: number, ballot: number): string {
+function describeProposal(state: GameState, { ballot, member, value }: GameEvent): string {
   const { board } = state.config;
-  const ballots = Array.from({ length: board.ballots }, (_, b) => b);
-  const later = ballots.findLast((b) => b > ballot && listVotedValues(state, member, b).length > 0);
-  if (later === undefined) return '';
-  return board.broken === 'lower-overwrites'
-    ? ` It writes that over its vote in ballot ${later}, and will report that one no more.`
-    : ` Its vote in ballot ${later} stays on record as the latest.`;
-}
-
-function describeDecision(state: GameState, { ballot, value }: GameEvent): string {
-  const chosen = listChosen(state.spec);
-  const chosenValues = new Set(chosen.map((c) => c.value));
-  if (chosenValues.size > 1) {
-    const names = [...chosenValues].map(valueName).join(' and ');
-    return `That decides a second colour: ${names} have both won.`;
+  const colour = valueName(value);
+  const sends = `Proposer ${memberName(member)} sends accept(${ballot}, ${colour})`;
+  if (listProposedValues(state, ballot).length > 1) {
+    return `${sends}, although it has already proposed a different value in this ballot.`;
   }
-  const wasChosenBefore = chosen.some((c) => c.ballot !== ballot);
-  const voters = formatMembers(listVoters(state, ballot, value));
-  return wasChosenBefore
-    ? `${capitalize(valueName(value))} wins again, in ballot ${ballot}: that changes nothing.`
-    : `With the votes of ${voters} ${valueName(value)} has won, for good.`;
+  if (isRuleOff(board, 'skip-phase-1')) {
+    return `${sends}, which asks the acceptors to accept ${colour} in ballot ${ballot}.`;
+  }
+  const late = listReceivedPromises(state, ballot).find((promise) => promise.ballot !== ballot);
+  if (late) return `${sends}, counting old promises for ballot ${late.ballot} towards its quorum.`;
+  const highest = findHighestReport(state, ballot);
+  if (!highest) return `${sends}. No promise reported a value, so it was free to pick ${colour}.`;
+  const report = `${memberName(highest.acceptor)} reported ${valueName(highest.votedValue)} from ballot ${highest.votedBallot}`;
+  if (highest.votedValue !== value) {
+    return board.broken === null
+      ? `${sends}. It relies on a quorum without ${memberName(highest.acceptor)}, which reported ${valueName(highest.votedValue)}.`
+      : `${sends}, although ${report}.`;
+  }
+  return listReports(state, ballot).some(({ votedValue }) => votedValue !== value)
+    ? `${sends}, because ${report}, the highest ballot reported.`
+    : `${sends}, because ${report}.`;
 }
 
-function describeIgnoredMessage(state: GameState, { ballot, member, message }: GameEvent): string {
+function describeVote(state: GameState, event: GameEvent, events: readonly GameEvent[]): string {
+  const { ballot, member, value } = event;
+  const { board, maxBal, maxVBal } = state.spec;
+  const colour = valueName(value);
+  const accepts = `${memberName(member)} accepts ${colour} in ballot ${ballot}`;
+  const voters = listVoters(state, ballot, value);
+  if (events.some(({ kind }) => kind === 'decide')) {
+    const chosen = listChosen(state.spec);
+    if (chosen.some((other) => other.value !== value)) {
+      return `${accepts}. Two different values are now chosen: a safety violation.`;
+    }
+    return chosen.some((other) => other.ballot !== ballot)
+      ? `${accepts}. ${capitalize(colour)} is chosen a second time, which changes nothing.`
+      : `${accepts}. ${capitalize(colour)} is now chosen, because a quorum has accepted it.`;
+  }
+  if (maxBal[member]! > ballot) return `${accepts}, breaking its promise of ballot ${maxBal[member]}.`;
+  const higher = state.spec.messages.findLast(
+    (m) => m.type === '2b' && m.acceptor === member && m.ballot > ballot,
+  );
+  if (higher && maxVBal[member] === ballot && isRuleOff(board, 'lower-overwrites')) {
+    return `${accepts}, and overwrites the value that it accepted in ballot ${higher.ballot}.`;
+  }
+  const needed = getMinQuorumSize(board.quorums2);
+  if (voters.length < needed) {
+    return `${accepts}. That is ${voters.length} of the ${needed} acceptors needed to choose it.`;
+  }
+  return listChosen(state.spec).some((c) => c.ballot === ballot && c.value === value)
+    ? `${accepts}. ${capitalize(colour)} is already chosen, so this changes nothing.`
+    : `${accepts}, but no complete quorum has accepted it yet.`;
+}
+
+function describeReceivedVote(
+  state: GameState,
+  event: GameEvent,
+  events: readonly GameEvent[],
+): string {
+  const { ballot, member, value } = event;
+  const receives = `Proposer ${memberName(getLeader(state, ballot))} receives ${formatMessage(state, getKey(event))} from ${memberName(member)}`;
+  if (events.some(({ kind }) => kind === 'learn')) {
+    return `${receives}. With a quorum of replies, it learns that ${valueName(value)} is chosen.`;
+  }
+  if (getLearnedValue(state, ballot) !== NONE) return `${receives}, but already knows the outcome.`;
+  const count = listMembers(getReplySenders(state, ballot, value)).length;
+  return `${receives}. It has ${count} of the ${getMinQuorumSize(state.config.board.quorums2)} replies it needs.`;
+}
+
+function describeIgnoredMessage(state: GameState, event: GameEvent): string {
+  const { ballot, member, message } = event;
   const name = memberName(member);
   const leader = memberName(getLeader(state, ballot));
-  if (message === '1b' && state.config.board.broken === 'count-twice') {
-    return `${leader} gets ${name}’s answer again, and counts it again. ${describeQuorumProgress(state, ballot)}`;
+  const text = formatMessage(state, getKey(event));
+  if (message === '1b' && isRuleOff(state.config.board, 'count-twice')) {
+    return `${leader} receives ${name}’s promise again, and counts it again. ${describePhase1(state, ballot)}`;
   }
   if (message === '1b' || message === '2b') {
-    return `${leader} gets ${name}’s answer again, and learns nothing new.`;
+    return `Proposer ${leader} receives ${text} from ${name} again, and ignores the duplicate.`;
   }
   const promisedBallot = state.spec.maxBal[member]!;
-  const verb = message === '1a' ? 'promise' : 'vote in';
   return promisedBallot > ballot
-    ? `The message that asks ${name} to ${verb} ballot ${ballot} comes too late: it has promised ${promisedBallot}. ${name} says nothing, and need not.`
-    : `${name} has answered that message before, and a second copy changes nothing.`;
+    ? `Acceptor ${name} ignores ${text}, because it has promised the higher ballot ${promisedBallot}.`
+    : `Acceptor ${name} ignores ${text}, because it has already ${message === '1a' ? 'promised that ballot' : 'accepted it'}.`;
 }

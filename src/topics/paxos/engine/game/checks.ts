@@ -17,8 +17,8 @@ export const createEvent = (
 
 export const requireRunning = (state: GameState, member: number): Condition<Cell> => ({
   holds: !isCrashed(state, member),
-  rule: `${memberName(member)} has to be there.`,
-  explainFailure: () => `${memberName(member)} is away. It can return with what it wrote down.`,
+  rule: 'Only a running node can send or receive.',
+  explainFailure: () => `${memberName(member)} has crashed. Restart it first.`,
 });
 
 export const requireValidBallot = (
@@ -36,8 +36,8 @@ export const requireValidMember = (
   member: number,
 ): Condition<Cell> => ({
   holds: member >= 0 && member < board.acceptors,
-  rule: `Members go from R0 to R${board.acceptors - 1} here.`,
-  explainFailure: () => `There is no member R${member}.`,
+  rule: `Acceptors go from R0 to R${board.acceptors - 1} here.`,
+  explainFailure: () => `There is no acceptor R${member}.`,
 });
 
 export const requireValidValue = (
@@ -45,6 +45,6 @@ export const requireValidValue = (
   value: number,
 ): Condition<Cell> => ({
   holds: value >= 0 && value < board.values,
-  rule: `There are ${board.values} colours here.`,
-  explainFailure: () => `There is no colour ${value}.`,
+  rule: `There are ${board.values} values here.`,
+  explainFailure: () => `There is no value ${value}.`,
 });

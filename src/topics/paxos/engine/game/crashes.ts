@@ -1,3 +1,4 @@
+import { isRuleOff } from '../spec/broken-rules.ts';
 import * as v from 'valibot';
 import { listChosen } from '../spec/chosen.ts';
 import { applyAction } from '../spec/rules.ts';
@@ -10,14 +11,14 @@ import { memberName } from './names.ts';
 export const crash = row(
   { member },
   {
-    label: (_, { member }) => `${memberName(member)} goes silent`,
-    title: (_, { member }) => `${memberName(member)} cannot leave`,
+    label: (_, { member }) => `${memberName(member)} crashes`,
+    title: (_, { member }) => `${memberName(member)} cannot crash`,
     *conditions(state, { member }) {
       yield requireValidMember(state, member);
       yield {
         holds: !isCrashed(state, member),
-        rule: 'Only who is there can leave.',
-        explainFailure: () => `${memberName(member)} is away already.`,
+        rule: 'Only a running node can crash.',
+        explainFailure: () => `${memberName(member)} has already crashed.`,
       };
     },
     apply: (state, { member }) => ({
@@ -31,22 +32,22 @@ export const restart = row(
   { member, memory: v.picklist(['kept', 'lost']) },
   {
     label: (_, { member, memory }) =>
-      `${memberName(member)} returns${memory === 'lost' ? ', its memory lost' : ''}`,
+      `${memberName(member)} restarts${memory === 'lost' ? ' without its state' : ''}`,
     title: (_, { member, memory }) =>
       memory === 'lost'
-        ? `${memberName(member)} may not return without its memory`
-        : `${memberName(member)} cannot return`,
+        ? `${memberName(member)} may not restart without its state`
+        : `${memberName(member)} cannot restart`,
     *conditions(state, { member, memory }) {
       const name = memberName(member);
       const promisedBallot = state.spec.maxBal[member];
       yield {
         holds: isCrashed(state, member),
-        rule: 'Only who is away can return.',
-        explainFailure: () => `${name} is there.`,
+        rule: 'Only a crashed node can restart.',
+        explainFailure: () => `${name} is running.`,
       };
       yield {
-        holds: memory === 'kept' || state.config.board.broken === 'amnesia',
-        rule: 'Keep promise and votes where a crash cannot reach them.',
+        holds: memory === 'kept' || isRuleOff(state.config.board, 'amnesia'),
+        rule: 'Keep the promise and the accepted value on disk.',
         explainFailure: () =>
           `${name} promised ${promisedBallot === NONE ? 'nothing yet' : `ballot ${promisedBallot}`}, and may not forget it.`,
       };
@@ -69,27 +70,27 @@ export const restart = row(
 export const prune = row(
   { member },
   {
-    label: (_, { member }) => `${memberName(member)} deletes its votes`,
-    title: (_, { member }) => `${memberName(member)} may not delete its votes`,
+    label: (_, { member }) => `${memberName(member)} erases its state`,
+    title: (_, { member }) => `${memberName(member)} may not erase its state`,
     *conditions(state, { member }) {
       const name = memberName(member);
       yield requireValidMember(state, member);
       yield requireRunning(state, member);
       yield {
         holds: false,
-        isDisabled: state.config.board.broken === 'prune',
-        rule: 'Keep promise and votes, also when a colour has won.',
-        explainFailure: () => `A later leader may still ask ${name} what it voted for.`,
+        isDisabled: isRuleOff(state.config.board, 'prune'),
+        rule: 'Keep the state even after a value is chosen.',
+        explainFailure: () => `A later proposer may still need the value that ${name} accepted.`,
       };
       yield {
         holds: listChosen(state.spec).length > 0,
-        rule: 'Delete them only when a colour has won.',
-        explainFailure: () => 'No colour has won yet.',
+        rule: 'Erase the state only after a value is chosen.',
+        explainFailure: () => 'No value is chosen yet.',
       };
       yield {
         holds: state.spec.maxBal[member] !== NONE,
-        rule: 'Delete only what is there.',
-        explainFailure: () => `${name} has written nothing down.`,
+        rule: 'Erase only a state that exists.',
+        explainFailure: () => `${name} has stored nothing.`,
       };
     },
     apply: (state, { member }) => ({

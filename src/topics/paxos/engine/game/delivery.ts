@@ -11,7 +11,7 @@ import {
   sendMessages,
   withMessage,
 } from './messages.ts';
-import { memberName } from './names.ts';
+import { describeMessage } from './message-text.ts';
 import type { Cell } from './reasons.ts';
 import type { GameEvent, GameState, MessageKey } from './types.ts';
 
@@ -28,18 +28,13 @@ export function requireDeliverable(state: GameState, key: MessageKey): Condition
 
 /** Describes for a refusal whether a message is unsent, lost, held, in flight or delivered. */
 export function describeDeliveryStatus(state: GameState, key: MessageKey): string {
-  const { kind, ballot, member } = key;
-  const subjectAction = `${kind === '1a' || kind === '1b' ? 'promise' : 'vote'} in ballot ${ballot}`;
-  const subject =
-    kind === '1a' || kind === '2a'
-      ? `The message that asks ${memberName(member)} to ${subjectAction}`
-      : `${memberName(member)}’s ${subjectAction}`;
+  const subject = `The message ${describeMessage(state, key)}`;
   const message = findMessage(state, key);
   if (!message) return `${subject} was never sent.`;
-  if (message.isDropped) return `${subject} was lost on the way.`;
-  if (message.isHeld) return `${subject} is held back.`;
-  if (message.inFlight > 0) return `${subject} is still on its way.`;
-  return `${subject} has reached ${memberName(getRecipient(state, key))} already.`;
+  if (message.isDropped) return `${subject} was dropped.`;
+  if (message.isHeld) return `${subject} is delayed.`;
+  if (message.inFlight > 0) return `${subject} is still in flight.`;
+  return `${subject} has already been delivered.`;
 }
 
 /** Marks a request as delivered and sends its reply, which `at-once` mode also delivers. */

@@ -1,3 +1,4 @@
+import { isRuleOff } from '../spec/broken-rules.ts';
 import type { SlicedTask } from '#core/slices.ts';
 import { checkAgreement, satisfiesInductiveInvariant } from '../spec/invariants.ts';
 import { listMembers } from '../spec/model-config.ts';
@@ -75,7 +76,7 @@ function tracePath(last: SearchNode): readonly GameAction[] {
 }
 
 function getSearchKey({ spec, network, crashed }: GameState): string {
-  const countsCopies = spec.board.broken === 'count-twice';
+  const countsCopies = isRuleOff(spec.board, 'count-twice');
   const statuses = network.map(({ kind, ballot, member, deliveries, inFlight }) =>
     countsCopies && kind === '1b'
       ? `(${[ballot, member, deliveries, inFlight]})`
@@ -95,14 +96,13 @@ function createShortfallTable(acceptors: number, quorums: readonly Quorum[]): re
  * Creates a lower bound on the actions until two values are chosen: the missing votes and, in a
  * ballot without a proposal, the prepare request, the promises and the proposal.
  */
-function createHeuristic({ acceptors, values, ballots, quorums1, quorums2, broken }: ModelConfig) {
+function createHeuristic(board: ModelConfig) {
+  const { acceptors, values, ballots, quorums1, quorums2, broken } = board;
   const promises = createShortfallTable(acceptors, quorums1);
   const votes = createShortfallTable(acceptors, quorums2);
   const everyBallot = Array.from({ length: ballots }, (_, ballot) => ballot);
   // With one of these rules disabled, a proposal may need no quorum of its own.
-  const needsPhase1 = !['skip-phase-1', 'late-promises', 'equivocate', 'count-twice'].includes(
-    broken ?? '',
-  );
+  const needsPhase1 = !(['skip-phase-1', 'late-promises', 'equivocate', 'count-twice'] as const).some((rule) => isRuleOff(board, rule));
   return ({ spec }: GameState): number => {
     const prepareCost = everyBallot.map(() => 1);
     const promised = everyBallot.map(() => 0);
@@ -132,7 +132,7 @@ function createHeuristic({ acceptors, values, ballots, quorums1, quorums2, broke
         return votes[cast]! + (proposedValues === 0 ? proposalCost : 0);
       }),
     );
-    return findMinPairCost(missing, (ballot) => proposed[ballot] !== 0 || broken === 'equivocate');
+    return findMinPairCost(missing, (ballot) => proposed[ballot] !== 0 || isRuleOff(board, 'equivocate'));
   };
 }
 

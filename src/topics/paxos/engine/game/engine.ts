@@ -6,7 +6,7 @@ import { actions, createGameState, rules } from './rules.ts';
 import type { GameConfig, GameEvent, GameState } from './types.ts';
 
 const MESSAGE_MARK = { mark: ['message', 'soft'] } as const;
-const CRASH_MARK = { mark: ['away', 'danger'] } as const;
+const CRASH_MARK = { mark: ['crash or restart', 'danger'] } as const;
 
 /**
  * Single-decree Paxos with a network and crashes. Every change of `spec` is a step of the
@@ -29,13 +29,13 @@ export const gameEngine = createEngineTables<GameConfig, GameState, GameEvent>()
     crash: CRASH_MARK,
     restart: CRASH_MARK,
     prune: CRASH_MARK,
-    ask: { mark: ['ask', 'soft'], stepSize: 'phase' },
+    ask: { mark: ['prepare', 'soft'], stepSize: 'phase' },
     promise: { mark: ['promise', 'active'] },
-    propose: { mark: ['propose', 'ink'], stepSize: 'phase' },
-    vote: { mark: ['vote', 'accent'] },
-    decide: { mark: ['decided', 'accent'], stepSize: 'phase' },
+    propose: { mark: ['accept', 'ink'], stepSize: 'phase' },
+    vote: { mark: ['accepted', 'accent'] },
+    decide: { mark: ['chosen', 'accent'], stepSize: 'phase' },
   },
-  stepSizes: { move: 'Move', phase: 'Phase' },
+  stepSizes: { move: 'Message', phase: 'Phase' },
   caption: createCaption,
   invariants,
 });

@@ -35,10 +35,14 @@ export const board = v.pipe(
     quorums1: quorums,
     quorums2: quorums,
     broken: v.nullable(v.picklist(BROKEN_RULES)),
+    alsoBroken: v.exactOptional(
+      v.pipe(v.array(v.picklist(BROKEN_RULES)), v.maxLength(BROKEN_RULES.length)),
+    ),
   }),
+  v.check(({ broken, alsoBroken }) => broken !== null || !alsoBroken, 'The first disabled rule is missing'),
   v.check(
     ({ acceptors, quorums1, quorums2 }) =>
       [...quorums1, ...quorums2].every((q) => q < 2 ** acceptors),
-    'A quorum names a member who is not there',
+    'A quorum names an acceptor that does not exist',
   ),
 );

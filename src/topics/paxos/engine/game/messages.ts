@@ -1,3 +1,4 @@
+import { isRuleOff } from '../spec/broken-rules.ts';
 import { listUsablePromises } from '../spec/messages.ts';
 import {
   countLeaders,
@@ -57,11 +58,30 @@ export function getPromiseSenders(state: GameState, ballot: number): number {
 
 /** Counts the repeated deliveries of these members' promises; 0 unless `count-twice` is set. */
 export function countDuplicatePromises(state: GameState, ballot: number, members: Quorum): number {
-  if (state.config.board.broken !== 'count-twice') return 0;
+  if (!isRuleOff(state.config.board, 'count-twice')) return 0;
   return listMembers(members).reduce((sum, member) => {
     const promise = findMessage(state, { kind: '1b', ballot, member, value: NONE });
     return sum + Math.max(0, (promise?.deliveries ?? 0) - 1);
   }, 0);
+}
+
+/** Counts the promises that the ballot's leader has received, as that leader counts them. */
+export function countPromises(state: GameState, ballot: number): number {
+  const senders = getPromiseSenders(state, ballot);
+  return listMembers(senders).length + countDuplicatePromises(state, ballot, senders);
+}
+
+/** Lists the received promises that report a vote. */
+export function listReports(state: GameState, ballot: number): readonly Promise1b[] {
+  return listReceivedPromises(state, ballot).filter(({ votedBallot }) => votedBallot !== NONE);
+}
+
+/** Finds the first received promise that reports the highest vote; `null` if none reports one. */
+export function findHighestReport(state: GameState, ballot: number): Promise1b | null {
+  return listReports(state, ballot).reduce<Promise1b | null>(
+    (best, report) => (best === null || report.votedBallot > best.votedBallot ? report : best),
+    null,
+  );
 }
 
 /** Lists the sets of members whose received promises the ballot's leader counts as a quorum. */
@@ -69,7 +89,7 @@ export function listCountedQuorums(state: GameState, ballot: number): readonly Q
   const { board } = state.config;
   const senders = getPromiseSenders(state, ballot);
   const received = listPromiseQuorums(board).filter((set) => (set & ~senders) === 0);
-  if (board.broken !== 'count-twice') return received;
+  if (!isRuleOff(board, 'count-twice')) return received;
   return received.filter(
     (set) => countDuplicatePromises(state, ballot, set) >= countMissingPromises(board, set),
   );
@@ -102,30 +122,32 @@ export function listVotedValues(
   return values;
 }
 
+/** Lists the members that have voted for a value in a ballot, ascending. */
+export function listVoters({ spec }: GameState, ballot: number, value: number): readonly number[] {
+  return spec.messages.flatMap((m) =>
+    m.type === '2b' && m.ballot === ballot && m.value === value ? m.acceptor : [],
+  );
+}
+
+/** Returns the bit set of members whose vote for a value has reached the ballot's leader. */
+export function getReplySenders({ network }: GameState, ballot: number, value: number): number {
+  return network.reduce(
+    (set, sent) =>
+      sent.kind === '2b' && sent.ballot === ballot && sent.value === value && sent.deliveries > 0
+        ? set | (1 << sent.member)
+        : set,
+    0,
+  );
+}
+
 /** Returns the value for which the ballot's leader has received a quorum of votes, or `NONE`. */
 export function getLearnedValue(state: GameState, ballot: number): number {
   const { board } = state.config;
   for (let value = 0; value < board.values; value += 1) {
-    const from = state.network
-      .filter(
-        (sent) =>
-          sent.kind === '2b' &&
-          sent.ballot === ballot &&
-          sent.value === value &&
-          sent.deliveries > 0,
-      )
-      .reduce((set, sent) => set | (1 << sent.member), 0);
+    const from = getReplySenders(state, ballot, value);
     if (board.quorums2.some((q) => (q & from) === q)) return value;
   }
   return NONE;
-}
-
-/** Whether members that have reported no vote are a quorum by themselves, whatever others reported. */
-export function hasQuorumWithoutVotes(state: GameState, ballot: number): boolean {
-  const nonVoters = listReceivedPromises(state, ballot)
-    .filter(({ votedBallot }) => votedBallot === NONE)
-    .reduce((members, { acceptor }) => members | (1 << acceptor), 0);
-  return state.config.board.quorums1.some((quorum) => (quorum & nonVoters) === quorum);
 }
 
 /** Creates the keys of a leader's message to every member. */

@@ -1,29 +1,13 @@
 import { type Conditions, createEvent, requireRunning, row } from './checks.ts';
 import { describeDeliveryStatus, listDecisionEvents } from './delivery.ts';
 import { message } from './fields.ts';
-import { findMessage, getLeader, getRecipient, withMessage } from './messages.ts';
-import { memberName, valueName } from './names.ts';
+import { describeMessage, formatMessage } from './message-text.ts';
+import { findMessage, getRecipient, getSender, withMessage } from './messages.ts';
+import { memberName } from './names.ts';
 import { applyUnchecked, getRequestedAction, protocolRules } from './protocol.ts';
 import type { GameEvent, GameState, MessageKey, SentMessage } from './types.ts';
 
-/** A message in words: “R3’s message that asks R1 to promise 3”. */
-export function describeMessage(state: GameState, key: MessageKey): string {
-  const { kind, ballot, member, value } = key;
-  const leader = memberName(getLeader(state, ballot));
-  const a = memberName(member);
-  switch (kind) {
-    case '1a':
-      return `${leader}’s message that asks ${a} to promise ${ballot}`;
-    case '1b':
-      return `${a}’s promise of ballot ${ballot}`;
-    case '2a':
-      return `${leader}’s message that asks ${a} to vote ${valueName(value)} in ${ballot}`;
-    case '2b':
-      return `${a}’s vote for ${valueName(value)} in ${ballot}`;
-  }
-}
-
-const title = () => 'That message cannot do this';
+const title = () => 'The network cannot do that';
 const isDeliverable = ({ inFlight, isHeld }: SentMessage) => inFlight > 0 && !isHeld;
 
 function* listMessageConditions(
@@ -35,7 +19,7 @@ function* listMessageConditions(
   const message = findMessage(state, key);
   yield {
     holds: message !== null,
-    rule: 'Only a message that was sent can travel.',
+    rule: 'Only a message that was sent exists.',
     explainFailure: () => 'No such message was sent.',
   };
   yield {
@@ -48,10 +32,10 @@ function* listMessageConditions(
 
 /** Delivers a message. A request that the acceptor must reject gets no reply. */
 const deliver = row(message, {
-  label: (state, key) => `Deliver ${describeMessage(state, key)}`,
+  label: (state, key) => `${memberName(getRecipient(state, key))} receives ${formatMessage(state, key)} from ${memberName(getSender(state, key))}`,
   title,
   *conditions(state, key) {
-    yield* listMessageConditions(state, key, 'Only a message on its way arrives.', isDeliverable);
+    yield* listMessageConditions(state, key, 'Only a message in flight can be delivered.', isDeliverable);
     yield requireRunning(state, getRecipient(state, key));
   },
   apply(state, key) {
@@ -80,7 +64,7 @@ const defineNetworkAction = (
   change: (message: SentMessage) => Partial<SentMessage>,
 ) =>
   row(message, {
-    label: (state, key) => `${verb} ${describeMessage(state, key)}`,
+    label: (state, key) => `Network ${verb} ${describeMessage(state, key)}`,
     title,
     conditions: (state, key) => listMessageConditions(state, key, rule, isAllowed),
     apply: (state, key) => ({
@@ -96,8 +80,8 @@ export const networkActions = {
   deliver,
   hold: defineNetworkAction(
     'hold',
-    'Hold',
-    'Only a message on its way can be held.',
+    'delays',
+    'Only a message in flight can be delayed.',
     isDeliverable,
     () => ({
       isHeld: true,
@@ -105,22 +89,22 @@ export const networkActions = {
   ),
   release: defineNetworkAction(
     'release',
-    'Let go',
-    'Only a held message can be let go.',
+    'releases',
+    'Only a delayed message can be released.',
     ({ isHeld }) => isHeld,
     () => ({ isHeld: false }),
   ),
   drop: defineNetworkAction(
     'drop',
-    'Lose',
-    'Only a message on its way can be lost.',
+    'drops',
+    'Only a message in flight can be dropped.',
     ({ inFlight }) => inFlight > 0,
     () => ({ inFlight: 0, isHeld: false, isDropped: true }),
   ),
   duplicate: defineNetworkAction(
     'duplicate',
-    'Copy',
-    'A lost message cannot be copied.',
+    'duplicates',
+    'A dropped message cannot be duplicated.',
     ({ isDropped }) => !isDropped,
     ({ inFlight }) => ({ inFlight: inFlight + 1 }),
   ),

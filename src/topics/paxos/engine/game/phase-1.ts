@@ -12,9 +12,9 @@ export const ask = row(
   { ballot },
   {
     label: (state, { ballot }) =>
-      `${memberName(getLeader(state, ballot))} asks for ballot ${ballot}`,
+      `${memberName(getLeader(state, ballot))} sends prepare(${ballot})`,
     title: (state, { ballot }) =>
-      `${memberName(getLeader(state, ballot))} may not ask for ballot ${ballot}`,
+      `${memberName(getLeader(state, ballot))} may not send prepare(${ballot})`,
     *conditions(state, { ballot }) {
       const leader = getLeader(state, ballot);
       yield requireValidBallot(state, ballot);
@@ -25,9 +25,9 @@ export const ask = row(
           state.network.some(
             (sent) => sent.kind === '1a' && sent.ballot === ballot && sent.isDropped,
           ),
-        rule: 'Ask again only those whose message was lost.',
+        rule: 'Resend prepare only after a copy was dropped.',
         explainFailure: () =>
-          `${memberName(leader)} has asked everyone for ballot ${ballot}, and no message of that was lost.`,
+          `${memberName(leader)} has already sent it to every acceptor, and none was dropped.`,
         places: [{ member: leader, ballot }],
       };
     },
@@ -48,7 +48,7 @@ export const ask = row(
 export const promise = row(
   { ballot, member },
   {
-    label: (_, { ballot, member }) => `${memberName(member)} promises ${ballot}`,
+    label: (_, { ballot, member }) => `${memberName(member)} promises ballot ${ballot}`,
     title: (_, { ballot, member }) => `${memberName(member)} may not promise ballot ${ballot}`,
     *conditions(state, { ballot, member }) {
       const leader = getLeader(state, ballot);
@@ -58,15 +58,15 @@ export const promise = row(
       yield {
         holds: isBallotStarted(state, ballot),
         formula: () => `∃ m ∈ msgs : m.type = "1a" ∧ m.bal = ${ballot}`,
-        rule: 'Promise only what somebody asks for.',
+        rule: 'Promise only in reply to a prepare message.',
         explainFailure: () =>
-          `${memberName(leader)} leads ballot ${ballot} and has not asked for it.`,
+          `Proposer ${memberName(leader)} has not sent prepare(${ballot}).`,
         places: [{ member: leader, ballot }],
       };
       yield {
         holds: ballot > promisedBallot,
         formula: () => `${ballot} > maxBal[${memberName(member)}]`,
-        rule: 'Promise only a higher ballot than ever before.',
+        rule: 'Promise only a ballot above every earlier promise.',
         explainFailure: () => explainClosedBallot(state, member, ballot),
         places: [{ member, ballot: promisedBallot }],
       };

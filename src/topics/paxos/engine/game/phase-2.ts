@@ -1,3 +1,4 @@
+import { isRuleOff } from '../spec/broken-rules.ts';
 import type { Condition } from '#core/rules.ts';
 import { applyAction, listAllowedProposals } from '../spec/rules.ts';
 import { NONE, type SpecAction } from '../spec/types.ts';
@@ -33,7 +34,7 @@ export const propose = row(
   { ballot, value },
   {
     label: (state, { ballot, value }) =>
-      `${memberName(getLeader(state, ballot))} proposes ${valueName(value)} in ${ballot}`,
+      `${memberName(getLeader(state, ballot))} proposes ${valueName(value)} in ballot ${ballot}`,
     title: (state, { ballot, value }) =>
       `${memberName(getLeader(state, ballot))} may not propose ${valueName(value)}`,
     *conditions(state, { ballot, value }) {
@@ -45,11 +46,11 @@ export const propose = row(
       yield requireRunning(state, leader);
       yield {
         holds: proposed.length === 0,
-        isDisabled: board.broken === 'equivocate' && !proposed.includes(value),
+        isDisabled: isRuleOff(board, 'equivocate') && !proposed.includes(value),
         formula: () => `¬∃ m ∈ msgs : m.type = "2a" ∧ m.bal = ${ballot}`,
-        rule: 'Propose one value in a ballot, once.',
+        rule: 'Propose one value per ballot.',
         explainFailure: () =>
-          `${memberName(leader)} has proposed ${proposed.map(valueName).join(' and ')} in ballot ${ballot}.`,
+          `${memberName(leader)} has already proposed ${proposed.map(valueName).join(' and ')} in ballot ${ballot}.`,
         places: [{ member: leader, ballot }],
       };
       const quorums = listCountedQuorums(state, ballot);
@@ -58,7 +59,7 @@ export const propose = row(
         (promise) => promise.ballot !== ballot,
       );
       const isMiscounted = hasLatePromise || !quorums.some((set) => board.quorums1.includes(set));
-      const skipsPhase1 = board.broken === 'skip-phase-1';
+      const skipsPhase1 = isRuleOff(board, 'skip-phase-1');
       yield {
         holds: hasQuorum && !isMiscounted,
         isDisabled: skipsPhase1 || (hasQuorum && isMiscounted),
@@ -90,17 +91,17 @@ function requireSafeValue(
   value: number,
   isSkipped: boolean,
 ): Condition<Cell> {
-  const { broken } = state.config.board;
+  const { board } = state.config;
   return {
     holds: isSkipped || findSpecProposal(state, ballot, value, true) !== null,
-    isDisabled: isSkipped || broken === 'ignore-votes',
+    isDisabled: isSkipped || isRuleOff(board, 'ignore-votes'),
     formula: () =>
       `Q1bv = {} ∨ ∃ m ∈ Q1bv : m.mval = ${valueName(value)} ∧ ∀ n ∈ Q1bv : m.mbal ≥ n.mbal`,
     rule:
-      broken === 'copy-any'
-        ? 'Copy any vote that was reported.'
-        : 'Copy the reported vote that has the highest ballot.',
-    explainFailure: () => explainForcedValue(state, ballot, value),
+      isRuleOff(board, 'copy-any')
+        ? 'Adopt one of the reported values.'
+        : 'Adopt the reported value with the highest ballot.',
+    explainFailure: () => explainForcedValue(state, ballot),
   };
 }
 
@@ -123,7 +124,7 @@ function findSpecProposal(
   const visibleMessages = messages.filter((m) => m.type !== '1b' || promises.includes(m));
   for (const action of listAllowedProposals({ ...state.spec, messages: visibleMessages }, ballot)) {
     if (action.value !== value) continue;
-    if (state.config.board.broken === 'skip-phase-1') return action;
+    if (isRuleOff(state.config.board, 'skip-phase-1')) return action;
     if (quorums.includes(action.quorum)) return action;
   }
   return null;
@@ -134,9 +135,9 @@ export const vote = row(
   { ballot, member, value },
   {
     label: (_, { ballot, member, value }) =>
-      `${memberName(member)} votes ${valueName(value)} in ${ballot}`,
+      `${memberName(member)} accepts ${valueName(value)} in ballot ${ballot}`,
     title: (_, { ballot, member, value }) =>
-      `${memberName(member)} may not vote ${valueName(value)} in ballot ${ballot}`,
+      `${memberName(member)} may not accept ${valueName(value)} in ballot ${ballot}`,
     *conditions(state, { ballot, member, value }) {
       const name = memberName(member);
       const leader = getLeader(state, ballot);
@@ -148,7 +149,7 @@ export const vote = row(
         holds: listProposedValues(state, ballot).includes(value),
         formula: () =>
           `∃ m ∈ msgs : m.type = "2a" ∧ m.bal = ${ballot} ∧ m.val = ${valueName(value)}`,
-        rule: 'Vote only for what the ballot’s leader proposed.',
+        rule: 'Accept only the value that the ballot’s proposer sent.',
         explainFailure: () =>
           proposed === undefined
             ? `${memberName(leader)} has proposed nothing in ballot ${ballot}.`
@@ -157,15 +158,15 @@ export const vote = row(
       };
       yield {
         holds: !listVotedValues(state, member, ballot).includes(value),
-        rule: 'Vote once for a proposal.',
-        explainFailure: () => `${name} has this vote on its row already.`,
+        rule: 'Accept a proposal once.',
+        explainFailure: () => `${name} has already accepted it.`,
         places: [{ member, ballot }],
       };
       yield {
         holds: ballot >= promisedBallot,
-        isDisabled: state.config.board.broken === 'break-promise',
+        isDisabled: isRuleOff(state.config.board, 'break-promise'),
         formula: () => `${ballot} ≥ maxBal[${name}]`,
-        rule: 'Keep the promise: never vote in an earlier ballot.',
+        rule: 'Never accept a ballot below the promised one.',
         explainFailure: () => explainClosedBallot(state, member, ballot),
         places: [{ member, ballot: promisedBallot }],
       };

@@ -15,6 +15,12 @@ export function isProtocolAction(action: { readonly type: string }): action is P
   return action.type in protocolActions;
 }
 
+/** Lists the values that the leader of a ballot may propose now. */
+export function listProposableValues(state: GameState, ballot: number): readonly number[] {
+  const values = Array.from({ length: state.config.board.values }, (_, value) => value);
+  return values.filter((value) => protocolRules.isLegal(state, { type: 'propose', ballot, value }));
+}
+
 /** Returns the promise or vote that a 1a or 2a message requests; `null` for a reply. */
 export function getRequestedAction({
   kind,

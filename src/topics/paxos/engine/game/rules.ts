@@ -32,7 +32,7 @@ const anyway = row(
   {
     label: (state, { move }) =>
       `${protocolActions[move.type].label(state, move as never)}, against the rule`,
-    title: () => 'No rule can be broken by that',
+    title: () => 'That step cannot be forced',
     /** The forced action must be within the model's ranges, and illegal. */
     *conditions(state, { move }) {
       yield requireValidBallot(state, move.ballot);
@@ -40,8 +40,8 @@ const anyway = row(
       if ('value' in move) yield requireValidValue(state, move.value);
       yield {
         holds: !protocolRules.isLegal(state, move),
-        rule: 'Break a rule only where one stands against the move.',
-        explainFailure: () => 'The rules allow this move as it is.',
+        rule: 'Force only a step that a rule forbids.',
+        explainFailure: () => 'The rules already allow this step.',
       };
     },
     apply(state, { move }) {
@@ -65,13 +65,13 @@ const setUp = row(
   { board },
   {
     label: (_, { board: { acceptors, values, ballots } }) =>
-      `Set up ${acceptors} members, ${values} colours, ${ballots} ballots`,
-    title: () => 'The board cannot be changed now',
+      `Set up ${acceptors} acceptors, ${values} values, ${ballots} ballots`,
+    title: () => 'The model cannot be changed now',
     *conditions({ network, crashed }) {
       yield {
         holds: network.length === 0 && crashed === 0,
-        rule: 'Set the board up before the first move.',
-        explainFailure: () => 'The game has begun.',
+        rule: 'Change the model before the first step.',
+        explainFailure: () => 'The run has already started.',
       };
     },
     apply: ({ config }, { board }) => ({

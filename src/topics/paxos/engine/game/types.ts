@@ -36,6 +36,8 @@ export interface GameConfig {
   readonly replies: 'at-once' | 'posted';
   /** Number of members that lead ballots in turn; all by default. */
   readonly leaders?: number;
+  /** Whether a run continues after its script, or a reader's action, by delivering messages. */
+  readonly deliversInOrder?: true;
 }
 
 export interface GameState {

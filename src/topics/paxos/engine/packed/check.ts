@@ -40,7 +40,9 @@ export function checkModel(
   options: ModelCheckOptions = {},
 ): SlicedTask<CheckProgress, CheckResult<SpecAction>> {
   assertValidModel(board);
-  const plain = options.plain === true || createPackedEncoding(board) === null;
+  // The packed kernels implement one disabled rule at a time.
+  const isPackable = !board.alsoBroken && createPackedEncoding(board) !== null;
+  const plain = options.plain === true || !isPackable;
   if (plain && options.symmetry) throw new RangeError('The plain search tells all names apart.');
   if (options.maxStates === undefined && options.maxBytes === undefined && isSound(board)) {
     const { states, bytes } = estimateSize(board, options);
@@ -53,7 +55,7 @@ function assertFits({ states, bytes }: SizeEstimate): void {
   if (bytes <= DEFAULT_MAX_BYTES) return;
   const gib = (count: number) => `${formatEstimate(count / 2 ** 30)} GiB`;
   throw new TooLarge(
-    `That board has about ${formatEstimate(states)} states, which would take ${gib(bytes)} and not the ${gib(DEFAULT_MAX_BYTES)} there are.`,
+    `That model has about ${formatEstimate(states)} states, which would take ${gib(bytes)}. The limit is ${gib(DEFAULT_MAX_BYTES)}.`,
   );
 }
 

@@ -1,3 +1,4 @@
+import { isRuleOff } from './broken-rules.ts';
 import { capitalize } from '#core/format.ts';
 import { listChosen } from './chosen.ts';
 import { formatQuorum, memberName, valueName } from './names.ts';
@@ -39,7 +40,7 @@ export function createCaption(state: SpecState, { kind, action }: SpecEvent): st
       if (quorum === 0) return `${proposed}, and nobody was asked before.`;
       if (because !== NONE)
         return `${proposed}, the value of the vote that ${memberName(because)} reports.`;
-      return state.board.broken === 'ignore-votes'
+      return isRuleOff(state.board, 'ignore-votes')
         ? `${proposed}, whatever votes were reported.`
         : `${proposed}: ${formatQuorum(quorum)} promised and report no vote, so any value would do.`;
     }

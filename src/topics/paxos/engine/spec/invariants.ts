@@ -23,7 +23,7 @@ function checkValidity({ board, messages }: SpecState): string | null {
     if (value < 0 || value >= board.values) return `There is no value ${value}.`;
     if (message.type === '2a') continue;
     if (listProposals(messages, ballot).every((proposal) => proposal.value !== value)) {
-      return `${memberName(message.acceptor)} voted for ${valueName(value)} in ballot ${ballot}, which nobody proposed.`;
+      return `${memberName(message.acceptor)} accepted ${valueName(value)} in ballot ${ballot}, although it was not proposed there.`;
     }
   }
   return null;
@@ -55,7 +55,7 @@ function checkVotesSafe(state: SpecState): string | null {
       continue;
     }
     const predicate =
-      message.type === '2a' ? 'is proposed' : `has ${memberName(message.acceptor)}’s vote`;
+      message.type === '2a' ? 'is proposed' : `is accepted by ${memberName(message.acceptor)}`;
     return capitalize(
       `${valueName(value)} ${predicate} in ballot ${ballot}, while ${formatQuorum(conflict.quorum)} may still choose ${valueName(conflict.value)} in ballot ${conflict.ballot}.`,
     );

@@ -1,3 +1,4 @@
+import { isRuleOff } from './broken-rules.ts';
 import { countLeaders } from './model-config.ts';
 import type { Message, ModelConfig } from './types.ts';
 
@@ -62,7 +63,7 @@ export function listUsablePromises(
   messages: readonly Message[],
   ballot: number,
 ): readonly Promise1b[] {
-  if (board.broken !== 'late-promises') return listPromises(messages, ballot);
+  if (!isRuleOff(board, 'late-promises')) return listPromises(messages, ballot);
   const latest = new Map<number, Promise1b>();
   for (let ledBallot = ballot; ledBallot >= 0; ledBallot -= countLeaders(board)) {
     for (const promise of listPromises(messages, ledBallot)) {

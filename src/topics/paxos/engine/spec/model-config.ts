@@ -1,3 +1,4 @@
+import { isRuleOff, type RuleSettings } from './broken-rules.ts';
 import type { BrokenRule, ModelConfig, Quorum } from './types.ts';
 
 /** Lists all sets of exactly `size` of the first `acceptors` acceptors, ascending. */
@@ -18,6 +19,10 @@ export function listMembers(quorum: Quorum): readonly number[] {
   return members;
 }
 
+export function getMinQuorumSize(quorums: readonly Quorum[]): number {
+  return Math.min(...quorums.map((quorum) => listMembers(quorum).length));
+}
+
 /** Returns the smallest size at which any two quorums intersect. */
 export function getMajoritySize(acceptors: number): number {
   return Math.floor(acceptors / 2) + 1;
@@ -27,20 +32,17 @@ export function getMajoritySize(acceptors: number): number {
  * Counts the members that lead ballots in turn. A late promise can only be counted by the leader
  * that requested it, so with `late-promises` two leaders alternate.
  */
-export function countLeaders({
-  acceptors,
-  broken,
-}: Pick<ModelConfig, 'acceptors' | 'broken'>): number {
-  return broken === 'late-promises' ? Math.min(2, acceptors) : acceptors;
+export function countLeaders(board: Pick<ModelConfig, 'acceptors'> & RuleSettings): number {
+  return isRuleOff(board, 'late-promises') ? Math.min(2, board.acceptors) : board.acceptors;
 }
 
 /**
  * Lists the sets of acceptors whose promises can allow a proposal. With `count-twice` that is every
  * non-empty subset of a quorum, since a sent message may be received any number of times.
  */
-export function listPromiseQuorums({ quorums1, broken }: ModelConfig): readonly Quorum[] {
-  if (broken !== 'count-twice') return quorums1;
-  const subsets = new Set(quorums1);
+export function listPromiseQuorums(board: ModelConfig): readonly Quorum[] {
+  if (!isRuleOff(board, 'count-twice')) return board.quorums1;
+  const subsets = new Set(board.quorums1);
   for (const set of subsets) {
     for (const member of listMembers(set)) subsets.add(set & ~(1 << member));
   }
@@ -92,12 +94,12 @@ export function assertValidModel({
   quorums2,
 }: ModelConfig): void {
   const isInRange = (n: number, max: number) => Number.isInteger(n) && n >= 1 && n <= max;
-  if (!isInRange(acceptors, 20)) throw new RangeError('A board has 1 to 20 members.');
+  if (!isInRange(acceptors, 20)) throw new RangeError('A board has 1 to 20 acceptors.');
   if (!isInRange(values, 20)) throw new RangeError('A board has 1 to 20 values.');
   if (!isInRange(ballots, 30)) throw new RangeError('A board has 1 to 30 ballots.');
   for (const quorums of [quorums1, quorums2]) {
     if (quorums.some((quorum) => !isInRange(quorum, 2 ** acceptors - 1))) {
-      throw new RangeError('A quorum is a set of one or more of the board’s members.');
+      throw new RangeError('A quorum is a set of one or more of the board’s acceptors.');
     }
     if (new Set(quorums).size < quorums.length) throw new RangeError('A quorum is listed twice.');
   }

@@ -1,3 +1,4 @@
+import { isRuleOff } from './broken-rules.ts';
 import { capitalize } from '#core/format.ts';
 import { listChosen } from './chosen.ts';
 import { listProposals, listUsablePromises } from './messages.ts';
@@ -79,7 +80,7 @@ function checkCrash(
   { board, maxBal }: SpecState,
   { acceptor }: Extract<SpecAction, { type: 'crash' }>,
 ): string | null {
-  if (board.broken !== 'amnesia')
+  if (!isRuleOff(board, 'amnesia'))
     return 'What a member knows is on its disk: a crash changes nothing.';
   return maxBal[acceptor] === NONE ? `${memberName(acceptor)} has nothing to forget.` : null;
 }
@@ -88,7 +89,7 @@ function checkPrune(
   state: SpecState,
   { acceptor }: Extract<SpecAction, { type: 'prune' }>,
 ): string | null {
-  if (state.board.broken !== 'prune') return 'A member keeps its promise and its votes for good.';
+  if (!isRuleOff(state.board, 'prune')) return 'A member keeps its promise and its votes for good.';
   if (listChosen(state).length === 0)
     return 'No value is chosen yet, so there is nothing to tidy up.';
   return state.maxBal[acceptor] === NONE ? `${memberName(acceptor)} has nothing to delete.` : null;
@@ -100,10 +101,10 @@ function checkProposal(
 ): string | null {
   const { board, messages } = state;
   const existing = listProposals(messages, ballot)[0];
-  if (existing && board.broken !== 'equivocate') {
+  if (existing && !isRuleOff(board, 'equivocate')) {
     return `Ballot ${ballot} has its proposal already: ${valueName(existing.value)}.`;
   }
-  if (board.broken === 'skip-phase-1') {
+  if (isRuleOff(board, 'skip-phase-1')) {
     return quorum === 0 && forcedBy === NONE
       ? null
       : 'With phase 1 skipped there is no quorum to name.';
@@ -125,7 +126,7 @@ function checkProposal(
   const reportClause = `${memberName(first!.acceptor)} reports a vote for ${valueName(first!.votedValue)} in ballot ${first!.votedBallot}`;
   if (forcing.some((m) => m.votedValue === value))
     return `${reportClause}: the proposal goes by that.`;
-  return board.broken === 'copy-any'
+  return isRuleOff(board, 'copy-any')
     ? `${reportClause}, and nobody reports one for ${valueName(value)}.`
     : `${reportClause}, the highest reported, so only ${valueName(first!.votedValue)} may be proposed.`;
 }

@@ -1,3 +1,4 @@
+import { isRuleOff, type RuleSettings } from './broken-rules.ts';
 import { listChosen } from './chosen.ts';
 import { addMessage, listProposals, listUsablePromises, type Promise1b } from './messages.ts';
 import { listPromiseQuorums } from './model-config.ts';
@@ -46,26 +47,26 @@ export function listEnabledActions(state: SpecState): SpecAction[] {
 
 /** Returns the action that may reset an acceptor's variables in this state, if any. */
 function getResetActionType(state: SpecState): 'crash' | 'prune' | null {
-  if (state.board.broken === 'amnesia') return 'crash';
-  return state.board.broken === 'prune' && listChosen(state).length > 0 ? 'prune' : null;
+  if (isRuleOff(state.board, 'amnesia')) return 'crash';
+  return isRuleOff(state.board, 'prune') && listChosen(state).length > 0 ? 'prune' : null;
 }
 
 /** Phase2b(a) of Paxos.tla: b >= maxBal[a]. */
 export function mayVote({ board, maxBal }: SpecState, acceptor: number, ballot: number): boolean {
-  return board.broken === 'break-promise' || ballot >= maxBal[acceptor]!;
+  return isRuleOff(board, 'break-promise') || ballot >= maxBal[acceptor]!;
 }
 
 /** Phase2a(b, v) of Paxos.tla: one action for each quorum, and each report that allows the value. */
 export function listAllowedProposals(state: SpecState, ballot: number): ProposeAction[] {
   const { board, messages } = state;
-  if (board.broken !== 'equivocate' && listProposals(messages, ballot).length > 0) return [];
+  if (!isRuleOff(board, 'equivocate') && listProposals(messages, ballot).length > 0) return [];
   const proposals: ProposeAction[] = [];
   const allowAnyValue = (quorum: Quorum): void => {
     for (let value = 0; value < board.values; value += 1) {
       proposals.push({ type: '2a', ballot, value, quorum, because: NONE });
     }
   };
-  if (board.broken === 'skip-phase-1') {
+  if (isRuleOff(board, 'skip-phase-1')) {
     allowAnyValue(0);
     return proposals;
   }
@@ -97,12 +98,12 @@ export function getQuorumPromises(
  * none reports a vote, in which case any value is allowed.
  */
 export function listForcingPromises(
-  { broken }: Pick<ModelConfig, 'broken'>,
+  board: RuleSettings,
   reports: readonly Promise1b[],
 ): Promise1b[] {
-  if (broken === 'ignore-votes') return [];
+  if (isRuleOff(board, 'ignore-votes')) return [];
   const voted = reports.filter(({ votedBallot }) => votedBallot !== NONE);
-  if (broken === 'copy-any') return voted;
+  if (isRuleOff(board, 'copy-any')) return voted;
   const highest = Math.max(...voted.map(({ votedBallot }) => votedBallot));
   return voted.filter(({ votedBallot }) => votedBallot === highest);
 }
@@ -117,13 +118,13 @@ export function applyAction(state: SpecState, action: SpecAction): SpecState {
       return sendMessage(state, { type: '2a', ballot: action.ballot, value: action.value });
     case '1b': {
       const { ballot, acceptor } = action;
-      const omitsVotes = board.broken === 'omit-votes';
+      const omitsVotes = isRuleOff(board, 'omit-votes');
       const votedBallot = omitsVotes ? NONE : maxVBal[acceptor]!;
       const votedValue = omitsVotes ? NONE : maxVal[acceptor]!;
       const promise = { type: '1b', ballot, acceptor, votedBallot, votedValue } as const;
       // `one-number` shares one variable for both ballots, so the promise renumbers the stored
       // vote.
-      const isRenumbered = board.broken === 'one-number' && maxVBal[acceptor] !== NONE;
+      const isRenumbered = isRuleOff(board, 'one-number') && maxVBal[acceptor] !== NONE;
       return {
         board,
         maxBal: maxBal.with(acceptor, ballot),
@@ -155,9 +156,9 @@ export function applyAction(state: SpecState, action: SpecAction): SpecState {
  */
 function recordVote(after: SpecState, { ballot, acceptor, value }: VoteAction): SpecState {
   const { board, maxBal, maxVBal, maxVal } = after;
-  const raisesMaxBal = board.broken !== 'vote-no-promise' && board.broken !== 'lower-overwrites';
+  const raisesMaxBal = !isRuleOff(board, 'vote-no-promise') && !isRuleOff(board, 'lower-overwrites');
   const nextMaxBal = raisesMaxBal ? Math.max(ballot, maxBal[acceptor]!) : maxBal[acceptor]!;
-  if (ballot < maxVBal[acceptor]! && board.broken !== 'lower-overwrites') return after;
+  if (ballot < maxVBal[acceptor]! && !isRuleOff(board, 'lower-overwrites')) return after;
   const same = nextMaxBal === maxBal[acceptor] && ballot === maxVBal[acceptor];
   if (same && value === maxVal[acceptor]) return after;
   return {

@@ -28,11 +28,11 @@ export const BROKEN_RULES = [
 ] as const;
 export type BrokenRule = (typeof BROKEN_RULES)[number];
 
-/** Constants of the model, and the disabled rule. Links store it as `board`. */
+/** Constants of the model, and the disabled rules. Links store it as `board`. */
 export interface ModelConfig {
-  /** Number of acceptors (“members” in captions). */
+  /** Number of acceptors. */
   readonly acceptors: number;
-  /** Number of values (“colours” in captions). */
+  /** Number of values. */
   readonly values: number;
   /** Number of ballots: 3 means 0, 1 and 2. */
   readonly ballots: number;
@@ -42,6 +42,8 @@ export interface ModelConfig {
   readonly quorums2: readonly Quorum[];
   /** Disabled rule; `null` for correct Paxos. */
   readonly broken: BrokenRule | null;
+  /** Further disabled rules; absent unless `broken` is set. Read both through `isRuleOff`. */
+  readonly alsoBroken?: readonly BrokenRule[];
 }
 
 /**

@@ -1,3 +1,4 @@
+import { isRuleOff } from '../../engine/spec/broken-rules.ts';
 import { getLeader } from '../../engine/game/messages.ts';
 import { memberName, valueName } from '../../engine/game/names.ts';
 import { isProtocolAction, type ProtocolAction } from '../../engine/game/protocol.ts';
@@ -97,10 +98,10 @@ const NOTATION: {
     name: ({ ballot, member }) => `Phase1b(${memberName(member)}), m.bal = ${ballot}`,
     writes({ ballot, member }, { spec, config }) {
       const a = memberName(member);
-      const omitsVote = config.board.broken === 'omit-votes';
+      const omitsVote = isRuleOff(config.board, 'omit-votes');
       const voted = omitsVote ? NONE : spec.maxVBal[member]!;
       const value = omitsVote ? NONE : spec.maxVal[member]!;
-      const renumbered = config.board.broken === 'one-number' && value !== NONE;
+      const renumbered = isRuleOff(config.board, 'one-number') && value !== NONE;
       return [
         `maxBal′[${a}] = ${renumbered ? `maxVBal′[${a}] = ` : ''}${ballot}`,
         `Send([type |-> "1b", acc |-> ${a}, bal |-> ${ballot}, mbal |-> ${voted}, mval |-> ${formatValue(value)}])`,

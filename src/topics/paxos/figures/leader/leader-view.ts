@@ -3,73 +3,74 @@ import { BALLOT, LEADER, MODEL } from '../../engine/leader/position.ts';
 import type { LeaderState } from '../../engine/leader/types.ts';
 import { listChosen } from '../../engine/spec/chosen.ts';
 import { listVotes } from '../../engine/spec/messages.ts';
-import { listMembers } from '../../engine/spec/model-config.ts';
 import { memberName, valueName } from '../../engine/spec/names.ts';
+import type { GridCell, GridColumn, GridRow, GridView } from '../grid/grid-view.ts';
 
-interface CellView {
-  readonly ballot: number;
-  readonly vote: number | null;
-  /** Whether the cell is hidden from R3. */
-  readonly isUnknown: boolean;
-  /** Whether the ballot is below the member's promise. */
-  readonly isClosed: boolean;
-  /** Whether the vote belongs to a quorum that chose a value. */
-  readonly isInChosenQuorum: boolean;
+/** Notes of the rows: no promise, the reader, and the order of the two other promises. */
+const NOTES = ['no reply', 'you', '1st reply', '2nd reply'];
+
+/** Creates R3's partial view or, after a proposal, the whole board. */
+export function createLeaderView(state: LeaderState): GridView {
+  return {
+    rows: range(MODEL.acceptors).map((member) => createRow(state, member)),
+    columns: range(MODEL.ballots).map((ballot) => createColumn(state, ballot)),
+    focusedBallot: BALLOT,
+    hasDisagreement: new Set(listChosen(state.spec).map(({ value }) => value)).size > 1,
+  };
 }
 
-export interface RowView {
-  readonly member: number;
-  readonly name: string;
-  /** Role below the name: “you”, “1st” or “2nd” (order of the promises), or “silent”. */
-  readonly note: string;
-  /** Whether the member has not answered R3. */
-  readonly isSilent: boolean;
-  /** `maxBal`, drawn as a wall before that column; `null` if hidden or not above 0. */
-  readonly promisedBallot: number | null;
-  readonly cells: readonly CellView[];
-  readonly ariaLabel: string;
+function createColumn({ triedValues }: LeaderState, ballot: number): GridColumn {
+  const value = triedValues.at(-1);
+  const proposal = value === undefined ? '?' : valueName(value);
+  return {
+    ballot,
+    title: [`Ballot ${ballot}`, String(ballot)],
+    subtitle:
+      ballot === BALLOT
+        ? [`you propose ${proposal}`, `you: ${proposal}`, 'you']
+        : [`proposer ${memberName(ballot)}`, memberName(ballot)],
+  };
 }
 
-/** Creates the rows of R3's partial view or, after a proposal, of the whole board. */
-export function createLeaderRows(state: LeaderState): readonly RowView[] {
-  return range(MODEL.acceptors).map((member) => {
-    const cells = range(MODEL.ballots).map((ballot) => createCell(state, member, ballot));
-    const positionIndex = state.position.findIndex(([responder]) => responder === member);
-    const maxBal = state.spec.maxBal[member]!;
-    const note = ['silent', 'you', '1st', '2nd'][positionIndex + 1]!;
-    const votes = cells.flatMap(({ vote, ballot }) =>
-      vote === null ? [] : [`voted ${valueName(vote)} in ballot ${ballot}`],
-    );
-    const none = cells.some(({ isUnknown }) => isUnknown) ? 'nothing known' : 'no vote';
-    return {
-      member,
-      name: memberName(member),
-      note,
-      isSilent: positionIndex < 0,
-      promisedBallot:
-        maxBal > 0 && (positionIndex >= 0 || state.triedValues.length > 0) ? maxBal : null,
-      cells,
-      ariaLabel: `${memberName(member)} (${note}): ${votes.join(', ') || none}.`,
-    };
-  });
+function createRow(state: LeaderState, member: number): GridRow {
+  const positionIndex = state.position.findIndex(([responder]) => responder === member);
+  const maxBal = state.spec.maxBal[member]!;
+  const isKnown = positionIndex >= 0 || state.triedValues.length > 0;
+  return {
+    member,
+    name: memberName(member),
+    note: NOTES[positionIndex + 1]!,
+    isCrashed: false,
+    promisedBallot: maxBal >= 0 && isKnown ? maxBal : null,
+    cells: range(MODEL.ballots).map((ballot) => createCell(state, member, ballot)),
+  };
 }
 
 function createCell(
   { position, spec, triedValues }: LeaderState,
   member: number,
   ballot: number,
-): CellView {
+): GridCell {
   const latestVote = position.find(([responder]) => responder === member);
   const isReported = latestVote !== undefined && (ballot >= latestVote[1] || member === LEADER);
-  const isUnknown = triedValues.length === 0 && ballot < BALLOT && !isReported;
+  if (triedValues.length === 0 && ballot < BALLOT && !isReported) {
+    return { member, ballot, votes: [], isClosed: false, isChosen: false, isUnknown: true, note: ['?'] };
+  }
   const vote = listVotes(spec.messages, ballot).find(({ acceptor }) => acceptor === member);
   return {
+    member,
     ballot,
-    vote: isUnknown ? null : (vote?.value ?? null),
-    isUnknown,
-    isClosed: !isUnknown && ballot < spec.maxBal[member]!,
-    isInChosenQuorum:
-      !isUnknown &&
-      listChosen(spec).some((c) => c.ballot === ballot && listMembers(c.quorum).includes(member)),
+    votes: vote ? [vote.value] : [],
+    isClosed: ballot < spec.maxBal[member]!,
+    isChosen: vote !== undefined && listChosen(spec).some((chosen) => chosen.ballot === ballot),
   };
+}
+
+/** Describes a row for assistive technology. */
+export function describeRow({ name, note, cells }: GridRow): string {
+  const votes = cells.flatMap(({ votes, ballot }) =>
+    votes.map((value) => `accepted ${valueName(value)} in ballot ${ballot}`),
+  );
+  const none = cells.some(({ isUnknown }) => isUnknown) ? 'unknown' : 'accepted nothing';
+  return `${name} (${note}): ${votes.join(', ') || none}.`;
 }

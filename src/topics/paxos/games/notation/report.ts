@@ -1,5 +1,5 @@
 import { capitalize } from '#core/format.ts';
-import { listProposableValues } from '../../engine/game/captions.ts';
+import { listProposableValues } from '../../engine/game/protocol.ts';
 import { gameEngine } from '../../engine/game/engine.ts';
 import { getLeader } from '../../engine/game/messages.ts';
 import type { GameState } from '../../engine/game/types.ts';
@@ -54,8 +54,8 @@ function describeChanges(
     if (ruledOut.length === 0) continue;
     lost.push(
       now.length === 0 && ruledOut.length > 1
-        ? `No colour can win in ballot ${ballot} any more.`
-        : `${capitalize(formatValues(ruledOut, 'and'))} can no longer win in ballot ${ballot}.`,
+        ? `No value can be chosen in ballot ${ballot} any more.`
+        : `${capitalize(formatValues(ruledOut, 'and'))} can no longer be chosen in ballot ${ballot}.`,
     );
   }
   return { possible, lost };

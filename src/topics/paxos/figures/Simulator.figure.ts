@@ -1,0 +1,12 @@
+import type { FigureSpec } from '#player/stage.ts';
+import { gameScenarios } from '../scenarios/game.ts';
+import SimulatorStage from './SimulatorStage.svelte';
+
+export default {
+  title: 'Paxos simulator',
+  extraHeight: 170,
+  stage: SimulatorStage,
+  scenarios: gameScenarios,
+  loadMoreControls: () => import('./board/PastedGame.svelte'),
+  loadFormalView: () => import('./formal/FormalPanel.svelte'),
+} satisfies FigureSpec;
