@@ -44,6 +44,9 @@ test('a reader’s run goes from an article to the simulator, its address and an
   await simulator.expectFrame(0);
   await expect(simulator.tabs).toHaveCount(0);
   await expect(page).not.toHaveURL(/&a=/);
+  // The embed page of an article's run has that article's figure, and a preset's has the simulator.
+  await simulator.root.getByLabel('Preset').selectOption('normal-run');
+  await expect(page).toHaveURL(/normal-run/);
   await simulator.takeFirstChoice();
   const picture = await simulator.serializePicture();
   await expect(page).toHaveURL(/&a=/);

@@ -93,7 +93,7 @@ test('Tuesday: a wrong colour is a try, also without storage', async ({ page }) 
   await enter(page, 'choose-1');
   await pressUntil(page, 'Go on', 'Show me');
   await enter(page, 'choose-2');
-  await expect(line(page)).toContainText('Which colour?\nSecond try □■');
+  await expect(line(page)).toContainText('Paxos: which value?\nSecond try □■');
   await expect(hole(page)).toHaveAccessibleName(/played/);
 });
 
@@ -131,7 +131,7 @@ test('Thursday: tries outlast a reload, and a stop is improved to par', async ({
 for (const [timezoneId, title, date] of [
   ['Pacific/Kiritimati', 'The shortest stop', 'Thursday, 24 December'],
   ['Europe/London', 'Ruin it', 'Wednesday, 23 December'],
-  ['Pacific/Pago_Pago', 'Which colour?', 'Tuesday, 22 December'],
+  ['Pacific/Pago_Pago', 'Paxos: which value?', 'Tuesday, 22 December'],
 ] as const) {
   test.describe(timezoneId, () => {
     test.use({ timezoneId });

@@ -1,5 +1,7 @@
 import type { Page } from '@playwright/test';
 import { sampleCases } from '#core/testing/thorough.ts';
+import { RULE_TEXTS } from '#topics/paxos/engine/spec/broken-rules.ts';
+import { mentions } from '../../support/facts.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 import { expectNoLongTask } from '../../support/tasks.ts';
 import { getShareLink, goToEnd } from './support.ts';
@@ -31,13 +33,11 @@ test.describe('every position of a small board', () => {
   test('is checked in a worker, without a long task on the page', async ({ page }) => {
     const figure = await FigureView.open(page, BOARD);
     await figure.press(CHECK);
-    await expect(verdict(figure)).toHaveText(
-      'All 3,921 positions checked, 16 moves deep: two colours never win.',
-    );
+    await expect(verdict(figure)).toHaveText(mentions('All', '3,921', 16, 'never'));
     await choose(figure, 'Ballots', '3');
     await expectNoLongTask(page, async () => {
       await figure.press(CHECK);
-      await expect(verdict(figure)).toContainText('All 185,369 positions checked', {
+      await expect(verdict(figure)).toContainText(mentions('All', '185,369'), {
         timeout: 30_000,
       });
     });
@@ -68,13 +68,11 @@ test.describe('every position of a small board', () => {
     page,
   }) => {
     const figure = await FigureView.open(page, BOARD);
-    await choose(figure, 'Members', '7');
+    await choose(figure, 'Acceptors', '7');
     await choose(figure, 'Ballots', '5');
     await figure.press(CHECK);
-    await expect(verdict(figure)).toContainText(
-      /about \S+ states, which would take \S+ GiB and not the \S+ GiB there are/,
-    );
-    await figure.press('Search as far as memory goes');
+    await expect(verdict(figure)).toContainText(/about \S+ states.* \S+ GiB.* \S+ GiB/);
+    await figure.press(/^Search until/);
     await expect(counted(figure)).not.toHaveText('0', {
       timeout: 20_000,
     });
@@ -83,28 +81,28 @@ test.describe('every position of a small board', () => {
   });
 
   for (const [rule, moves, found] of sampleCases([
-    ['Leaders propose without asking', 6, '6 moves'],
-    ['A leader proposes two colours', 9, '9 moves'],
-    ['Leaders ignore reported votes', 12, '12 moves'],
-    ['Promises report no votes', 12, '12 moves'],
-    ['Promises are not kept', 12, '12 moves'],
+    ['skip-phase-1', 6, '6 steps'],
+    ['equivocate', 9, '9 steps'],
+    ['ignore-votes', 12, '12 steps'],
+    ['omit-votes', 12, '12 steps'],
+    ['break-promise', 12, '12 steps'],
     // A forgetful crash is two moves at the table: gone, and back.
-    ['A crash forgets', 14, '12 moves and a crash'],
-    ['Copy any vote, not the highest', 17, '17 moves'],
+    ['amnesia', 14, '12 steps'],
+    ['copy-any', 17, '17 steps'],
   ] as const)) {
-    test(`${rule}: two colours win after ${found}, and the game is there to step`, async ({
+    test(`${rule}: two values are chosen after ${found}, in a run that can be stepped`, async ({
       page,
       context,
     }) => {
       const figure = await FigureView.open(page, BOARD);
-      await choose(figure, 'Rules', rule);
+      await choose(figure, 'Rule', RULE_TEXTS[rule].name);
       await figure.press(CHECK);
-      await expect(verdict(figure)).toContainText(`Two colours win after ${found}, the fewest`, {
+      await expect(verdict(figure)).toContainText(mentions('violation', found), {
         timeout: 20_000,
       });
       await figure.expectFrame(1);
       await expect(figure.tabs).toHaveCount(2);
-      await expect(figure.caption).toContainText('The board is set up.');
+      await expect(figure.caption).toContainText(RULE_TEXTS[rule].fault);
       await expect(figure.notice).toHaveCount(0);
       await goToEnd(figure);
       // The board is set up first.
@@ -120,12 +118,12 @@ test.describe('every position of a small board', () => {
 
   test('quorums of one and two fail in ten moves, of one and three never', async ({ page }) => {
     const figure = await FigureView.open(page, BOARD);
-    await choose(figure, 'Promises needed', '1');
+    await choose(figure, 'Phase 1 quorum', '1');
     await figure.press(CHECK);
-    await expect(verdict(figure)).toContainText('Two colours win after 10 moves');
-    await expect(verdict(figure)).toContainText('without one member in both');
-    await choose(figure, 'Votes needed', '3');
+    await expect(verdict(figure)).toContainText(mentions('violation', '10 steps'));
+    await expect(verdict(figure)).toContainText('disjoint');
+    await choose(figure, 'Phase 2 quorum', '3');
     await figure.press(CHECK);
-    await expect(verdict(figure)).toContainText(/All [\d,]+ positions checked/);
+    await expect(verdict(figure)).toContainText(/All [\d,]+ states checked/);
   });
 });

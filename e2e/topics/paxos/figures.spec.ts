@@ -1,6 +1,15 @@
 import type { Page } from '@playwright/test';
+import { expectShown, including, mentions } from '../../support/facts.ts';
 import { test as apart, expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
-import { getShareLink, goToEnd, locateAlert, locateControl, pressControl } from './support.ts';
+import {
+  getShareLink,
+  goToEnd,
+  locateAlert,
+  locateControl,
+  locateMessage,
+  pressControl,
+  pressMessage,
+} from './support.ts';
 
 /** Interaction with the Paxos boards: moves, refusals, a member's view, and message loss. */
 
@@ -27,9 +36,11 @@ test.describe('a move on the board', () => {
     const figure = await FigureView.open(page, QUORUM);
     await figure.expectFrame(AT_QUORUM);
     await pressControl(figure, 'pick-0');
-    await expect(figure.root).toContainText('R3 may not propose green');
-    await expect(figure.root).toContainText('R2 reports blue in ballot 2: the highest.');
-    await expect(locateAlert(figure)).toContainText('The rule: Copy the reported vote');
+    await expect(locateAlert(figure)).toContainText(
+      mentions('R3', 'green', 'R2', 'blue', 'ballot 2'),
+    );
+    // R2's report, and the cells in which R1 and R4 can still accept blue.
+    await expect(figure.picture.locator('.cited')).toHaveCount(3);
     await figure.expectFrame(AT_QUORUM);
     await expect(figure.tabs).toHaveCount(0);
 
@@ -38,7 +49,7 @@ test.describe('a move on the board', () => {
     await figure.expectFrame(AT_QUORUM + 1);
     await expect(figure.tabs).toHaveCount(0);
     await expect(locateAlert(figure)).toHaveCount(0);
-    await expect(figure.root).not.toContainText('R3 may not propose green');
+    await expect(figure.picture.locator('.cited')).toHaveCount(0);
   });
 
   test('can be forced against the rule, and the shortest run to two chosen values is played', async ({
@@ -47,20 +58,20 @@ test.describe('a move on the board', () => {
     const figure = await FigureView.open(page, QUORUM);
     await pressControl(figure, 'pick-0');
     await pressControl(figure, 'anyway');
-    await expect(figure.tabs.nth(1)).toContainText('R3 proposes green in 3, against the rule');
+    await expect(figure.tabs.nth(1)).toContainText(mentions('R3', 'green', 'against'));
     await expect(figure.root).toHaveClass(/mid-story/, { timeout: 20_000 });
     await expect(figure.root).toBeFocused();
     await goToEnd(figure);
     // Three votes for green, and the two that blue lacks.
-    await expect(figure.caption).toContainText('have both won');
+    await expect(locateControl(figure, 'chosen')).toContainText('blue and green');
     await figure.expectFrame(AT_QUORUM + 1 + 3 + 2);
 
     // An unrequested promise does not constrain other members.
     const other = await FigureView.open(page, QUORUM);
     await pressControl(other, 'cell-1-4');
     await pressControl(other, 'anyway');
-    await expect(other.caption).toContainText('This time it does no harm');
-    await expect(other.root).toContainText('two colours never win');
+    await expect(other.caption).toContainText('cannot violate safety');
+    await expect(locateControl(other, 'search')).toHaveText(/^No run/);
   });
 
   test('that the run does not make opens a branch, which grows as one plays on', async ({
@@ -71,11 +82,11 @@ test.describe('a move on the board', () => {
     await pressControl(figure, 'cell-1-2');
     await figure.expectFrame(AT_QUORUM + 1);
     await expect(figure.tabs).toHaveCount(2);
-    await expect(figure.tabs.nth(1)).toContainText('R1 votes blue in 2');
+    await expect(figure.tabs.nth(1)).toContainText(mentions('R1', 'blue', 'ballot 2'));
     await pressControl(figure, 'cell-4-2');
     await figure.expectFrame(AT_QUORUM + 2);
     await expect(figure.tabs).toHaveCount(2);
-    await expect(figure.caption).toContainText('blue has won');
+    await expect(locateControl(figure, 'chosen')).toContainText('blue');
     await expect(figure.slider).toHaveAttribute('max', String(AT_QUORUM + 2));
 
     // Going back keeps what was played, and playing it again makes nothing new.
@@ -109,7 +120,7 @@ test.describe('a move on the board', () => {
     await expect(locateControl(figure, 'cell-1-2')).toBeFocused();
     await figure.expectFrame(AT_QUORUM);
     for (const key of ['ArrowUp', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
-    await expect(locateAlert(figure)).toContainText('R0 may not vote blue in ballot 2');
+    await expect(locateAlert(figure)).toContainText(mentions('R0', 'blue', 'ballot 2'));
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
     await figure.expectFrame(AT_QUORUM + 1);
@@ -131,10 +142,14 @@ test.describe('a move on the board', () => {
   });
 });
 
-test('the panel lists the replies of the quorum, and marks the highest vote', async ({ page }) => {
+test('the panel lists the replies of the quorum, and marks the highest after the proposal', async ({
+  page,
+}) => {
   const figure = await FigureView.open(page, QUORUM);
-  const replies = figure.root.locator('.state dl');
-  await expect(replies.locator('div:not(.missing) dt')).toHaveText(['R0', 'R2', 'R3']);
+  const replies = figure.root.getByRole('list', { name: 'Replies to prepare(3)' });
+  await expect(replies.locator('b')).toHaveText(['R0', 'R2', 'R3']);
+  await expect(replies.locator('.highest')).toHaveCount(0);
+  await figure.press('Step');
   await expect(replies.locator('.highest')).toHaveText(/R2.*blue.*2/s);
 });
 
@@ -146,59 +161,42 @@ test.describe('by touch', () => {
     await locateControl(figure, 'cell-1-2').tap();
     await figure.expectFrame(AT_QUORUM + 1);
     await expect(figure.tabs).toHaveCount(2);
-    const message = figure.root.getByRole('button', { name: /^R4 vote blue in 2.*deliver/ });
-    const box = (await message.boundingBox())!;
-    expect(box.height).toBeGreaterThanOrEqual(43.5);
-    await message.tap();
-    await figure.expectFrame(AT_QUORUM + 2);
-    await expect(figure.caption).toContainText('blue has won');
+    const fog = await FigureView.open(page, '/embed/paxos/by-letter/decided/');
+    const deliver = locateMessage(fog, '2b_0_1_0').getByRole('button', { name: 'Deliver' });
+    expect((await deliver.boundingBox())!.height).toBeGreaterThanOrEqual(43.5);
+    await deliver.tap();
+    await expect(locateMessage(fog, '2b_0_1_0')).toHaveCount(0);
   });
 });
 
-test.describe('in the fog', () => {
-  test('a machine shows what it knows, and pressed again the whole table', async ({ page }) => {
+test.describe('with messages', () => {
+  test('a node’s view hides what it has not received, and the whole board returns', async ({
+    page,
+  }) => {
     const fog = await FigureView.open(page, '/embed/paxos/by-letter/decided/');
-    await expect(fog.root).toContainText('nobody at the table knows it');
     const before = await fog.serializePicture();
-    await pressControl(fog, 'machine-3');
-    await expect(fog.root).toContainText('What R3 knows');
-    await expect(fog.root).toContainText('R3 has promised nothing.');
-    expect(await fog.serializePicture()).not.toEqual(before);
-    await pressControl(fog, 'machine-3');
+    const observer = fog.root.getByLabel(/known to/);
+    await observer.selectOption({ label: 'R3' });
+    // R3 has received nothing: four other rows of two ballots are unknown.
+    await expect(fog.picture.locator('.cell.unknown')).toHaveCount(8);
+    await expect(fog.picture.locator('.value')).toHaveCount(0);
+    await observer.selectOption({ label: 'you' });
     expect(await fog.serializePicture()).toEqual(before);
   });
 
-  test('a message can be held, let go, copied, delivered or lost, and a held one waits', async ({
-    page,
-  }) => {
+  test('a message can be released, duplicated, delivered and dropped', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/paxos/by-letter/known/');
     const start = await figure.getFrame();
-    const message = 'promise-1-0';
-    const take = (tool: string) => figure.root.getByText(tool, { exact: true }).click();
-    const copies = locateControl(figure, message).locator('.copies');
-    await take('hold');
-    await pressControl(figure, message);
-    await figure.expectFrame(start + 1);
-    await expect(figure.caption).toContainText('is held back');
-    await take('deliver');
-    await pressControl(figure, message);
-    await expect(locateAlert(figure)).toContainText('on its way arrives.');
-    await figure.expectFrame(start + 1);
-    await take('hold');
-    await pressControl(figure, message);
-    await expect(figure.caption).toContainText('is on its way again');
-    await take('copy');
-    await pressControl(figure, message);
-    await expect(copies).toHaveText('×2');
-    await take('deliver');
-    await pressControl(figure, message);
-    await expect(figure.caption).toContainText('R0 promises ballot 1');
-    await expect(copies).toHaveCount(0);
-    await take('lose');
-    await pressControl(figure, message);
-    await expect(figure.caption).toContainText('is lost. Nobody is told.');
-    await expect(locateControl(figure, message)).toHaveCount(0);
-    await figure.expectFrame(start + 5);
+    await pressMessage(figure, '2a_0_3_0', 'Release');
+    await expectShown(figure, { action: { type: 'release', member: 3 } });
+    const prepare = '1a_1_0_-1';
+    await pressMessage(figure, prepare, 'Duplicate');
+    await expect(locateMessage(figure, prepare)).toContainText('×2');
+    await pressMessage(figure, prepare, 'Deliver');
+    await expectShown(figure, { events: including({ kind: 'promise', ballot: 1, member: 0 }) });
+    await pressMessage(figure, prepare, 'Drop');
+    await expect(locateMessage(figure, prepare)).toHaveCount(0);
+    await figure.expectFrame(start + 4);
     await expect(figure.tabs).toHaveCount(2);
   });
 });
@@ -213,16 +211,14 @@ test.describe('in the article', () => {
     return figure;
   }
 
-  test('the opening has no move markers, and stops at the reason for the proposal', async ({
-    page,
-  }) => {
+  test('the opening plays one ballot until its proposer learns the value', async ({ page }) => {
     await page.goto(ARTICLE);
     const opening = await running(page, 'opening');
-    await expect(opening.picture.locator('.focus, .shut, .legal, .useful, .fresh')).toHaveCount(0);
-    await opening.press('Let it choose');
-    await expect(opening.caption).toContainText('Blue: the later vote.');
-    await opening.expectMode('paused');
-    await opening.expectFrame(AT_QUORUM + 1);
+    await expect(opening.root.locator('.message')).toHaveCount(5);
+    await opening.storyButton.click();
+    await opening.skipStory();
+    await expect(opening.picture.locator('.cell.chosen')).toHaveCount(3);
+    await expect(opening.caption).toContainText(mentions('R0', 'learns', 'green'));
   });
 
   for (const width of [1280, 390]) {
@@ -231,8 +227,7 @@ test.describe('in the article', () => {
       async ({ page }) => {
         await page.setViewportSize({ width, height: 844 });
         await page.clock.install();
-        await page.goto(ARTICLE);
-        const figure = await running(page, 'lead');
+        const figure = await FigureView.open(page, '/embed/paxos/three-reports/');
         // A proposal off the main line adds tabs below the bar.
         const measureHeight = async () =>
           (await figure.count.boundingBox())!.y - (await figure.root.boundingBox())!.y;
@@ -240,9 +235,9 @@ test.describe('in the article', () => {
         await expect(figure.root.locator('.choices button')).toHaveText([/green/, /blue/, /red/]);
         await expect(figure.caption).not.toContainText(/\bred\b/i);
         for (const [value, ending] of [
-          [0, 'red and green have both won'],
-          [1, 'red and blue have both won'],
-          [2, 'Red: the latest vote'],
+          [0, 'red and green'],
+          [1, 'red and blue'],
+          [2, 'safe in all'],
         ] as const) {
           await pressControl(figure, `choose-${value}`);
           await expect(async () => {
@@ -277,10 +272,10 @@ test.describe('in the article', () => {
 test('two leaders who wait decide in the end, and two who do not never do', async ({ page }) => {
   const waiting = await FigureView.open(page, '/embed/paxos/duel-backoff/');
   await goToEnd(waiting);
-  await expect(waiting.root).toContainText('Green has won');
+  await expect(locateControl(waiting, 'chosen')).toContainText('green');
   const duel = await FigureView.open(page, '/embed/paxos/duel/');
   await goToEnd(duel);
-  await expect(duel.root).toContainText('R1 may propose blue');
+  await expect(locateControl(duel, 'chosen')).toContainText('none');
 });
 
 test('the formal view names the step, and the one conjunct that a refused one breaks', async ({
@@ -293,7 +288,7 @@ test('the formal view names the step, and the one conjunct that a refused one br
   await expect(formal).toContainText('Phase1b(R2), m.bal = 3');
   await expect(formal.getByLabel('does not hold')).toHaveCount(0);
   await pressControl(figure, 'pick-0');
-  await expect(formal).toContainText('Phase2a(3, green) was tried, and is not enabled.');
+  await expect(formal).toContainText(/Phase2a\(3, green\).*not enabled/);
   await expect(formal.getByLabel('does not hold')).toHaveCount(1);
 });
 
@@ -301,18 +296,16 @@ test('a set of the quorums can be changed before the first move, and not after',
   page,
 }) => {
   const quorums = await FigureView.open(page, '/embed/paxos/flexible-quorums/');
-  await expect(quorums.root).toContainText('all 3 pairs meet.');
+  await expect(quorums.root).toContainText('3 pairs intersect');
   await quorums.openSettings();
   await pressControl(quorums, 'quorums1-0-2');
   await quorums.expectFrame(1);
-  await expect(quorums.root).toContainText('1 of 3 pairs share nobody.');
-  await expect(quorums.root).toContainText('R0 and R1 can promise while R2');
+  await expect(quorums.root).toContainText(/1 of 3 pairs/);
+  await expect(quorums.root).toContainText(/R0 and R1 miss[^.]*R2/);
   const begun = await FigureView.open(page, '/embed/paxos/flexible-quorums/heard/');
   await begun.openSettings();
   await pressControl(begun, 'quorums1-0-2');
-  await expect(locateAlert(begun)).toContainText(
-    'The rule: Set the board up before the first move.',
-  );
+  await expect(locateAlert(begun)).toContainText('already started');
 });
 
 test('a vote in the one column, and a second one is refused', async ({ page }) => {
@@ -342,14 +335,12 @@ test('a press in the log is played, or answered with the rule it breaks', async 
   for (let i = 0; i < 24; i++) await figure.press('Step');
   await pressControl(figure, 'cell-1-3');
   await figure.expectFrame(24);
-  await expect(locateAlert(figure)).toContainText(
-    'R1 may not propose x=4 for slot 4. The rule: Propose only when a quorum has promised.',
-  );
-  await expect(figure.root).toContainText('R1 has heard 1 of the 3 promises');
+  await expect(locateAlert(figure)).toContainText(mentions('R1', 'x=4', 'slot 4', 'quorum'));
+  await expect(figure.root).toContainText('1 of the 3');
   await pressControl(figure, 'cell-4-6');
   await figure.expectFrame(25);
   await expect(figure.tabs).toHaveCount(2);
-  await expect(figure.root).toContainText('R4 promises ballot 1 for every slot');
+  await expect(figure.root).toContainText('R4 promises ballot 1');
   await pressControl(figure, 'submit');
   await expect(figure.root).toContainText('A client sends');
   await figure.press('More');
@@ -365,11 +356,11 @@ test('a press in Fast Paxos is played, or answered with the reason against it', 
   const button = (name: string) => figure.root.getByRole('button', { name });
   await button('R0, 0: why nothing can be done').click();
   await figure.expectFrame(8);
-  await expect(locateAlert(figure)).toContainText('R0 has voted for green in ballot 0');
+  await expect(locateAlert(figure)).toContainText(mentions('R0', 'green', 'ballot 0'));
   for (const member of ['R1', 'R0', 'R2']) await button(`${member} promises ballot 1`).click();
   await figure.expectFrame(11);
   await button('R1 proposes blue in ballot 1').click();
-  await expect(locateAlert(figure)).toContainText('so R1 may not propose blue');
+  await expect(locateAlert(figure)).toContainText(mentions('R1', 'not', 'blue'));
   await button('R1 proposes green in ballot 1').click();
   await figure.expectFrame(12);
 });
@@ -382,6 +373,6 @@ test('a game in text form is played as far as it is legal', async ({ page }) => 
     ask 0\n promise 0: R0 R1\n ask 1\n promise 1: R0 R1\n propose 1 blue\n vote 1: R1 R2
     propose 0 green\n vote 0: R2`;
   await board.root.getByRole('textbox', { name: 'A game of your own' }).fill(text);
-  await expect(board.root).toContainText('Line 9: R2 may not vote green in ballot 0.');
-  await expect(board.caption).toContainText('R0 proposes green in ballot 0');
+  await expect(board.root).toContainText(/Line 9: R2[^.]*green[^.]*ballot 0/);
+  await expect(board.caption).toContainText(mentions('R0', 'accept(0, green)'));
 });

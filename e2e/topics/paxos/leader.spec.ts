@@ -1,6 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
+import { INITIAL_CAPTION } from '#topics/paxos/engine/leader/captions.ts';
 import { expectAccessible } from '../../support/axe.ts';
+import { mentions } from '../../support/facts.ts';
 import { expect, test } from '../../support/site.ts';
 
 const BOARD_ONE = '/play/paxos/leader-in-the-fog/';
@@ -21,20 +23,20 @@ test('a wrong colour is played until two have won, and the right one cannot be b
   page,
 }) => {
   await open(page, BOARD_ONE);
-  await expect(board(page)).toContainText('Which colour do you propose?');
-  expect(await position(page)).toContain('R1 (silent): nothing known.');
+  await expect(board(page)).toContainText(INITIAL_CAPTION);
+  expect(await position(page)).toContain('R1 (no reply): unknown.');
   await choose(page, 0);
-  await expect(board(page)).toContainText('R1 and R4 had voted blue in ballot 2 too.');
+  await expect(board(page)).toContainText(/R1 and R4[^.]*blue in ballot 2/);
   // By itself, as fast as it can be read.
-  await expect(board(page)).toContainText('blue and green have both won', { timeout: 15_000 });
+  await expect(board(page)).toContainText(/blue and green[^.]*chosen/, { timeout: 15_000 });
   await expect(board(page)).toContainText('1 move, par 1');
   await choose(page, 1);
-  await expect(board(page)).toContainText('Got it right in 2 moves');
-  await expect(board(page)).toContainText('nobody can break it');
+  await expect(board(page)).toContainText(mentions('right', '2 moves'));
+  await expect(board(page)).toContainText('safe in all');
   const text = await result(page);
-  expect(text).toContain('Leader in the fog, board one\nGot it right in 2 moves, par 1\n❌✅\n');
+  expect(text).toContain('2 moves, par 1\n❌✅\n');
   await open(page, text.split('\n').at(-1)!);
-  await expect(board(page)).toContainText('Got it right in 2 moves, par 1. Somebody has sent you');
+  await expect(board(page)).toContainText(mentions('2 moves, par 1', 'sent'));
 });
 
 test('each day has a position of its own, the same for all, and its link keeps it', async ({
@@ -48,16 +50,16 @@ test('each day has a position of its own, the same for all, and its link keeps i
   await expect(board(page)).toContainText('1 March.');
   const first = await position(page);
   await page.getByRole('button', { name: 'Show me' }).click();
-  await expect(board(page)).toContainText('Got it right in 1 move');
+  await expect(board(page)).toContainText(mentions('right', '1 move'));
   const text = await result(page);
-  expect(text).toContain('Position of the day, 1 March\nGot it right in 1 move, with help, par 1');
+  expect(text).toMatch(mentions('1 March', '1 move', 'with help', 'par 1'));
 
   await page.clock.setSystemTime(new Date('2027-03-02T00:01:00Z'));
   await open(page, TODAY);
   await expect(board(page)).toContainText('2 March.');
   expect(await position(page)).not.toBe(first);
   await open(page, text.split('\n').at(-1)!);
-  await expect(board(page)).toContainText('Somebody has sent you this game.');
+  await expect(board(page)).toContainText(mentions('sent'));
   expect(await position(page)).toBe(first);
   await page.getByRole('button', { name: 'Play it yourself' }).click();
   await expect(board(page)).toContainText('0 moves, par 1');
@@ -96,10 +98,10 @@ for (const [width, height] of [
     await page.getByRole('button', { name: 'red' }).focus();
     await page.keyboard.press('Enter');
     await expect(page.getByRole('button', { name: 'Go on' })).toBeInViewport({ ratio: 1 });
-    await expect(board(page)).toContainText('blue and red have both won', { timeout: 15_000 });
+    await expect(board(page)).toContainText(/blue and red[^.]*chosen/, { timeout: 15_000 });
     await page.keyboard.press('Shift+Tab');
     await page.keyboard.press('Enter');
-    await expect(board(page)).toContainText('Got it right in 2 moves');
+    await expect(board(page)).toContainText(mentions('right', '2 moves'));
     await expect(page.locator('.board :focus')).toHaveCount(1);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
     await expect(page.getByRole('button', { name: 'Try again' })).toBeInViewport();
@@ -113,6 +115,6 @@ test.describe('without a script', () => {
     await page.goto('/play/');
     await page.getByRole('link', { name: 'Position of the day' }).click();
     await expect(page.locator('.board svg.picture')).toBeVisible();
-    expect(await position(page)).toContain('R2 (2nd): voted blue in ballot 2.');
+    expect(await position(page)).toMatch(/R2 \(2nd reply\): [^.]*blue[^.]* 2\./);
   });
 });

@@ -26,7 +26,7 @@ test('with the rule back, the move that lost it is refused, and nothing is lost'
   expect(action).toEqual(lost[at]!.action);
   expect(action).toMatchObject({ type: 'propose' });
   expect(gameEngine.refusalReason(state, action!)).toMatch(
-    /Copy the reported vote that has the highest ballot/,
+    /Adopt the reported value with the highest ballot/,
   );
   expect(state).toBe(safe[at - 1]!.state);
   expect(safe.filter(({ state }) => checkAgreement(state.spec) !== null)).toEqual([]);

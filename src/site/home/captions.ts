@@ -10,9 +10,6 @@ import { checkAgreement } from '#topics/paxos/engine/spec/invariants.ts';
 import { NONE } from '#topics/paxos/engine/spec/types.ts';
 import type { AttemptEvent, RefusalEvent } from './attempt.ts';
 
-/** Returns the letter that denotes a value in the picture. */
-export const getValueLetter = (value: number): string => valueName(value).charAt(0);
-
 /** Creates a frame's caption. `stateCount`: the number of states that are safe with all rules on. */
 export function createCaption(
   state: GameState,
@@ -20,10 +17,10 @@ export function createCaption(
   stateCount = 0,
 ): string {
   const event = events[0];
-  if (!event) return 'Three machines, and nothing saved yet.';
+  if (!event) return 'Three acceptors, and no value is chosen yet.';
   switch (event.kind) {
     case 'ask':
-      return `${memberName(event.member)} takes the lead, and asks what everybody holds.`;
+      return `Proposer ${memberName(event.member)} starts ballot ${event.ballot}, and asks what the acceptors have accepted.`;
     case 'promise':
       return describePromise(state, event);
     case 'propose':
@@ -51,29 +48,29 @@ function describePromise(state: GameState, { ballot, member }: GameEvent): strin
   const name = memberName(member);
   const reports = listReportedVotes(state, ballot);
   const ownReport = reports.find(({ acceptor }) => acceptor === member);
-  if (!ownReport) return `${name} holds nothing yet.`;
-  const value = getValueLetter(ownReport.votedValue);
+  if (!ownReport) return `${name} promises ballot ${ballot}, and reports no accepted value.`;
+  const value = valueName(ownReport.votedValue);
   if (member === getLeader(state, ballot)) {
-    return `${name} itself holds ${value}, which is older.`;
+    return `${name} itself has accepted ${value}, in ballot ${ownReport.votedBallot}.`;
   }
-  const newer = reports.length > 1 && reports[0] === ownReport ? ', which is newer' : '';
-  return `${name} answers: ${value}${newer}. ${describeSilentMember(state, ballot)}`;
+  return `${name} reports ${value} from ballot ${ownReport.votedBallot}. ${describeSilentMember(state, ballot)}`;
 }
 
 /** Explains why the leader proceeds without the remaining member. */
 function describeSilentMember(state: GameState, ballot: number): string {
   const promisedMask = getPromiseSenders(state, ballot);
   const silent = state.spec.maxBal.findIndex((_, member) => (promisedMask & (1 << member)) === 0);
-  return `${memberName(silent)} is silent, but two are enough.`;
+  return `${memberName(silent)} does not respond, but two of three are a quorum.`;
 }
 
 function describeProposal(state: GameState, { ballot, member, value }: GameEvent): string {
   const name = memberName(member);
-  const letter = getValueLetter(value);
+  const colour = valueName(value);
   const [newest] = listReportedVotes(state, ballot);
-  if (!newest) return `${name} sends ${letter} to the others.`;
-  if (newest.votedValue === value) return `So ${name} passes on ${letter}.`;
-  return `The rule: pass on the newest, ${getValueLetter(newest.votedValue)}. It is off, so ${name} sends ${letter}.`;
+  if (!newest) return `No value was reported, so ${name} proposes ${colour}.`;
+  if (newest.votedValue === value)
+    return `${name} proposes ${colour}, the reported value with the highest ballot.`;
+  return `${name} should adopt ${valueName(newest.votedValue)}, which has the highest ballot. That rule is off, so it proposes ${colour}.`;
 }
 
 function describeVote(
@@ -82,22 +79,22 @@ function describeVote(
   decides: boolean,
   stateCount: number,
 ): string {
-  const [name, letter] = [memberName(member), getValueLetter(value)];
+  const [name, colour] = [memberName(member), valueName(value)];
   const votes = state.spec.messages.filter((m) => m.type === '2b' && m.acceptor === member);
   const verb =
-    votes.filter((m) => 'value' in m && m.value === value).length > 1 ? 'keeps' : 'takes';
-  if (!decides) return `${name} ${verb} ${letter}.`;
+    votes.filter((m) => 'value' in m && m.value === value).length > 1 ? 'keeps' : 'accepts';
+  if (!decides) return `${name} ${verb} ${colour}.`;
   if (checkAgreement(state.spec) !== null) {
-    return `${name} takes ${letter} in place of your write. Now two of three hold ${letter}, so your write is lost.`;
+    return `${name} accepts ${colour} in place of your write. Now ${colour} is chosen too, and your write is lost.`;
   }
   if (verb === 'keeps')
-    return `${name} keeps ${letter}. Your write is safe, as it is in all ${formatInteger(stateCount)} states that the rules allow.`;
-  return `Your write is ${letter}. Two of three machines hold it, so it is saved.`;
+    return `${name} keeps ${colour}. Your write is safe, as it is in all ${formatInteger(stateCount)} states that the rules allow.`;
+  return `Your write is ${colour}. Two of three acceptors have accepted it, so it is chosen.`;
 }
 
 function describeRefusal(state: GameState, action: RefusalEvent['action']): string {
   if (action.type !== 'propose') return 'The rules do not allow that.';
   const name = memberName(getLeader(state, action.ballot));
   const [newest] = listReportedVotes(state, action.ballot);
-  return `${name} tries to send its old ${getValueLetter(action.value)}, and is stopped: ${getValueLetter(newest!.votedValue)} is newer, and the rule says to pass on the newest.`;
+  return `${name} may not propose ${valueName(action.value)}: it must adopt ${valueName(newest!.votedValue)}, the reported value with the highest ballot.`;
 }

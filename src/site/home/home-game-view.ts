@@ -11,7 +11,6 @@ import { listChosen } from '#topics/paxos/engine/spec/chosen.ts';
 import { checkAgreement } from '#topics/paxos/engine/spec/invariants.ts';
 import { NONE } from '#topics/paxos/engine/spec/types.ts';
 import type { AttemptEvent } from './attempt.ts';
-import { getValueLetter } from './captions.ts';
 
 type Proposal = Extract<GameAction, { type: 'propose' }>;
 type AttemptFrame = Frame<GameState, GameAction, AttemptEvent>;
@@ -206,9 +205,9 @@ function describeMachines(state: GameState, ballot: number, members: readonly nu
   const { maxVal } = state.spec;
   return members
     .map((member) => {
-      const holds = maxVal[member] === NONE ? 'nothing' : getValueLetter(maxVal[member]!);
-      const silent = isSilent(state, ballot, member) ? ', and is silent' : '';
-      return `${memberName(member)} holds ${holds}${silent}.`;
+      const holds = maxVal[member] === NONE ? 'nothing' : valueName(maxVal[member]!);
+      const silent = isSilent(state, ballot, member) ? ', and does not respond' : '';
+      return `${memberName(member)} has accepted ${holds}${silent}.`;
     })
     .join(' ');
 }

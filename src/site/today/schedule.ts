@@ -30,7 +30,7 @@ export const KINDS: Readonly<Record<KindId, Kind>> = {
   },
   colour: {
     id: 'colour',
-    title: 'Which colour?',
+    title: 'Paxos: which value?',
     task: 'You lead five machines, and two are silent. Propose the colour that does no harm.',
     rules:
       'Three votes in one ballot save a colour for good. You know your own, and what two others told you.',

@@ -6,10 +6,10 @@ export const proofs: readonly Proof[] = [
     comparisonFiles: ['tlc'],
     figures: ['Board', 'Checker', 'OneRuleOff', 'Saboteur', 'Leader'],
     countText: '185,369',
-    summary: 'positions of Paxos, as many as the model checker TLC finds',
-    title: 'How many positions Paxos has: TLC and our engine',
+    summary: 'states of Paxos, the same number that the model checker TLC finds',
+    title: 'The states of Paxos: TLC and our simulation',
     method:
-      'Leslie Lamport wrote Paxos down as a specification, and TLC visits every state that it allows. The board on this site follows the same specification, and a search of our own visits every position on it, three members and two colours in each. One move too many or too few anywhere, and the numbers part.',
+      'TLC, the model checker of TLA+, visits every state that Leslie Lamport’s specification of Paxos allows. Our simulation follows the same specification, and our own search visits all of its states for three acceptors and two values. If the simulation allowed a wrong step or lacked a correct one, the counts would almost certainly differ.',
     referenceHeading: 'What TLC counted',
     engineHeading: 'What our search counted',
     command: 'npx vitest run src/topics/paxos/engine/spec/paxos.test.ts',

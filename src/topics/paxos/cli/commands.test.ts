@@ -139,13 +139,13 @@ test.each([
   ['--ballots 17', 'from 1 to 16'],
   ['--ballots many', 'not "many"'],
   ['--quorum1 0', 'from 1 to 9'],
-  ['--quorum2 4', 'more than the 3 members'],
+  ['--quorum2 4', 'number of acceptors, 3'],
   ['--max-states 0', 'from 1 to'],
-  ['--plain --symmetry', 'goes with the packed search'],
-  ['--model voting --break amnesia', 'goes with the model paxos alone'],
-  ['--model voting --symmetry', 'goes with the model paxos alone'],
+  ['--plain --symmetry', 'cannot be combined'],
+  ['--model voting --break amnesia', 'only with --model paxos'],
+  ['--model voting --symmetry', 'only with --model paxos'],
   ['--acceptors 7 --ballots 5', 'With --max-states or --max-mib'],
-  ['--acceptors 9 --values 5 --ballots 16', 'That board has about'],
+  ['--acceptors 9 --values 5 --ballots 16', 'That model has about'],
   ['--ballots 4 --plain', 'about 8'],
 ])('explore %s is rejected with a message', async (line, words) => {
   await expect(explore(line)).rejects.toMatchObject({

@@ -41,18 +41,18 @@ type SearchResult = CheckResult<SpecAction | VotesAction> & {
 
 const exploreCommand: CliCommand = {
   name: 'explore',
-  summary: 'Counts every state of a small board as TLC does, and looks for two chosen values.',
+  summary: 'Count the states of a small Paxos model, and search them for two chosen values.',
   arguments: [],
   options: [
-    { flag: '--acceptors', value: 'n', summary: 'members, 3 unless told' },
-    { flag: '--values', value: 'n', summary: 'values, 2 unless told' },
-    { flag: '--ballots', value: 'n', summary: 'ballots, 2 unless told: 0 and 1' },
-    { flag: '--quorum1', value: 'n', summary: 'promises for a proposal, a majority unless told' },
-    { flag: '--quorum2', value: 'n', summary: 'votes that choose, a majority unless told' },
-    { flag: '--symmetry', value: null, summary: 'states that differ in names alone are one' },
-    { flag: '--break', value: 'rule', summary: `one of ${BROKEN_RULES.join(', ')}` },
-    { flag: '--model', value: 'name', summary: `${MODELS.join(', ')}; paxos unless told` },
-    { flag: '--plain', value: null, summary: 'search the plain engine, with every invariant' },
+    { flag: '--acceptors', value: 'n', summary: 'number of acceptors (default: 3)' },
+    { flag: '--values', value: 'n', summary: 'number of values (default: 2)' },
+    { flag: '--ballots', value: 'n', summary: 'number of ballots (default: 2)' },
+    { flag: '--quorum1', value: 'n', summary: 'size of a phase 1 quorum (default: a majority)' },
+    { flag: '--quorum2', value: 'n', summary: 'size of a phase 2 quorum (default: a majority)' },
+    { flag: '--symmetry', value: null, summary: 'count states that differ only in names once' },
+    { flag: '--break', value: 'rule', summary: `switch off one of ${BROKEN_RULES.join(', ')}` },
+    { flag: '--model', value: 'name', summary: `${MODELS.join(', ')} (default: paxos)` },
+    { flag: '--plain', value: null, summary: 'search unpacked states, and check every invariant' },
     ...LIMIT_OPTIONS,
   ],
   async run(input, context) {
@@ -73,7 +73,7 @@ function parseModelConfig(input: CommandInput): ModelConfig {
   const quorum = (name: string) => {
     const size = parseIntegerOption(input, name, getMajoritySize(acceptors), { min: 1, max: 9 });
     if (size <= acceptors) return size;
-    throw new BadInput(`--${name} ${size} is more than the ${acceptors} members there are.`);
+    throw new BadInput(`--${name} ${size} exceeds the number of acceptors, ${acceptors}.`);
   };
   const broken = parseChoiceOption(input, 'break', BROKEN_RULES);
   const sizes = { quorum1: quorum('quorum1'), quorum2: quorum('quorum2') };
@@ -83,8 +83,7 @@ function parseModelConfig(input: CommandInput): ModelConfig {
 function searchPaxos(board: ModelConfig, input: CommandInput): SearchResult {
   const symmetry = input.options.symmetry === true;
   const plain = input.options.plain === true;
-  if (symmetry && plain)
-    throw new BadInput('--symmetry goes with the packed search, not with --plain.');
+  if (symmetry && plain) throw new BadInput('--symmetry cannot be combined with --plain.');
   const limits = parseLimits(input);
   try {
     const result = runToEnd(checkModel(board, { symmetry, plain, ...limits }));
@@ -103,7 +102,7 @@ function searchVotingSpec(
 ): SearchResult {
   for (const option of ['break', 'symmetry', 'plain'] as const) {
     if (input.options[option] === undefined) continue;
-    throw new BadInput(`--${option} goes with the model paxos alone.`);
+    throw new BadInput(`--${option} works only with --model paxos.`);
   }
   const limits = parseLimits(input);
   const options = { stateKey: getVotesKey, maxStates: DEFAULT_MAX_VOTING_STATES, ...limits };

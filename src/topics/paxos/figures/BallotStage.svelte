@@ -24,7 +24,9 @@ const rows = $derived(gameState.config.board.acceptors);
 const columns = $derived(countColumns(gameState, frames.at(-1)!.state, 0));
 const hasLanes = $derived(columns === 1);
 const layout = $derived(createGridLayout({ rows, columns, rowHeight: 44, headerHeight: 62 }));
-const ballot = $derived(Math.min(columns - 1, controller?.selection.ballot ?? getCurrentBallot(frame)));
+const ballot = $derived(
+  Math.min(columns - 1, controller?.selection.ballot ?? getCurrentBallot(frame)),
+);
 const messages = $derived(listMessages(gameState, frames[frame.index - 1]?.state));
 const board = $derived(createMessageBoardView(frame, messages, columns, ballot));
 const view = $derived(hasLanes ? toLaneView(board) : board);
@@ -49,7 +51,13 @@ const view = $derived(hasLanes ? toLaneView(board) : board);
       <FittedText wordings={layout.fit([`${kind}: ${name}`, name, kind], LANE_ROOM)} />
     </text>
   {/each}
-  <line class="rule" x1={layout.getX(0, 0.5)} x2={layout.getX(0, 0.5)} y1="44" y2={layout.bottom - 4} />
+  <line
+    class="rule"
+    x1={layout.getX(0, 0.5)}
+    x2={layout.getX(0, 0.5)}
+    y1="44"
+    y2={layout.bottom - 4}
+  />
   {#each listLaneNotes(gameState) as { member, lane, wordings } (`${member} ${lane}`)}
     <text
       class="small"

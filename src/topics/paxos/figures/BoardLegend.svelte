@@ -32,7 +32,11 @@ const { marks }: { marks: readonly BoardMark[] } = $props();
         <rect class="wall" x="-2.5" y="-8" width="5" height="16" rx="2.5" />
       {:else if mark === 'request' || mark === 'reply'}
         <circle r="8.5" />
-        <path d={mark === 'request' ? 'M0-5V5M-3.500 1.500 0 5l3.500-3.500' : 'M0 5V-5M-3.500-1.500 0-5l3.500 3.500'} />
+        <path
+          d={mark === 'request'
+            ? 'M0-5V5M-3.500 1.500 0 5l3.500-3.500'
+            : 'M0 5V-5M-3.500-1.500 0-5l3.500 3.500'}
+        />
       {:else}
         <rect class={mark} x="-7" y="-7" width="14" height="14" rx="2" />
       {/if}

@@ -78,7 +78,12 @@ async function force({ currentTarget }: Event, action: GameAction): Promise<void
 {#snippet notice()}
   {#if forceAction}
     A rule forbids that.
-    <button type="button" class="anyway" data-name="anyway" onclick={(event) => force(event, forceAction)}>
+    <button
+      type="button"
+      class="anyway"
+      data-name="anyway"
+      onclick={(event) => force(event, forceAction)}
+    >
       Do it anyway
     </button>
   {:else}

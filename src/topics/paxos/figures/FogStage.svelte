@@ -23,7 +23,9 @@ const gameState = $derived(frame.state);
 const rows = $derived(gameState.config.board.acceptors);
 const columns = $derived(countColumns(gameState, frames.at(-1)!.state, 0));
 const layout = $derived(createGridLayout({ rows, columns, rowHeight: 40 }));
-const ballot = $derived(Math.min(columns - 1, controller?.selection.ballot ?? getCurrentBallot(frame)));
+const ballot = $derived(
+  Math.min(columns - 1, controller?.selection.ballot ?? getCurrentBallot(frame)),
+);
 
 /** Node whose view is shown; ignored if the model has no such node. */
 let selectedMember = $state<number | null>(null);
@@ -52,7 +54,9 @@ const view = $derived(observer === null ? board : toLocalView(board, gameState, 
           Show what is known to
           <select bind:value={selectedMember}>
             <option value={null}>you</option>
-            {#each { length: rows }, member}<option value={member}>{memberName(member)}</option>{/each}
+            {#each { length: rows }, member}<option value={member}>
+                {memberName(member)}
+              </option>{/each}
           </select>
         </label>
       {/if}
@@ -67,7 +71,9 @@ const view = $derived(observer === null ? board : toLocalView(board, gameState, 
 </BallotGrid>
 <MessageList
   state={gameState}
-  messages={messages.filter((each) => observer === null || getRecipient(gameState, each) === observer)}
+  messages={messages.filter(
+    (each) => observer === null || getRecipient(gameState, each) === observer,
+  )}
   nextAction={frames[frame.index + 1]?.action}
   {controller}
   emptyText={observer === null

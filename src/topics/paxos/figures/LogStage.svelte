@@ -1,5 +1,6 @@
 <script lang="ts">
 import { attachArrowKeys } from '#drawing/arrow-keys.ts';
+import Hat from '#drawing/Hat.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
@@ -107,8 +108,13 @@ function pickMember(member: number) {
 >
   {#snippet picture()}
     {#each view.columns as { slot } (slot)}
-      <text class="strong mono" x={centre(slot)} y="16" text-anchor="middle">{slot + 1}</text>
+      <text class="lane" x={centre(slot)} y="16" text-anchor="middle">
+        <tspan class="wide">Slot&nbsp;</tspan>{slot + 1}
+      </text>
     {/each}
+    <text class="lane" x="-12" y="11" text-anchor="end">
+      <tspan class="wide">Acceptors</tspan><tspan class="narrow">Slot</tspan>
+    </text>
     {#each view.rows as { member, name, isUp, isLeader, appliedText, appliedCount, cells } (member)}
       <text
         class="lane"
@@ -179,10 +185,10 @@ function pickMember(member: number) {
     <line class="rule" x1="-110" x2="100%" y1={footerY - 4} y2={footerY - 4} />
     <text class="small" x="-12" y={footerY + 20} text-anchor="end">
       {leader === null
-        ? 'nobody leads'
+        ? 'no leader'
         : view.columns.some(({ plan }) => plan)
-          ? `for ${memberName(leader)}`
-          : 'all votes'}
+          ? `${memberName(leader)}’s plan`
+          : 'status'}
     </text>
     {#each view.columns as { slot, plan, label, shortLabel, status } (slot)}
       <text
@@ -211,8 +217,8 @@ function pickMember(member: number) {
     <div class="answers">
       <FeedbackPanel {feedback} {controller} />
       <section class="clients">
-        <h3>Clients wait for</h3>
-        <p>{view.pendingCommands.length === 0 ? 'nothing' : view.pendingCommands.join(', ')}</p>
+        <h3>Pending commands</h3>
+        <p>{view.pendingCommands.length === 0 ? 'none' : view.pendingCommands.join(', ')}</p>
         {#if controller && logState.submittedCount < logState.config.commands.length}
           <button
             type="button"
@@ -231,11 +237,15 @@ function pickMember(member: number) {
       <LegendItem meaning="accepted">
         <g class="entry"><rect x="-9" y="-6" width="18" height="12" rx="3" /></g>
       </LegendItem>
-      <LegendItem meaning="known to be chosen">
+      <LegendItem meaning="learned, coloured by key">
         <g class="entry known x"><rect x="-9" y="-6" width="18" height="12" rx="3" /></g>
       </LegendItem>
       <LegendItem meaning="chosen">
         <rect class="cell chosen" x="-8" y="-7" width="16" height="14" rx="2" />
+      </LegendItem>
+      <LegendItem meaning="leader"><g transform="translate(0 4)"><Hat width={18} /></g></LegendItem>
+      <LegendItem meaning="next useful step">
+        <rect class="cell useful" x="-8" y="-7" width="16" height="14" rx="2" />
       </LegendItem>
       <LegendItem meaning="gap">
         <rect class="cell gap" x="-8" y="-7" width="16" height="14" rx="2" />

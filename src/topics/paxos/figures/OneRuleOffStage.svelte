@@ -21,7 +21,9 @@ import type { GridCell } from './grid/grid-view.ts';
  */
 const { frame, controller }: StageProps<typeof gameEngine> = $props();
 const gameState = $derived(frame.state);
-const view = $derived(createBoardView(frame, { columns: gameState.config.board.ballots, focusedBallot: null }));
+const view = $derived(
+  createBoardView(frame, { columns: gameState.config.board.ballots, focusedBallot: null }),
+);
 const hasAmnesia = $derived(gameState.config.board.broken === 'amnesia');
 const hasDisagreement = $derived(view.hasDisagreement);
 const VERBS = { ask: 'prepare', promise: 'promise', propose: 'propose', vote: 'accept' } as const;
@@ -72,7 +74,9 @@ async function act(event: Event, action: GameAction | null) {
       <text class="label ballot" x={columnX(ballot, 0.5)} y="16" text-anchor="middle">
         Ballot {ballot}
       </text>
-      <text class="small" x={columnX(ballot, 0.5)} y="33" text-anchor="middle">proposer {memberName(getLeader(gameState, ballot))}</text>
+      <text class="small" x={columnX(ballot, 0.5)} y="33" text-anchor="middle">
+        proposer {memberName(getLeader(gameState, ballot))}
+      </text>
     {/each}
     {#each view.rows as { member, name, isCrashed, cells } (member)}
       {@const machineY = middle(member) - (hasAmnesia ? 16 : 0)}

@@ -46,7 +46,10 @@ const getPlace = (value: number): number => (value + 0.5) / values.length;
               type="button"
               data-name="cast-{member}-{value}"
               aria-label="{memberName(member)} accepts {valueName(value)}"
-              style="{layout.getCellStyle(member, 0)}; left: {layout.getX(0, value / values.length)}; width: calc({layout.cellWidth} / {values.length})"
+              style="{layout.getCellStyle(member, 0)}; left: {layout.getX(
+                0,
+                value / values.length,
+              )}; width: calc({layout.cellWidth} / {values.length})"
               onclick={() => controller.act({ type: 'cast', member, value })}
             ></button>
           {/each}
@@ -68,7 +71,12 @@ const getPlace = (value: number): number => (value + 0.5) / values.length;
                 <svg width={needed * 22} height="22" aria-hidden="true">
                   {#each range(needed) as i (i)}
                     <g transform="translate({10 + 22 * i} 10)">
-                      <Value colour={getValueColour(value)} size={16} text="" state={i < count ? 'held' : 'open'} />
+                      <Value
+                        colour={getValueColour(value)}
+                        size={16}
+                        text=""
+                        state={i < count ? 'held' : 'open'}
+                      />
                     </g>
                   {/each}
                 </svg>

@@ -83,13 +83,17 @@ const view = $derived(createMessageBoardView(frame, messages, columns, ballot));
 .legend {
   margin-top: 3px;
 }
+.legend :global(ul) {
+  gap: 0 13px;
+  font-size: 13px;
+}
+.legend :global(ul > li) {
+  gap: 4px;
+}
 @container (max-width: 699px) {
   .legend :global(ul) {
-    gap: 0 10px;
+    gap: 0 7px;
     font-size: 12px;
-  }
-  .legend :global(ul > li) {
-    gap: 4px;
   }
 }
 </style>

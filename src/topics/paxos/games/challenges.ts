@@ -41,14 +41,14 @@ function createOneRuleChallenge({
       poster: 0,
     }),
     figure: 'OneRuleOff',
-    goal: 'Make two colours win, and the data are lost.',
-    rules: `Three machines vote. Two votes for a colour in one ballot save it for good. One rule is off: ${ruleText}`,
+    goal: 'Get two different values chosen.',
+    rules: `A value is chosen once two of three acceptors accept it in one ballot. One rule is off: ${ruleText}`,
     isWon: (state) => gameEngine.invariants.agreement!(state) !== null,
     par: pars[id],
     refusalReason: (_, { type }) =>
       ALLOWED_ACTION_TYPES.includes(type) || (broken === 'amnesia' && type === 'crash')
         ? null
-        : 'That is no move of this game.',
+        : 'That is not a move of this game.',
     // A crashed member restarts at once, without its promise and vote.
     reply: (state) => {
       const [member] = listMembers(state.crashed);
@@ -56,7 +56,7 @@ function createOneRuleChallenge({
     },
     loadSolver: async () => (await import('./solve.ts')).findShortestSolution,
     goalPhrase: { imperative: 'Lose the data', past: 'Lost the data' },
-    debrief: { ...debrief, section: 'model-checking-what-breaks-if' },
+    debrief: { ...debrief, section: 'model-checking-what-breaks-without-each-rule' },
     shareText: ({ spec }) => formatEmojiBoard(spec),
   };
 }
@@ -65,58 +65,57 @@ function createOneRuleChallenge({
 const oneRuleChallenges: readonly Challenge<GameState, GameAction>[] = [
   createOneRuleChallenge({
     id: 'nobody-asks',
-    title: 'Nobody asks before proposing',
+    title: 'Paxos without phase 1',
     broken: 'skip-phase-1',
-    ruleText: 'a leader proposes a colour without asking the others first.',
-    lesson: 'Ask before you propose: a value may be saved already.',
+    ruleText: 'a proposer may skip phase 1.',
+    lesson: 'Run phase 1 before you propose: a value may already be chosen.',
     explanation:
-      'A leader that first hears from two of three always hears from somebody who knows of it.',
+      'Any two promises include one from an acceptor of the chosen value, which reports it.',
   }),
   createOneRuleChallenge({
     id: 'two-proposals',
-    title: 'A leader may propose twice',
+    title: 'Two proposals in one ballot',
     broken: 'equivocate',
-    ruleText: 'a leader may propose both colours in its ballot.',
-    lesson: 'One ballot, one proposal.',
+    ruleText: 'a proposer may propose both values in its ballot.',
+    lesson: 'Propose one value per ballot.',
     explanation:
-      'After two of them, two majorities can vote for different values in the same ballot. So a leader writes down what it proposes before it tells anybody, for it may crash and come back.',
+      'With two proposals, two quorums can accept different values in the same ballot. A proposer therefore stores its proposal before sending it, in case it crashes and restarts.',
   }),
   createOneRuleChallenge({
     id: 'votes-ignored',
-    title: 'Old votes are not looked at',
+    title: 'Reported values are ignored',
     broken: 'ignore-votes',
-    ruleText: 'a leader asks the others first, and then does not care what they have voted.',
-    lesson: 'A leader has to take over the vote that it hears of.',
+    ruleText: 'a proposer may ignore the values that promises report.',
+    lesson: 'A proposer must adopt a reported value.',
     explanation:
-      'That vote may be one of two that saved a value, and the leader cannot tell. So it proposes the same value again, whatever it wanted itself.',
+      'The reported value may already be chosen, and the proposer cannot tell. So it proposes that value again instead of its own.',
   }),
   createOneRuleChallenge({
     id: 'broken-promises',
-    title: 'A promise may be broken',
+    title: 'Promises may be broken',
     broken: 'break-promise',
-    ruleText: 'a machine that has promised a later ballot may still vote in an earlier one.',
-    lesson: 'A promise closes all earlier ballots.',
+    ruleText: 'an acceptor may accept a ballot below its promise.',
+    lesson: 'A promise closes all lower ballots.',
     explanation:
-      'Without it a value can still win there, after a later leader has asked, heard of no vote, and gone its own way.',
+      'Otherwise a lower ballot can still choose a value after a later proposer has found none and proposed its own.',
   }),
   createOneRuleChallenge({
     id: 'forgetful-member',
-    title: 'A member forgets',
+    title: 'An acceptor loses its state',
     broken: 'amnesia',
-    ruleText: 'a machine that is restarted forgets what it has promised and voted.',
-    lesson: 'A machine that forgets is worse than one that never comes back.',
+    ruleText: 'a restart erases what an acceptor promised and accepted.',
+    lesson: 'An acceptor that loses its state does more harm than one that stays down.',
     explanation:
-      'Any number of crashes does no harm while promises and votes are on disk before they are sent. Who restores a member from an old snapshot plays this game.',
+      'Crashes are safe if each promise and accepted value is on disk before the reply is sent. Restoring an acceptor from an old snapshot breaks this rule.',
   }),
   createOneRuleChallenge({
     id: 'any-vote-copied',
-    title: 'Any old vote may be copied',
+    title: 'Any reported value may be adopted',
     broken: 'copy-any',
-    ruleText:
-      'a leader that hears of old votes may take over any of them, and not only the latest.',
-    lesson: 'Of all old votes, only the latest counts.',
+    ruleText: 'a proposer may adopt any reported value, whatever its ballot.',
+    lesson: 'Adopt the reported value with the highest ballot.',
     explanation:
-      'If a value has been saved, the vote from the highest ballot is for that one. With two ballots any vote would do, so a test at random hardly ever meets this mistake.',
+      'If a value is chosen, the report with the highest ballot has that value. The bug needs three ballots to show, so random tests seldom find it.',
   }),
 ];
 

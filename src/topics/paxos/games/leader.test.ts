@@ -32,5 +32,5 @@ test('a link stores the daily position, whose set-up costs no move', async () =>
   const [fixed] = leaderChallenges;
   expect(
     getMoveRefusal(fixed!, fixed!.scenario.engine.init(fixed!.scenario.config, 0), setUp),
-  ).toBe('That is no move of this game.');
+  ).toBe('That is not a move of this game.');
 });

@@ -38,19 +38,19 @@ function createLeaderChallenge({
       maxFrames: 20,
       id,
       title,
-      summary: 'A leader of Paxos has heard from two others, and has to propose a colour.',
+      summary: 'A Paxos proposer has a quorum of promises, and has to propose a safe value.',
       figures: ['Leader'],
       poster: 0,
     }),
     figure: 'Leader',
-    goal: 'Propose the colour that does no harm.',
+    goal: 'Propose a safe value.',
     rules:
-      'You are R3, one of five machines. Three votes in one ballot save a colour for good. You know your own votes and what two others have told you.',
+      'You are proposer R3. Three of five acceptors in one ballot choose a value. You know your own row and two promises.',
     initialCaption: INITIAL_CAPTION,
     isWon: isSolved,
     par: pars[id],
     answersAreFinal: true,
-    refusalReason: (_, { type }) => (type === 'set-up' ? 'That is no move of this game.' : null),
+    refusalReason: (_, { type }) => (type === 'set-up' ? 'That is not a move of this game.' : null),
     reply: (state) => {
       const member = getNextVoter(state);
       return member === null ? null : { type: 'vote', member };
@@ -58,7 +58,7 @@ function createLeaderChallenge({
     moveCost: ({ action }) => (action?.type === 'choose' ? 1 : 0),
     loadSolver: async () => solve,
     goalPhrase: { imperative: 'Get it right', past: 'Got it right' },
-    debrief: { ...debrief, section: 'proposals-which-colour' },
+    debrief: { ...debrief, section: 'phase-2-which-value-to-propose' },
     shareText: (state) =>
       state.triedValues.map((_, at) => (at < state.triedValues.length - 1 ? '❌' : '✅')).join(''),
   };
@@ -78,15 +78,15 @@ function* solve(state: LeaderState): SlicedTask<unknown, readonly LeaderAction[]
 
 const ownVoteChallenge = createLeaderChallenge({
   id: 'leader-in-the-fog',
-  title: 'Leader in the fog, board one',
+  title: 'Paxos: which value? Board one',
   position: [
     [3, 1, GREEN],
     [0, NONE, NONE],
     [2, 2, BLUE],
   ],
-  lesson: 'Your own vote counts like any other.',
+  lesson: 'Your own accepted value counts like any other report.',
   explanation:
-    'R2 told you of a vote from a later ballot than yours. Two machines were silent, and with R2 they may have saved that colour. So a leader takes over the latest vote that it hears of, even against its own.',
+    'R2 reported a value from a higher ballot than yours. Together with the two acceptors that did not reply, R2 may have chosen it. So a proposer adopts the value with the highest ballot, even against its own.',
 });
 
 /** Challenges of `leaderEngine`; each builds on the previous one. */
@@ -94,39 +94,39 @@ export const leaderChallenges: readonly Challenge<LeaderState, LeaderAction>[] =
   ownVoteChallenge,
   createLeaderChallenge({
     id: 'leader-in-the-fog-2',
-    title: 'Leader in the fog, board two',
+    title: 'Paxos: which value? Board two',
     position: [
       [3, 0, RED],
       [1, 0, RED],
       [4, 1, GREEN],
     ],
-    lesson: 'One late vote beats many early ones.',
+    lesson: 'One report from a higher ballot outweighs many from lower ones.',
     explanation:
-      'Two votes for red look like more than one for green. But whoever proposed green in ballot 1 had asked a majority first, and found that red had not won and never would.',
+      'Two acceptors report red, and only one reports green. But the proposer of ballot 1 ran phase 1 before it proposed green, and found that ballot 0 could never choose red.',
   }),
   createLeaderChallenge({
     id: 'leader-in-the-fog-3',
-    title: 'Leader in the fog, board three',
+    title: 'Paxos: which value? Board three',
     position: [
       [3, 2, BLUE],
       [4, 1, GREEN],
       [0, 1, GREEN],
     ],
-    lesson: 'The latest vote decides, whoever cast it.',
+    lesson: 'The highest ballot decides, whichever acceptor reports it.',
     explanation:
-      'This time the latest vote was your own. The rule asks for the ballot of a vote alone, and never for who cast it or how many agree.',
+      'This time the highest ballot was your own. The rule compares only ballot numbers, and ignores how many acceptors report a value.',
   }),
   createLeaderChallenge({
     id: 'leader-in-the-fog-4',
-    title: 'Leader in the fog, board four',
+    title: 'Paxos: which value? Board four',
     position: [
       [3, NONE, NONE],
       [2, NONE, NONE],
       [0, 0, RED],
     ],
-    lesson: 'One vote is enough to bind a leader.',
+    lesson: 'A single report is enough to bind a proposer.',
     explanation:
-      'Two of three had never voted, and the one vote was from the very first ballot. Still, the two that you did not hear may have voted the same, and three votes save a colour.',
+      'Only one promise reported a value, from ballot 0. But the two acceptors that did not reply may have accepted it too, and three acceptors are a quorum.',
   }),
   {
     ...ownVoteChallenge,
@@ -139,9 +139,9 @@ export const leaderChallenges: readonly Challenge<LeaderState, LeaderAction>[] =
         .map((position) => ({ type: 'set-up', position }) as LeaderAction),
     debrief: {
       ...ownVoteChallenge.debrief,
-      lesson: 'Take over the latest vote you hear of.',
+      lesson: 'Adopt the reported value with the highest ballot.',
       explanation:
-        'The machines that you did not hear may have cast the votes that were missing for it. Your own vote, the colour that most report and the one that you heard of first can all be out of date.',
+        'The acceptors that did not reply may have completed a quorum for that value. Your own value, the most frequent value and the first reply can all be out of date.',
     },
   },
 ];

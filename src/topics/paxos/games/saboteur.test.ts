@@ -153,12 +153,12 @@ test('captions distinguish the disabled rules', () => {
     return frames.map(({ state, events }) => game.scenario.engine.caption(state, events as []));
   };
   expect(listCaptions('saboteur-2').join(' ')).toMatch(
-    /last voted green, in ballot 0\. R1 has heard enough, and proposes blue, its own choice\./,
+    /reports green from ballot 0\. R1 [^.]* proposes blue, its own/,
   );
   expect(listCaptions('saboteur-3').join(' ')).toMatch(
-    /last voted blue, in ballot 1\. R2 has heard enough, and proposes green, as R0 voted\./,
+    /reports blue from ballot 1\. R2 [^.]* proposes green, which R0/,
   );
   expect(listCaptions('saboteur-4').join(' ')).toMatch(
-    /R2 votes blue in ballot 1\..*R2 votes green in ballot 0\..*last voted green, in ballot 0/,
+    /R2 accepts blue in ballot 1\..*R2 accepts green in ballot 0\..*reports green from ballot 0/,
   );
 });

@@ -30,22 +30,22 @@ function createSaboteurChallenge({
       maxFrames: 160,
       id,
       title,
-      summary: 'The reader carries the messages of Paxos, and one rule is off.',
+      summary: 'You deliver the messages of Paxos, and one rule is off.',
       figures: ['Saboteur'],
       poster: 0,
     }),
     figure: 'Saboteur',
-    goal: 'Make two colours win.',
+    goal: 'Get two different values chosen.',
     rules:
-      'You carry the messages, and machines answer by themselves. One of their rules is off: find out which.',
+      'You are the network, and the nodes reply by themselves. One of their rules is off: find out which.',
     initialCaption:
-      'R0 leads, and asks for promises. Press a message to deliver it. Whatever a machine says is a move; all that you do is free.',
+      'Proposer R0 has sent prepare(0). Press a message to deliver it. Only messages that nodes send count as moves.',
     isWon: ({ spec, guesses }) => guesses.some((rule) => rule === spec.board.broken),
     par: pars[id],
     moveCost: ({ events }) => countMoves(events),
     loadSolver: async () => (await import('../engine/saboteur/solve.ts')).findCheapestSolution,
     goalPhrase: { imperative: 'Lose the data', past: 'Lost the data' },
-    debrief: { ...debrief, section: 'model-checking-what-breaks-if' },
+    debrief: { ...debrief, section: 'model-checking-what-breaks-without-each-rule' },
     shareText: ({ spec }) => formatEmojiBoard(spec),
   };
 }
@@ -54,34 +54,34 @@ function createSaboteurChallenge({
 export const saboteurChallenges: readonly Challenge<SaboteurState, SaboteurAction>[] = [
   createSaboteurChallenge({
     id: 'saboteur',
-    title: 'Saboteur, board one',
+    title: 'Sabotage Paxos, board one',
     broken: 'break-promise',
-    lesson: 'A promise is kept, however late the message.',
+    lesson: 'An acceptor keeps its promise, however late a message arrives.',
     explanation:
-      'The vote that you delivered late was for a ballot that its reader had promised to leave alone. A new leader had counted on that promise, and gone its own way.',
+      'The late accept message was for a ballot below the acceptor’s promise. A newer proposer had relied on that promise and proposed a different value.',
   }),
   createSaboteurChallenge({
     id: 'saboteur-2',
-    title: 'Saboteur, board two',
+    title: 'Sabotage Paxos, board two',
     broken: 'ignore-votes',
-    lesson: 'A leader that hears of a vote takes it over.',
+    lesson: 'A proposer must adopt a reported value.',
     explanation:
-      'The new leader was told of a vote, and proposed its own colour all the same. It could not know that this vote was one of two that had won.',
+      'A promise reported a value, but the new proposer proposed its own. The reported value was already chosen.',
   }),
   createSaboteurChallenge({
     id: 'saboteur-3',
-    title: 'Saboteur, board three',
+    title: 'Sabotage Paxos, board three',
     broken: 'copy-any',
-    lesson: 'Of all old votes, only the latest counts.',
+    lesson: 'Adopt the reported value with the highest ballot.',
     explanation:
-      'The last leader heard of two votes and took over the older one, since it came first. A test at random hardly ever meets this: it takes three leaders, and the right machine speaking first.',
+      'The last proposer received two reports and adopted the lower ballot’s value, because it arrived first. Random tests seldom find this, since it needs three ballots and one particular order of replies.',
   }),
   createSaboteurChallenge({
     id: 'saboteur-4',
-    title: 'Saboteur, board four',
+    title: 'Sabotage Paxos, board four',
     broken: 'lower-overwrites',
-    lesson: 'A late vote must not hide a newer one.',
+    lesson: 'A late accept message must not overwrite a higher ballot’s value.',
     explanation:
-      'A machine voted in a later ballot, then read an old message, voted once more, and wrote that over the newer vote. The next leader was told of the old one alone. A vote has to close all earlier ballots, just as a promise does.',
+      'An acceptor accepted a value in a high ballot, and then overwrote it with one from a late message. Its next promise reported only the lower ballot. Accepting a value has to close all lower ballots, as a promise does.',
   }),
 ];

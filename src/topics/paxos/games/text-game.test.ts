@@ -29,10 +29,10 @@ describe('bug reports from real systems', () => {
       vote 0: R2`;
     expect(playText(text).refused).toEqual({
       line: 10,
-      move: 'R2 votes green in 0',
-      title: 'R2 may not vote green in ballot 0',
-      rule: 'Keep the promise: never vote in an earlier ballot.',
-      reasons: ['R2 voted in ballot 1, so ballot 0 is closed to it.'],
+      move: 'R2 accepts green in ballot 0',
+      title: 'R2 may not accept green in ballot 0',
+      rule: 'Never accept a ballot below the promised one.',
+      reasons: ['R2 has accepted a value in ballot 1, so it rejects ballot 0.'],
     });
     const withoutRule = playText(text.replace('4 ballots', '4 ballots, without vote-no-promise'));
     expect(withoutRule.refused).toBeNull();
@@ -47,7 +47,7 @@ describe('bug reports from real systems', () => {
       ask 1
       promise 1: R1 R2
       propose 1 blue`);
-    expect(refused?.rule).toBe('Copy the reported vote that has the highest ballot.');
+    expect(refused?.rule).toBe('Adopt the reported value with the highest ballot.');
     expect(refused?.line).toBe(8);
     expect(moves).toHaveLength(9);
   });
@@ -83,24 +83,28 @@ test('each move lists newly allowed proposals and values that can no longer be c
     ask 3
     promise 3: R0 R3 R2`);
   const after = (move: string) => reportMoves(game).find((m) => m.move === move)!;
-  expect(after('R4 promises 1').possible).toEqual([
+  expect(after('R4 promises ballot 1').possible).toEqual([
     'R1 may propose green, blue or red in ballot 1.',
   ]);
-  expect(after('R1 proposes green in 1').lost).toContain(
-    'Blue and red can no longer win in ballot 1.',
+  expect(after('R1 proposes green in ballot 1').lost).toContain(
+    'Blue and red can no longer be chosen in ballot 1.',
   );
-  expect(after('R2 promises 3').possible).toEqual(['R3 may propose blue in ballot 3.']);
+  expect(after('R2 promises ballot 3').possible).toEqual(['R3 may propose blue in ballot 3.']);
   // Three of five have promised ballot 1, and two cannot decide ballot 0.
-  expect(after('R4 promises 1').lost).toEqual(['No colour can win in ballot 0 any more.']);
+  expect(after('R4 promises ballot 1').lost).toEqual([
+    'No value can be chosen in ballot 0 any more.',
+  ]);
   // Green has two votes, and R0 was the last that could add one.
-  expect(after('R0 promises 2').lost).toEqual(['Green can no longer win in ballot 1.']);
+  expect(after('R0 promises ballot 2').lost).toEqual([
+    'Green can no longer be chosen in ballot 1.',
+  ]);
 });
 
 test.each([
   ['ask 0\nBen does not promise 0', 'Line 2 is no move'],
   ['ask 0\npromise 0: A maybe B', 'Line 2 has “maybe”, which is not named like A.'],
   ['members: Ada, Ben, Cy\nask 0\npromise 0: Bne', 'Line 3 has “Bne”'],
-  ['A: prepare(1)\nB: prepare(1)', 'Line 2 lets B lead ballot 1'],
+  ['A: prepare(1)\nB: prepare(1)', 'Line 2 lets B use ballot 1'],
   ['A: prepare(1)\nB: promise(1, ok)', 'Line 2 reports “ok”'],
   ['board 3 members\nask 0\npromise 0: R0 R3', 'Line 3 has “R3”'],
   ['jump', 'Line 1 is no move: “jump”.'],
@@ -173,7 +177,7 @@ describe('a report in its own notation', () => {
   });
 
   test('loses agreement without the rule', () => {
-    expect(read(`${text}\nboard without ignore-votes`).verdict).toBe('Two values are chosen.');
+    expect(read(`${text}\nboard without ignore-votes`).verdict).toMatch(/^Safety violation/);
   });
 
   test('is refused where a promise omits a vote', () => {

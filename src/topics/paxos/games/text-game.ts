@@ -134,10 +134,10 @@ function findRefusal(
         (report.length === 1 || binding.ballots.get(report[0]!) === votedBallot);
   if (isAccurate) return null;
   const vote =
-    votedValue === NONE ? 'no vote' : `${valueName(votedValue)} in ballot ${votedBallot}`;
+    votedValue === NONE ? 'no accepted value' : `${valueName(votedValue)} in ballot ${votedBallot}`;
   return {
     title: `${memberName(action.member)} may not report that`,
-    rule: 'Report your latest vote with a promise.',
+    rule: 'Report the last accepted value in each promise.',
     reasons: [`It has ${vote} to report.`],
   };
 }
@@ -184,14 +184,18 @@ function judge(moves: readonly PlayedMove[], state: GameState): Game['outcome'] 
   const conflict = checkAgreement(state);
   if (conflict) {
     const { line } = moves.find((move) => checkAgreement(move.state))!;
-    return { verdict: 'Two values are chosen.', summary: `${conflict}.`, violationLine: line };
+    return {
+      verdict: 'Safety violation: two values are chosen.',
+      summary: `${conflict}.`,
+      violationLine: line,
+    };
   }
   const [chosen] = listChosen(state.spec);
   return {
     verdict: chosen ? 'One value is chosen.' : 'Nothing is chosen yet.',
     summary: chosen
-      ? `Every move is allowed, and ${valueName(chosen.value)} is chosen in ballot ${chosen.ballot}.`
-      : 'Every move is allowed, and no value has enough votes in one ballot. A leader’s own vote needs a line too.',
+      ? `Every step follows the rules, and ${valueName(chosen.value)} is chosen in ballot ${chosen.ballot}.`
+      : 'Every step follows the rules, but no quorum has accepted a value in one ballot. If the proposer accepted its own value, add a line for that.',
     violationLine: null,
   };
 }
@@ -232,7 +236,7 @@ function play(lines: readonly Line[]): PaxosGame {
     const { number } = lines.find(isSetupLine)!;
     throw new NotationError(
       number,
-      `needs ${quorum} of ${members.length} members.`,
+      `needs ${quorum} of ${members.length} acceptors.`,
       'board 4 members, 3 promises, 2 votes',
     );
   }
@@ -259,7 +263,10 @@ function play(lines: readonly Line[]): PaxosGame {
 /** Games of single-decree Paxos as text; docs/games-as-text.md has the format. */
 export const notation: Notation<PaxosGame> = {
   topic: 'paxos',
-  sample: { name: 'moves of Paxos', text: 'A: prepare(1)\nA, B: promise(1)\nA: accept(1, x)' },
+  sample: {
+    name: 'steps of a Paxos run',
+    text: 'A: prepare(1)\nA, B: promise(1)\nA: accept(1, x)',
+  },
   verbs: VERBS,
   // `skip-phase-1` allows every proposal, so narrower rules are suggested first.
   rules: [...BROKEN_RULES.filter((rule) => rule !== 'skip-phase-1'), 'skip-phase-1'],

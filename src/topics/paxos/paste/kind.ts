@@ -5,9 +5,9 @@ const kinds: readonly TextKind[] = [
     id: 'paxos',
     order: 50,
     figure: 'Board',
-    section: 'it-happened',
-    title: 'Moves of Paxos',
-    question: 'Which move breaks a rule?',
+    section: 'bugs-in-real-systems',
+    title: 'Steps of a Paxos run',
+    question: 'Which step breaks a rule?',
     highlight: 'prepare(1)',
     sample: `members: A, B, C
 A: prepare(1)

@@ -1,10 +1,10 @@
-import { SCRIPTS } from './scripts.ts';
 import { type AnyScenario, defineScenario } from '#core/engine.ts';
 import { capitalize } from '#core/format.ts';
+import { gameEngine } from '../engine/game/engine.ts';
 import { countPromises } from '../engine/game/messages.ts';
 import { spellNumber, valueName } from '../engine/game/names.ts';
-import { gameEngine } from '../engine/game/engine.ts';
 import { createConfigurableGame, isSecondValueChosen, matchEvent } from './scripted-game.ts';
+import { SCRIPTS } from './scripts.ts';
 
 const FIVE_ACCEPTORS = { acceptors: 5, values: 3, ballots: 6 } as const;
 
@@ -15,7 +15,8 @@ const threeRivals = defineScenario(gameEngine, {
   }),
   id: 'three-rivals',
   title: 'Three competing ballots',
-  summary: 'Green and blue have both been accepted, and the highest reported ballot decides what R3 proposes.',
+  summary:
+    'Green and blue have both been accepted, and the highest reported ballot decides what R3 proposes.',
   phases: { 'ballot 1': 0, 'ballot 2': 8, 'ballot 3': 'asked-3' },
   labels: {
     'green-voted': matchEvent('vote', { ballot: 1, member: 3 }),
@@ -51,7 +52,8 @@ const clean = defineScenario(gameEngine, {
   }),
   id: 'clean',
   title: 'One ballot, without failures',
-  summary: 'One proposer collects a quorum of promises and proposes green, and a quorum accepts it.',
+  summary:
+    'One proposer collects a quorum of promises and proposes green, and a quorum accepts it.',
   phases: { 'phase 1': 0, 'phase 2': 'proposed' },
   labels: {
     asked: matchEvent('ask'),
@@ -144,7 +146,8 @@ const closedBallot = defineScenario(gameEngine, {
   }),
   id: 'kill-red',
   title: 'Promises close a ballot',
-  summary: 'Red needs one more acceptor in ballot 0. After three promises for ballot 1, it can never get one.',
+  summary:
+    'Red needs one more acceptor in ballot 0. After three promises for ballot 1, it can never get one.',
   phases: { 'ballot 0': 0, 'prepare(1)': 8, 'accept(1)': 12 },
   labels: {
     'red-close': matchEvent('vote', { ballot: 0, member: 1 }),
@@ -239,7 +242,8 @@ const lostAcceptReported = defineScenario(gameEngine, {
   }),
   id: 'lost-accept-heard',
   title: 'An accepted value that is reported',
-  summary: 'Only R0 accepted green, but the next quorum includes R0, so the proposer must adopt green.',
+  summary:
+    'Only R0 accepted green, but the next quorum includes R0, so the proposer must adopt green.',
   phases: { 'ballot 0': 0, 'ballot 1': 'asked-again' },
   labels: {
     'asked-again': matchEvent('ask', { ballot: 1 }),
@@ -306,7 +310,8 @@ const staleLeader = defineScenario(gameEngine, {
   }),
   id: 'stale-leader',
   title: 'A proposer that has been overtaken',
-  summary: 'R3 may still propose in ballot 3, but a quorum has promised ballot 5, so ballot 3 chooses nothing.',
+  summary:
+    'R3 may still propose in ballot 3, but a quorum has promised ballot 5, so ballot 3 chooses nothing.',
   phases: { 'ballots 1 to 3': 0, 'ballot 5': 18, 'accept(3)': 'stale' },
   labels: {
     'as-drawn': matchEvent('vote', { ballot: 5 }),
@@ -325,7 +330,8 @@ const byMessage = defineScenario(gameEngine, {
   }),
   id: 'by-letter',
   title: 'Lost, late and duplicated messages',
-  summary: 'The network drops, delays and duplicates messages, and green is chosen before any node knows it.',
+  summary:
+    'The network drops, delays and duplicates messages, and green is chosen before any node knows it.',
   phases: { 'prepare(0)': 0, 'accept(0)': 9, 'ballot 1': 16 },
   labels: {
     asked: matchEvent('ask', { ballot: 0 }),

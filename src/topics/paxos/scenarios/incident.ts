@@ -32,7 +32,8 @@ export const incidentScenarios: readonly AnyScenario[] = [
   defineIncident({
     id: 'late-promise',
     title: 'Real bug: an old promise is counted',
-    summary: 'MyPaxos, issue 18: a proposer counts a promise for an old ballot towards its new ballot.',
+    summary:
+      'MyPaxos, issue 18: a proposer counts a promise for an old ballot towards its new ballot.',
     board: { ballots: 3, broken: 'late-promises' },
     moves: `
       ask 0
@@ -48,7 +49,8 @@ export const incidentScenarios: readonly AnyScenario[] = [
   defineIncident({
     id: 'vote-expired',
     title: 'Real bug: an accepted value expires',
-    summary: 'ScyllaDB, issue 6149: an accepted value expires, so no promise reports it to the next proposer.',
+    summary:
+      'ScyllaDB, issue 6149: an accepted value expires, so no promise reports it to the next proposer.',
     board: { broken: 'prune' },
     moves: `
       ask 0
@@ -66,7 +68,8 @@ export const incidentScenarios: readonly AnyScenario[] = [
   defineIncident({
     id: 'member-replaced',
     title: 'Real bug: a node is replaced',
-    summary: 'ScyllaDB, issue 5251: old and new nodes make four acceptors, so two quorums of two can be disjoint.',
+    summary:
+      'ScyllaDB, issue 5251: old and new nodes make four acceptors, so two quorums of two can be disjoint.',
     board: { acceptors: 4, quorum1: 2, quorum2: 2 },
     moves: `
       ask 0
@@ -100,7 +103,8 @@ export const incidentScenarios: readonly AnyScenario[] = [
   defineIncident({
     id: 'ballot-reused',
     title: 'Real bug: a ballot number is reused',
-    summary: 'PaxosCluster, issue 1: a proposer restarts, and proposes a second value in the same ballot.',
+    summary:
+      'PaxosCluster, issue 1: a proposer restarts, and proposes a second value in the same ballot.',
     board: { broken: 'equivocate' },
     moves: `
       ask 0
@@ -115,7 +119,8 @@ export const incidentScenarios: readonly AnyScenario[] = [
   defineIncident({
     id: 'counted-twice',
     title: 'Real bug: a reply is counted twice',
-    summary: 'As reported for xraft, issue 27: one acceptor’s reply arrives twice, and is counted as a quorum.',
+    summary:
+      'As reported for xraft, issue 27: one acceptor’s reply arrives twice, and is counted as a quorum.',
     board: { broken: 'count-twice' },
     moves: `
       ask 0
@@ -134,7 +139,8 @@ export const incidentScenarios: readonly AnyScenario[] = [
   defineIncident({
     id: 'vote-overwritten',
     title: 'A late accept overwrites a higher one',
-    summary: 'R2 accepts a value in an old ballot, and overwrites the value that it accepted in a higher ballot.',
+    summary:
+      'R2 accepts a value in an old ballot, and overwrites the value that it accepted in a higher ballot.',
     board: { ballots: 3, broken: 'lower-overwrites' },
     moves: `
       ask 0

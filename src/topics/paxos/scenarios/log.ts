@@ -129,7 +129,7 @@ const multiPaxos = defineScenario(logEngine, {
   id: 'multi-paxos',
   title: 'A leader leaves a gap',
   summary:
-    'A leader crashes with its log half done, and one phase 1 lets the next mend every slot.',
+    'A leader crashes with three slots unfinished, and the next leader recovers them all with one phase 1.',
   config: {
     members: 5,
     slots: 7,
@@ -185,8 +185,9 @@ const learnerLate = defineScenario(logEngine, {
   ...SCENARIO_DEFAULTS,
   course: createScriptedCourse(LATE_LEARNER_ACTIONS),
   id: 'learner-late',
-  title: 'A learner that hears late',
-  summary: 'A slot is chosen long before everyone knows, and no member applies past a hole.',
+  title: 'A learner that falls behind',
+  summary:
+    'A command is chosen long before every node learns it, and no node applies a slot after a gap.',
   config: {
     members: 3,
     slots: 4,
@@ -195,6 +196,7 @@ const learnerLate = defineScenario(logEngine, {
     crashes: 2,
     broken: null,
   },
+  phases: { 'phase 1': 0, 'phase 2': 4, learning: 'first-learnt' },
   labels: {
     'chosen-by-two': chooses(1, true),
     'first-learnt': ({ events }) => events.some((e) => e.kind === 'learn' && e.member === 2),

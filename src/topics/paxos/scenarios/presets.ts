@@ -44,7 +44,8 @@ const definePreset = ({ board, leaders, script, ...metadata }: Preset): AnyScena
 const matchStart = (ballot: number) => matchEvent('ask', { ballot });
 
 const NORMAL_RUN = {
-  summary: 'Proposer R0 collects a quorum of promises, proposes green, and learns that it is chosen.',
+  summary:
+    'Proposer R0 collects a quorum of promises, proposes green, and learns that it is chosen.',
   script: `
     ask 0
     deliver 1a 0: R0 R1 R2
@@ -128,7 +129,11 @@ export const presetScenarios: readonly AnyScenario[] = [
     title: 'An unreliable network',
     summary: 'Messages are dropped, delayed and duplicated, and green is still chosen.',
     script: SCRIPTS.unreliableNetwork,
-    labels: { proposed: matchEvent('propose'), chosen: matchEvent('decide'), second: matchStart(1) },
+    labels: {
+      proposed: matchEvent('propose'),
+      chosen: matchEvent('decide'),
+      second: matchStart(1),
+    },
     phases: { 'prepare(0)': 0, 'accept(0)': 'proposed', 'prepare(1)': 'second' },
     poster: 'chosen',
   }),

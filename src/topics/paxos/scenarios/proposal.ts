@@ -24,10 +24,10 @@ const defineProposal = ({ position, unsafeValue, ...metadata }: ProposalSpec): A
     },
     maxFrames: 20,
     opening: {
-      prompt: 'You are R3, and two have answered you. Which colour do you propose?',
+      prompt: 'You are proposer R3, and a quorum has promised. Which value do you propose?',
       buttonLabel: `Try ${valueName(unsafeValue)}`,
     },
-    phases: { propose: 0, vote: 1 },
+    phases: { propose: 0, accept: 1 },
     labels: { 'two-winners': ({ state }) => checkAgreement(state.spec) !== null },
     expectedViolations: ['agreement'],
     figures: ['Proposal'],
@@ -39,8 +39,8 @@ const defineProposal = ({ position, unsafeValue, ...metadata }: ProposalSpec): A
 export const proposalScenarios: readonly AnyScenario[] = [
   defineProposal({
     id: 'three-reports',
-    title: 'You lead: three votes, three colours',
-    summary: 'A leader knows of one vote for each colour, and has to propose one of them.',
+    title: 'Three reports, three values',
+    summary: 'A proposer’s quorum reports three different values, and only one of them is safe.',
     position: [
       [3, 0, BLUE],
       [1, 2, RED],
@@ -50,8 +50,8 @@ export const proposalScenarios: readonly AnyScenario[] = [
   }),
   defineProposal({
     id: 'two-against-one',
-    title: 'You lead: two votes against one',
-    summary: 'A leader knows of two votes for red and one for green, and has to propose a colour.',
+    title: 'Two reports against one',
+    summary: 'Two acceptors report red and one reports green, and only one value is safe.',
     position: [
       [3, 0, RED],
       [0, 0, RED],
@@ -61,9 +61,8 @@ export const proposalScenarios: readonly AnyScenario[] = [
   }),
   defineProposal({
     id: 'single-report',
-    title: 'You lead: one old vote',
-    summary:
-      'A leader knows of a single vote from the first ballot, and would like another colour.',
+    title: 'A single old report',
+    summary: 'One acceptor reports blue from ballot 0, and the proposer would prefer green.',
     position: [
       [3, NONE, NONE],
       [1, NONE, NONE],

@@ -1,8 +1,8 @@
 import type { Frame } from '#core/engine.ts';
 import { createCourse } from '../engine/game/course.ts';
-import { configSchema, describeSettings } from '../engine/game/settings.ts';
 import { gameEngine } from '../engine/game/engine.ts';
 import { parseScript } from '../engine/game/script.ts';
+import { configSchema, describeSettings } from '../engine/game/settings.ts';
 import type { GameAction, GameConfig, GameEvent, GameState } from '../engine/game/types.ts';
 import { createModelConfig, type ModelOptions } from '../engine/spec/model-config.ts';
 
@@ -30,7 +30,12 @@ export const createScriptedGame = ({
   deliversInOrder,
   moves,
 }: ScriptedGame) => ({
-  config: { board: createModelConfig(board), replies, ...(leaders && { leaders }), ...(deliversInOrder && { deliversInOrder }) },
+  config: {
+    board: createModelConfig(board),
+    replies,
+    ...(leaders && { leaders }),
+    ...(deliversInOrder && { deliversInOrder }),
+  },
   maxFrames: MAX_FRAMES,
   course: createCourse(typeof moves === 'string' ? parseScript(moves) : moves),
 });

@@ -1,8 +1,8 @@
-import { SCRIPTS } from './scripts.ts';
 import { type AnyScenario, defineScenario } from '#core/engine.ts';
 import { gameEngine } from '../engine/game/engine.ts';
 import { DUELS } from './duels.ts';
 import { createConfigurableGame, isSecondValueChosen, matchEvent } from './scripted-game.ts';
+import { SCRIPTS } from './scripts.ts';
 
 const THREE_ACCEPTORS = { acceptors: 3, values: 2, ballots: 2 } as const;
 const DUEL = { acceptors: 3, values: 2, ballots: 8 } as const;
@@ -75,7 +75,8 @@ const threeBallots = defineScenario(gameEngine, {
   }),
   id: 'three-columns',
   title: 'Adopting the highest ballot’s value',
-  summary: 'Two values are reported from different ballots, and the proposer adopts the higher ballot’s value.',
+  summary:
+    'Two values are reported from different ballots, and the proposer adopts the higher ballot’s value.',
   phases: { 'ballot 0': 0, 'ballot 1': 6, 'ballot 2': 12 },
   labels: {
     'blue-won': matchEvent('decide', { ballot: 1 }),
@@ -98,7 +99,8 @@ const anyVote = defineScenario(gameEngine, {
   id: 'any-vote',
   expectedViolations: ['agreement'],
   title: 'Adopting any reported value',
-  summary: 'The proposer adopts the lower ballot’s value, and after 17 steps two values are chosen.',
+  summary:
+    'The proposer adopts the lower ballot’s value, and after 17 steps two values are chosen.',
   phases: { 'ballot 0': 0, 'ballot 1': 6, 'ballot 2': 12 },
   labels: {
     'two-reports': matchEvent('promise', { ballot: 2, member: 1 }),
@@ -117,7 +119,8 @@ const flexible = defineScenario(gameEngine, {
   }),
   id: 'flexible-quorums',
   title: 'Quorums of 3 in phase 1 and 1 in phase 2',
-  summary: 'One acceptor can choose a value, because every proposer needs the promises of all three.',
+  summary:
+    'One acceptor can choose a value, because every proposer needs the promises of all three.',
   phases: { 'ballot 0': 0, 'ballot 1': 7 },
   labels: {
     decided: matchEvent('decide', { ballot: 0 }),
@@ -144,7 +147,8 @@ const singlePromise = defineScenario(gameEngine, {
   }),
   id: 'one-promise',
   title: 'Quorums of 1 in phase 1 and 3 in phase 2',
-  summary: 'One promise is enough for a proposer, because choosing a value takes all three acceptors.',
+  summary:
+    'One promise is enough for a proposer, because choosing a value takes all three acceptors.',
   phases: { 'ballot 0': 0, 'ballot 1': 6 },
   labels: {
     own: matchEvent('promise', { ballot: 1 }),
@@ -176,7 +180,8 @@ const disjointQuorums = defineScenario(gameEngine, {
 
 const duelMetadata = {
   title: 'Duelling proposers without backoff',
-  summary: 'Each proposer starts a higher ballot before its rival’s value is accepted, so no value is chosen.',
+  summary:
+    'Each proposer starts a higher ballot before its rival’s value is accepted, so no value is chosen.',
   phases: { 'ballot 0': 0, livelock: 'overtaken' },
   figures: ['Board', 'Simulator'],
   poster: 'end',

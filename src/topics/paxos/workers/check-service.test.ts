@@ -44,7 +44,7 @@ describe('the check service', () => {
     const partial = await service.check(FOUR_BALLOTS, { maxStates: 500 }, () => {});
     expect(partial).toMatchObject({ distinct: 500, complete: false });
     const large = createModelConfig({ acceptors: 7, values: 3, ballots: 5 });
-    await expect(service.check(large, {}, () => {})).rejects.toThrow('That board has about');
+    await expect(service.check(large, {}, () => {})).rejects.toThrow('That model has about');
     await expect(
       service.check({ ...TWO_BALLOTS, quorums1: [] }, {}, () => {}),
     ).resolves.toMatchObject({

@@ -194,7 +194,8 @@ function describeVote(state: GameState, event: GameEvent, events: readonly GameE
       ? `${accepts}. ${capitalize(colour)} is chosen a second time, which changes nothing.`
       : `${accepts}. ${capitalize(colour)} is now chosen, because a quorum has accepted it.`;
   }
-  if (maxBal[member]! > ballot) return `${accepts}, breaking its promise of ballot ${maxBal[member]}.`;
+  if (maxBal[member]! > ballot)
+    return `${accepts}, breaking its promise of ballot ${maxBal[member]}.`;
   const higher = state.spec.messages.findLast(
     (m) => m.type === '2b' && m.acceptor === member && m.ballot > ballot,
   );

@@ -1,5 +1,5 @@
-import { isRuleOff } from '../spec/broken-rules.ts';
 import * as v from 'valibot';
+import { isRuleOff } from '../spec/broken-rules.ts';
 import { listChosen } from '../spec/chosen.ts';
 import { applyAction } from '../spec/rules.ts';
 import { NONE } from '../spec/types.ts';

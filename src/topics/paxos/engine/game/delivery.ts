@@ -2,6 +2,7 @@ import type { Condition } from '#core/rules.ts';
 import { listChosen } from '../spec/chosen.ts';
 import { NONE, type SpecState } from '../spec/types.ts';
 import { createEvent } from './checks.ts';
+import { describeMessage } from './message-text.ts';
 import {
   findMessage,
   getLeader,
@@ -11,7 +12,6 @@ import {
   sendMessages,
   withMessage,
 } from './messages.ts';
-import { describeMessage } from './message-text.ts';
 import type { Cell } from './reasons.ts';
 import type { GameEvent, GameState, MessageKey } from './types.ts';
 

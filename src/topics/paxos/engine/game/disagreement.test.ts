@@ -52,21 +52,21 @@ describe('forced actions with three competing ballots', () => {
   test('a repeated vote is safe and captioned as harmless', () => {
     const { state, events } = forceAction(rivals, { type: 'vote', ballot: 2, member: 2, value: 1 });
     expect(runToEnd(findShortestDisagreement(state)).moves).toBeNull();
-    expect(gameEngine.caption(state, events)).toContain('This time it does no harm');
+    expect(gameEngine.caption(state, events)).toContain('cannot violate safety');
   });
 
-  test('the caption mentions another disabled rule', () => {
+  test('the caption claims no safety while another rule is off', () => {
     const withoutPhase1 = { ...FIVE_ACCEPTORS, broken: 'skip-phase-1' } as const;
     const moves = parseScript('propose 1 green\nvote 1: R1\npropose 2 blue\nvote 2: R2');
     const late = { type: 'vote', ballot: 1, member: 2, value: 0 } as const;
     const { state, events } = forceAction(play(withoutPhase1, moves), late);
-    expect(gameEngine.caption(state, events)).toContain('another rule is off as well');
+    expect(gameEngine.caption(state, events)).not.toContain('safety');
   });
 
   test('legal and out-of-range actions cannot be forced', () => {
     const allowed = { type: 'propose', ballot: 3, value: 1 } as const;
     expect(gameEngine.refusalReason(rivals, { type: 'anyway', move: allowed })).toContain(
-      'as it is',
+      'already allow',
     );
     const outOfRange = { type: 'propose', ballot: 9, value: 1 } as const;
     expect(gameEngine.refusalReason(rivals, { type: 'anyway', move: outOfRange })).toContain(

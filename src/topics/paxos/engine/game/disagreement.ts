@@ -1,5 +1,5 @@
-import { isRuleOff } from '../spec/broken-rules.ts';
 import type { SlicedTask } from '#core/slices.ts';
+import { isRuleOff } from '../spec/broken-rules.ts';
 import { checkAgreement, satisfiesInductiveInvariant } from '../spec/invariants.ts';
 import { listMembers } from '../spec/model-config.ts';
 import { getStateKey } from '../spec/paxos.ts';
@@ -102,7 +102,9 @@ function createHeuristic(board: ModelConfig) {
   const votes = createShortfallTable(acceptors, quorums2);
   const everyBallot = Array.from({ length: ballots }, (_, ballot) => ballot);
   // With one of these rules disabled, a proposal may need no quorum of its own.
-  const needsPhase1 = !(['skip-phase-1', 'late-promises', 'equivocate', 'count-twice'] as const).some((rule) => isRuleOff(board, rule));
+  const needsPhase1 = !(
+    ['skip-phase-1', 'late-promises', 'equivocate', 'count-twice'] as const
+  ).some((rule) => isRuleOff(board, rule));
   return ({ spec }: GameState): number => {
     const prepareCost = everyBallot.map(() => 1);
     const promised = everyBallot.map(() => 0);
@@ -132,7 +134,10 @@ function createHeuristic(board: ModelConfig) {
         return votes[cast]! + (proposedValues === 0 ? proposalCost : 0);
       }),
     );
-    return findMinPairCost(missing, (ballot) => proposed[ballot] !== 0 || isRuleOff(board, 'equivocate'));
+    return findMinPairCost(
+      missing,
+      (ballot) => proposed[ballot] !== 0 || isRuleOff(board, 'equivocate'),
+    );
   };
 }
 

@@ -39,7 +39,10 @@ export const board = v.pipe(
       v.pipe(v.array(v.picklist(BROKEN_RULES)), v.maxLength(BROKEN_RULES.length)),
     ),
   }),
-  v.check(({ broken, alsoBroken }) => broken !== null || !alsoBroken, 'The first disabled rule is missing'),
+  v.check(
+    ({ broken, alsoBroken }) => broken !== null || !alsoBroken,
+    'The first disabled rule is missing',
+  ),
   v.check(
     ({ acceptors, quorums1, quorums2 }) =>
       [...quorums1, ...quorums2].every((q) => q < 2 ** acceptors),

@@ -45,12 +45,11 @@ describe('the board of three rival ballots', () => {
   test('allows R3 one value and explains the refusal of the others', () => {
     const refusal = getRefusal(state, { type: 'propose', ballot: 3, value: 0 })!;
     expect(refusal.title).toBe('R3 may not propose green');
-    expect(refusal.rule).toBe('Copy the reported vote that has the highest ballot.');
+    expect(refusal.rule).toBe('Adopt the reported value with the highest ballot.');
     expect(refusal.reasons).toEqual([
-      { text: 'R2 reports blue in ballot 2: the highest.', cells: [{ member: 2, ballot: 2 }] },
-      { text: 'R3’s own green is from ballot 1: lower.', cells: [{ member: 3, ballot: 1 }] },
+      { text: expect.stringMatching(/R2.*blue.*2/), cells: [{ member: 2, ballot: 2 }] },
       {
-        text: 'R1 and R4 may yet vote blue: both colours could win.',
+        text: expect.stringMatching(/R1 and R4.*blue/),
         cells: [
           { member: 1, ballot: 2 },
           { member: 4, ballot: 2 },
@@ -58,16 +57,14 @@ describe('the board of three rival ballots', () => {
       },
     ]);
     expect(getRefusal(state, { type: 'propose', ballot: 3, value: 1 })).toBeNull();
-    expect(getRefusal(state, { type: 'propose', ballot: 3, value: 2 })?.reasons[1]?.text).toBe(
-      'Nobody that R3 has heard voted red.',
-    );
+    expect(getRefusal(state, { type: 'propose', ballot: 3, value: 2 })?.rule).toBe(refusal.rule);
   });
 
   test('refuses a vote below the promised ballot', () => {
     const refusal = getRefusal(state, { type: 'vote', ballot: 1, member: 0, value: 0 });
-    expect(refusal?.rule).toBe('Keep the promise: never vote in an earlier ballot.');
+    expect(refusal?.rule).toBe('Never accept a ballot below the promised one.');
     expect(refusal?.reasons[0]).toEqual({
-      text: 'R0 promised ballot 3, so ballot 1 is closed to it.',
+      text: 'R0 has promised ballot 3, so it rejects ballot 1.',
       cells: [{ member: 0, ballot: 3 }],
     });
   });
@@ -110,17 +107,17 @@ describe('a disabled rule', () => {
     // R1 leads ballot 1 and has received no promise.
     expect(getRefusal(late, { ...propose, ballot: 1 })).not.toBeNull();
     const { state, events } = gameEngine.step(late, propose);
-    expect(gameEngine.caption(state, events)).toContain('promises for ballot 0, which came late');
+    expect(gameEngine.caption(state, events)).toContain('old promises for ballot 0');
   });
 
   test('lets a member delete its votes, and only once a colour has won', () => {
     const prune = { type: 'prune', member: 0 } as const;
     expect(getRefusal(play(GREEN_CHOSEN, createConfig(null)), prune)?.rule).toBe(
-      'Keep promise and votes, also when a colour has won.',
+      'Keep the state even after a value is chosen.',
     );
     expect(
       getRefusal(play('ask 0\npromise 0: R0', createConfig('prune')), prune)?.reasons[0]?.text,
-    ).toBe('No colour has won yet.');
+    ).toBe('No value is chosen yet.');
     const { spec } = gameEngine.step(play(GREEN_CHOSEN, createConfig('prune')), prune).state;
     expect([spec.maxBal[0], spec.maxVBal[0], spec.maxVal[0]]).toEqual([-1, -1, -1]);
   });
@@ -129,7 +126,7 @@ describe('a disabled rule', () => {
     const promise = { type: 'promise', ballot: 0, member: 2 } as const;
     expect(
       getRefusal(play(VOTE_WITHOUT_PROMISE, createConfig(null)), promise)?.reasons[0]?.text,
-    ).toBe('R2 voted in ballot 1, so ballot 0 is closed to it.');
+    ).toBe('R2 has accepted a value in ballot 1, so it rejects ballot 0.');
     expect(
       getRefusal(play(VOTE_WITHOUT_PROMISE, createConfig('vote-no-promise')), promise),
     ).toBeNull();
@@ -150,9 +147,9 @@ describe('after two votes for red, the caption of a quorum', () => {
     return gameEngine.caption(step.state, step.events);
   };
   test('excludes red if all three other members have promised', () => {
-    expect(captionAfter('R2')).toContain('red can no longer win');
+    expect(captionAfter('R2')).toContain('never choose red');
   });
   test('requires red if one of its voters has promised', () => {
-    expect(captionAfter('R0')).toContain('red is the one colour it may propose');
+    expect(captionAfter('R0')).toContain('must propose red');
   });
 });

@@ -22,7 +22,10 @@ export function findPromise(
 }
 
 /** Formats a message as `prepare(3)`, `promise(3, blue@2)`, `accept(3, blue)` or `accepted(3, blue)`. */
-export function formatMessage(state: GameState, { kind, ballot, member, value }: MessageKey): string {
+export function formatMessage(
+  state: GameState,
+  { kind, ballot, member, value }: MessageKey,
+): string {
   const name = MESSAGE_NAMES[kind];
   if (kind === '2a' || kind === '2b') {
     return value === NONE ? `${name}(${ballot})` : `${name}(${ballot}, ${valueName(value)})`;

@@ -32,10 +32,16 @@ function* listMessageConditions(
 
 /** Delivers a message. A request that the acceptor must reject gets no reply. */
 const deliver = row(message, {
-  label: (state, key) => `${memberName(getRecipient(state, key))} receives ${formatMessage(state, key)} from ${memberName(getSender(state, key))}`,
+  label: (state, key) =>
+    `${memberName(getRecipient(state, key))} receives ${formatMessage(state, key)} from ${memberName(getSender(state, key))}`,
   title,
   *conditions(state, key) {
-    yield* listMessageConditions(state, key, 'Only a message in flight can be delivered.', isDeliverable);
+    yield* listMessageConditions(
+      state,
+      key,
+      'Only a message in flight can be delivered.',
+      isDeliverable,
+    );
     yield requireRunning(state, getRecipient(state, key));
   },
   apply(state, key) {

@@ -59,8 +59,7 @@ export const promise = row(
         holds: isBallotStarted(state, ballot),
         formula: () => `∃ m ∈ msgs : m.type = "1a" ∧ m.bal = ${ballot}`,
         rule: 'Promise only in reply to a prepare message.',
-        explainFailure: () =>
-          `Proposer ${memberName(leader)} has not sent prepare(${ballot}).`,
+        explainFailure: () => `Proposer ${memberName(leader)} has not sent prepare(${ballot}).`,
         places: [{ member: leader, ballot }],
       };
       yield {

@@ -1,5 +1,5 @@
-import { isRuleOff } from '../spec/broken-rules.ts';
 import type { Condition } from '#core/rules.ts';
+import { isRuleOff } from '../spec/broken-rules.ts';
 import { applyAction, listAllowedProposals } from '../spec/rules.ts';
 import { NONE, type SpecAction } from '../spec/types.ts';
 import {
@@ -97,10 +97,9 @@ function requireSafeValue(
     isDisabled: isSkipped || isRuleOff(board, 'ignore-votes'),
     formula: () =>
       `Q1bv = {} ∨ ∃ m ∈ Q1bv : m.mval = ${valueName(value)} ∧ ∀ n ∈ Q1bv : m.mbal ≥ n.mbal`,
-    rule:
-      isRuleOff(board, 'copy-any')
-        ? 'Adopt one of the reported values.'
-        : 'Adopt the reported value with the highest ballot.',
+    rule: isRuleOff(board, 'copy-any')
+      ? 'Adopt one of the reported values.'
+      : 'Adopt the reported value with the highest ballot.',
     explainFailure: () => explainForcedValue(state, ballot),
   };
 }

@@ -6,7 +6,7 @@ import { BALLOT, LEADER } from './position.ts';
 import type { LeaderEvent, LeaderState } from './types.ts';
 
 export const INITIAL_CAPTION =
-  'Two have answered you. With you that is a majority. Which colour do you propose?';
+  'Two promises and your own make a quorum. Which value do you propose?';
 
 /** The reader is R3. */
 const formatMember = (member: number) => (member === LEADER ? 'you' : memberName(member));
@@ -16,15 +16,15 @@ export function createCaption(state: LeaderState, [event]: readonly LeaderEvent[
   if (!event || event.kind === 'set-up' || value === undefined) return INITIAL_CAPTION;
   const winners = listChosen(state.spec);
   if (event.kind === 'vote') {
-    const votes = `${capitalize(formatMember(event.member))} ${event.member === LEADER ? 'vote' : 'votes'} ${valueName(value)}.`;
+    const votes = `${capitalize(formatMember(event.member))} ${event.member === LEADER ? 'accept' : 'accepts'} ${valueName(value)} in ballot ${BALLOT}.`;
     return winners.length > 1
-      ? `${votes} Now ${valueName(winners[0]!.value)} and ${valueName(value)} have both won, and the data are lost. Try another colour.`
+      ? `${votes} Now ${valueName(winners[0]!.value)} and ${valueName(value)} are both chosen. Try a different value.`
       : votes;
   }
   if (winners.some(({ ballot }) => ballot === BALLOT)) {
     const isReported = state.position.some(([, , voted]) => voted === value);
-    const reason = isReported ? 'the latest vote you know of' : 'your free choice';
-    return `${capitalize(valueName(value))}: ${reason}. On all ${formatInteger(state.historyCount)} boards that fit, nobody can break it.`;
+    const reason = isReported ? 'has the highest reported ballot' : 'is your free choice';
+    return `${capitalize(valueName(value))} ${reason}. It is safe in all ${formatInteger(state.historyCount)} histories that match the promises.`;
   }
   const [{ ballot, value: chosenValue, quorum }] = winners as [(typeof winners)[0]];
   const responders = state.position.map(([member]) => member);
@@ -34,5 +34,5 @@ export function createCaption(state: LeaderState, [event]: readonly LeaderEvent[
       .map(formatMember)
       .join(' and '),
   );
-  return `The fog lifts. ${hiddenVoters} had voted ${valueName(chosenValue)} in ballot ${ballot} too. With ${visibleVoters} that is a majority: ${valueName(chosenValue)} has won already.`;
+  return `${hiddenVoters} had also accepted ${valueName(chosenValue)} in ballot ${ballot}. With ${visibleVoters}, that quorum had already chosen ${valueName(chosenValue)}.`;
 }

@@ -44,8 +44,10 @@ export const leaderEngine = engine({
       {
         candidates: ({ position }) => position.map(([member]) => ({ member })),
         refusal: (state, { member }) =>
-          member === getNextVoter(state) ? null : 'It is not its turn to vote.',
-        label: (_, { member }) => `${memberName(member)} votes`,
+          member === getNextVoter(state)
+            ? null
+            : 'A different acceptor receives the proposal next.',
+        label: (_, { member }) => `${memberName(member)} accepts`,
         apply: (state, { member }) => ({
           state: { ...state, spec: applyVote(state.spec, member, state.triedValues.at(-1)!) },
           events: [{ kind: 'vote', member }],
@@ -57,7 +59,8 @@ export const leaderEngine = engine({
       {
         candidates: () => Array.from({ length: MODEL.values }, (_, value) => ({ value })),
         refusal(state, { value }) {
-          if (getNextVoter(state) !== null) return 'The others are still voting.';
+          if (getNextVoter(state) !== null)
+            return 'The acceptors are still receiving your last proposal.';
           return state.triedValues.includes(value)
             ? `You have tried ${valueName(value)} already.`
             : null;
@@ -80,7 +83,7 @@ export const leaderEngine = engine({
         candidates: () => [],
         refusal({ triedValues }, { position }) {
           if (triedValues.length > 0) return 'The game has begun.';
-          return isValidPosition(position) ? null : 'No game of Paxos leads to that position.';
+          return isValidPosition(position) ? null : 'No run of Paxos leads to that position.';
         },
         label: () => 'Set up a position',
         apply: (_, { position }) => ({
@@ -91,7 +94,7 @@ export const leaderEngine = engine({
     ),
   },
   events: {
-    vote: { mark: ['vote', 'ink'] },
+    vote: { mark: ['accepted', 'ink'] },
     choose: { mark: ['proposal', 'accent'] },
   },
   stepSizes: { move: 'Move' },

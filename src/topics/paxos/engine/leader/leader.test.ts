@@ -57,7 +57,7 @@ test('refuses a position with two values in one ballot', () => {
       type: 'set-up',
       position,
     }),
-  ).toContain('No game');
+  ).toContain('No run');
 });
 
 describe('daily positions', () => {

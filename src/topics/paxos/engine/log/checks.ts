@@ -19,8 +19,8 @@ export function requireRunning(state: LogState, member: number): Condition<LogLo
   return {
     holds: state.members[member]!.isUp,
     formula: () => `up[${name}]`,
-    rule: `${name} has to be there.`,
-    explainFailure: () => `${name} is down.`,
+    rule: 'Only a running node can send or receive.',
+    explainFailure: () => `${name} has crashed.`,
     places: [locateMember(member)],
   };
 }
@@ -35,7 +35,7 @@ export function requireStarted(
     holds: state.ballots[ballot]!.isStarted,
     formula: () => `asked[${ballot}]`,
     rule,
-    explainFailure: () => `${memberName(leader)} has not asked for ${ballotName(ballot)}.`,
+    explainFailure: () => `${memberName(leader)} has not started ${ballotName(ballot)}.`,
     places: [locateMember(leader)],
   };
 }

@@ -7,7 +7,7 @@ import { memberName } from './names.ts';
 export const crash = row(
   { member: nonNegativeInteger },
   {
-    label: (_, { member }) => `Crash ${memberName(member)}`,
+    label: (_, { member }) => `${memberName(member)} crashes`,
     title: (_, { member }) => `${memberName(member)} cannot crash`,
     *conditions(state, { member }) {
       const { crashes } = state.config;
@@ -38,14 +38,14 @@ export const crash = row(
 export const restart = row(
   { member: nonNegativeInteger },
   {
-    label: (_, { member }) => `Restart ${memberName(member)}`,
+    label: (_, { member }) => `${memberName(member)} restarts`,
     title: (_, { member }) => `${memberName(member)} cannot restart`,
     *conditions(state, { member }) {
       const name = memberName(member);
       yield {
         holds: !state.members[member]!.isUp,
         formula: () => `¬up[${name}]`,
-        rule: 'Only who is down can come back.',
+        rule: 'Only a crashed node can restart.',
         explainFailure: () => `${name} is running.`,
         places: [locateMember(member)],
       };

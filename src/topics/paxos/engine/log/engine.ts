@@ -17,7 +17,7 @@ export const logEngine = createEngineTables<LogConfig, LogState, LogEvent>().eng
   // A phase ends when a quorum of promises or votes is complete, or a member crashes or restarts.
   events: {
     learn: { mark: ['learn', 'soft'] },
-    ask: { mark: ['ask', 'soft'] },
+    ask: { mark: ['prepare', 'soft'] },
     promise: [{ mark: ['promise', 'active'] }, { when: ({ quorum }) => quorum, stepSize: 'phase' }],
     propose: { mark: ['propose', 'ink'] },
     accept: { mark: ['accept', 'accent'] },
@@ -25,7 +25,7 @@ export const logEngine = createEngineTables<LogConfig, LogState, LogEvent>().eng
     crash: { mark: ['crash', 'danger'], stepSize: 'phase' },
     restart: { stepSize: 'phase' },
   },
-  stepSizes: { move: 'Move', phase: 'Phase' },
+  stepSizes: { move: 'Message', phase: 'Phase' },
   caption: createCaption,
   invariants,
 });

@@ -11,8 +11,8 @@ export const learn = row(
   {
     label(state, { member, slot }) {
       const from = findLearnSource(state, member, slot);
-      const sourceName = from === NONE ? 'Somebody' : memberName(from);
-      return `${sourceName} tells ${memberName(member)} of ${slotName(slot)}`;
+      const sourceName = from === NONE ? 'another node' : memberName(from);
+      return `${memberName(member)} learns ${slotName(slot)} from ${sourceName}`;
     },
     title: (_, { member, slot }) => `${memberName(member)} cannot learn ${slotName(slot)}`,
     *conditions(state, { member, slot }) {
@@ -21,15 +21,15 @@ export const learn = row(
       yield {
         holds: state.members[member]!.learned[slot] === null,
         formula: () => `known[${name}][${slot + 1}] = None`,
-        rule: 'Tell a member only what it does not know.',
+        rule: 'Learn each slot once.',
         explainFailure: () => `${name} knows what ${slotName(slot)} holds.`,
         places: [{ member, slot }],
       };
       yield {
         holds: findLearnSource(state, member, slot) !== NONE,
         formula: () => `∃ c ∈ Member : up[c] ∧ known[c][${slot + 1}] ≠ None`,
-        rule: 'Only who knows what is chosen can tell of it.',
-        explainFailure: () => `Nobody who is there knows of a value chosen in ${slotName(slot)}.`,
+        rule: 'Learn only from a node that knows the chosen value.',
+        explainFailure: () => `No running node knows of a value chosen in ${slotName(slot)}.`,
       };
     },
     apply(state, { member, slot }) {
@@ -53,8 +53,8 @@ export const catchUp = row(
         holds: findCatchUpSource(state, member) !== NONE,
         formula: () =>
           `∃ c ∈ Member, s ∈ Slot : up[c] ∧ known[c][s] ≠ None ∧ known[${name}][s] = None`,
-        rule: 'Only who knows more can help to catch up.',
-        explainFailure: () => `Nobody who is there knows more than ${name}.`,
+        rule: 'Catch up from a node that knows more slots.',
+        explainFailure: () => `No running node knows more than ${name}.`,
         places: [locateMember(member)],
       };
     },

@@ -67,7 +67,7 @@ describe('one phase 1 for every slot', () => {
   test('before the quorum nothing may be proposed', () => {
     const state = play(FIVE_MEMBERS, ask(0), promise(0, 1), submit);
     expect(getReasonText(state, propose(0, 0, 'x=1'))).toBe(
-      'R0 has heard 2 of the 3 promises that a proposal needs. R2, R3 and R4 may have accepted what R0 does not know of.',
+      'R0 has 2 of the 3 promises that a proposal needs. R2, R3 and R4 may have accepted a value that R0 does not know.',
     );
   });
 
@@ -81,7 +81,7 @@ describe('one phase 1 for every slot', () => {
       promise(1, 2),
     );
     expect(getReasonText(state, accept(0, 0, 2))).toBe(
-      'R2 has promised ballot 1, so ballot 0 is closed to it, in every slot.',
+      'R2 has promised ballot 1, so it rejects ballot 0 in every slot.',
     );
     expect(logEngine.refusalReason(state, accept(0, 0, 3))).toBeNull();
   });
@@ -112,7 +112,7 @@ describe('a takeover', () => {
       { kind: 'free', value: null },
     ]);
     expect(getReasonText(state, propose(1, 1, 'z=3'))).toBe(
-      'R1 has to copy y=2: of the votes reported for slot 2 it has the highest ballot, 0. R0 and R4 are not heard from: with R1 and R2 that may be a quorum, and y=2 may be chosen.',
+      'R1 must adopt y=2: of the values reported for slot 2 it has the highest ballot, 0. R0 and R4 have not replied, and together with R1 and R2 may have chosen y=2.',
     );
     expect(getReasonText(state, propose(1, 0, 'y=2'))).toBe('R1 has a slot for y=2 already.');
     expect(getReasonText(state, propose(1, 2, NO_OP))).toBe(
@@ -163,7 +163,7 @@ describe('chosen and learned values', () => {
     expect(getChosenCommand(state, 0)).toBe('x=1');
     expect(state.members.every((m) => m.learned[0] === null)).toBe(true);
     expect(getReasonText(state, learn(3, 0))).toBe(
-      'Nobody who is there knows of a value chosen in slot 1.',
+      'No running node knows of a value chosen in slot 1.',
     );
   });
 
@@ -176,7 +176,7 @@ describe('chosen and learned values', () => {
     expect(restarted.members[0]).toEqual(before.members[0]);
     expect(getCurrentBallot(restarted)).toBe(NONE);
     expect(getReasonText(restarted, propose(0, 1, 'x=1'))).toBe(
-      'R0 has crashed since it asked for ballot 0: it no longer leads it.',
+      'R0 has crashed since it started ballot 0, and is no longer the leader.',
     );
   });
 });
@@ -232,34 +232,27 @@ describe('a refusal names its rule and locations:', () => {
     cells: readonly (readonly { member: number; slot: number | null }[])[],
   ];
   const cases: readonly Case[] = [
-    ['no such member', FIVE_MEMBERS, [], promise(0, 9), /^Members go from/, [[]]],
+    ['no such member', FIVE_MEMBERS, [], promise(0, 9), /^Nodes go from/, [[]]],
     ['no such ballot', FIVE_MEMBERS, [], ask(10), /^Ballots go from/, [[]]],
     ['no such slot', FIVE_MEMBERS, PHASE_1, propose(0, 9, 'x=1'), /^The log has slots/, [[]]],
     ['all is sent', noCommands, [], submit, /^Send each command once/, [[]]],
-    ['asked before', FIVE_MEMBERS, PHASE_1, ask(0), /^Ask for a ballot once/, [atMember(0)]],
+    ['asked before', FIVE_MEMBERS, PHASE_1, ask(0), /^Start a ballot once/, [atMember(0)]],
     [
       'asked too low',
       FIVE_MEMBERS,
       [ask(1), promise(1, 0)],
       ask(0),
-      /^Ask only with a higher/,
+      /^Start only a ballot above/,
       [atMember(0)],
     ],
-    ['asked while down', FIVE_MEMBERS, [crash(1)], ask(1), /^R1 has to be there/, [atMember(1)]],
-    [
-      'not asked for',
-      FIVE_MEMBERS,
-      [],
-      promise(0, 1),
-      /^Promise only what somebody/,
-      [atMember(0)],
-    ],
+    ['asked while down', FIVE_MEMBERS, [crash(1)], ask(1), /^Only a running node/, [atMember(1)]],
+    ['not asked for', FIVE_MEMBERS, [], promise(0, 1), /^Promise only in reply/, [atMember(0)]],
     [
       'promised before',
       FIVE_MEMBERS,
       PHASE_1,
       promise(0, 1),
-      /^Promise only a higher/,
+      /^Promise only a ballot above/,
       [atMember(1)],
     ],
     [
@@ -270,7 +263,7 @@ describe('a refusal names its rule and locations:', () => {
       /a quorum/,
       [[], [1, 2, 3, 4].flatMap(atMember)],
     ],
-    ['not asked at all', FIVE_MEMBERS, [], propose(0, 0, NO_OP), /asked for/, [atMember(0)]],
+    ['not asked at all', FIVE_MEMBERS, [], propose(0, 0, NO_OP), /has started/, [atMember(0)]],
     [
       'proposed before',
       FIVE_MEMBERS,
@@ -284,7 +277,7 @@ describe('a refusal names its rule and locations:', () => {
       FIVE_MEMBERS,
       [...firstProposed, crash(0), { type: 'restart', member: 0 }],
       propose(0, 1, 'y=2'),
-      /^Ask again after a crash/,
+      /^Run phase 1 again after a crash/,
       [atMember(0)],
     ],
     [
@@ -352,8 +345,8 @@ describe('a refusal names its rule and locations:', () => {
       /^Keep the promise/,
       [atMember(2)],
     ],
-    ['learned already', FIVE_MEMBERS, chosen, learn(0, 0), /does not know/, [atSlot(0, 0)]],
-    ['no learn source', FIVE_MEMBERS, firstProposed, learn(1, 0), /^Only who knows what/, [[]]],
+    ['learned already', FIVE_MEMBERS, chosen, learn(0, 0), /^Learn each slot once/, [atSlot(0, 0)]],
+    ['no learn source', FIVE_MEMBERS, firstProposed, learn(1, 0), /^Learn only from/, [[]]],
     [
       'no catch-up source',
       FIVE_MEMBERS,
@@ -363,13 +356,13 @@ describe('a refusal names its rule and locations:', () => {
       [atMember(1)],
     ],
     ['no more crashes', noCrashes, [], crash(1), /^No more than 0/, [[]]],
-    ['crashed already', FIVE_MEMBERS, [crash(1)], crash(1), /has to be there/, [atMember(1)]],
+    ['crashed already', FIVE_MEMBERS, [crash(1)], crash(1), /^Only a running node/, [atMember(1)]],
     [
       'never crashed',
       FIVE_MEMBERS,
       [],
       { type: 'restart', member: 1 },
-      /^Only who is down/,
+      /^Only a crashed node/,
       [atMember(1)],
     ],
   ];
@@ -389,11 +382,11 @@ describe('a refusal names its rule and locations:', () => {
     );
     expect(getRefusal(state, propose(1, 1, 'x=1'))).toEqual({
       title: 'R1 may not propose x=1 for slot 2',
-      rule: 'Copy the reported vote that has the highest ballot.',
+      rule: 'Adopt the reported value with the highest ballot.',
       reasons: [
-        { text: expect.stringMatching(/^R1 has to copy y=2/), cells: atSlot(1, 1) },
+        { text: expect.stringMatching(/^R1 must adopt y=2/), cells: atSlot(1, 1) },
         {
-          text: 'R0 and R4 are not heard from: with R1 that may be a quorum, and y=2 may be chosen.',
+          text: 'R0 and R4 have not replied, and together with R1 may have chosen y=2.',
           cells: [...atSlot(0, 1), ...atSlot(4, 1)],
         },
       ],

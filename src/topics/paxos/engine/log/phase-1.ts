@@ -8,9 +8,8 @@ import { ballotName, leaderName, memberName } from './names.ts';
 export const ask = row(
   { ballot: nonNegativeInteger },
   {
-    label: (state, { ballot }) => `Let ${leaderName(state, ballot)} ask for ${ballotName(ballot)}`,
-    title: (state, { ballot }) =>
-      `${leaderName(state, ballot)} may not ask for ${ballotName(ballot)}`,
+    label: (state, { ballot }) => `${leaderName(state, ballot)} sends prepare(${ballot})`,
+    title: (state, { ballot }) => `${leaderName(state, ballot)} may not send prepare(${ballot})`,
     *conditions(state, { ballot }) {
       const leader = getLeader(state, ballot);
       const name = memberName(leader);
@@ -19,16 +18,16 @@ export const ask = row(
       yield {
         holds: !state.ballots[ballot]!.isStarted,
         formula: () => `¬asked[${ballot}]`,
-        rule: 'Ask for a ballot once.',
-        explainFailure: () => `${name} has asked for ${ballotName(ballot)} before.`,
+        rule: 'Start a ballot once.',
+        explainFailure: () => `${name} has already started ${ballotName(ballot)}.`,
         places: [locateMember(leader)],
       };
       yield {
         holds: highest < ballot,
         formula: () => `${ballot} > promised[${name}]`,
-        rule: 'Ask only with a higher ballot than ever before.',
+        rule: 'Start only a ballot above every earlier promise.',
         explainFailure: () =>
-          `${name} has promised ${ballotName(highest)}, so it has to ask with a higher one.`,
+          `${name} has promised ${ballotName(highest)}, so it needs a higher one.`,
         places: [locateMember(leader)],
       };
     },
@@ -53,15 +52,15 @@ export const promise = row(
       const highest = state.members[member]!.promisedBallot;
       const name = memberName(member);
       yield requireRunning(state, member);
-      yield requireStarted(state, ballot, 'Promise only what somebody asks for.');
+      yield requireStarted(state, ballot, 'Promise only in reply to a prepare message.');
       yield {
         holds: highest < ballot,
         formula: () => `${ballot} > promised[${name}]`,
-        rule: 'Promise only a higher ballot than ever before.',
+        rule: 'Promise only a ballot above every earlier promise.',
         explainFailure: () =>
           highest === ballot
-            ? `${name} takes part in ${ballotName(ballot)} already.`
-            : `${name} has promised ${ballotName(highest)}, so ${ballotName(ballot)} is closed to it.`,
+            ? `${name} has already promised ${ballotName(ballot)}.`
+            : `${name} has promised ${ballotName(highest)}, so it rejects ${ballotName(ballot)}.`,
         places: [locateMember(member)],
       };
     },

@@ -63,13 +63,13 @@ function* listLeaderConditions(
   const name = memberName(leader);
   const places = [locateMember(leader)];
   yield requireRunning(state, leader);
-  yield requireStarted(state, ballot, 'Propose only in a ballot that was asked for.');
+  yield requireStarted(state, ballot, 'Propose only in a ballot that has started.');
   yield {
     holds: state.ballots[ballot]!.isLeaderRunning,
     formula: () => `open[${ballot}]`,
-    rule: 'Ask again after a crash.',
+    rule: 'Run phase 1 again after a crash.',
     explainFailure: () =>
-      `${name} has crashed since it asked for ${ballotName(ballot)}: it no longer leads it.`,
+      `${name} has crashed since it started ${ballotName(ballot)}, and is no longer the leader.`,
     places,
   };
   yield {
@@ -95,11 +95,11 @@ function explainMissingQuorum(state: LogState, ballot: number): readonly Reason<
   const count = state.ballots[ballot]!.promises.length;
   return [
     {
-      text: `${leader} has heard ${count} of the ${getQuorumSize(state)} promises that a proposal needs.`,
+      text: `${leader} has ${count} of the ${getQuorumSize(state)} promises that a proposal needs.`,
       cells: [],
     },
     {
-      text: `${formatMembers(nonResponders)} may have accepted what ${leader} does not know of.`,
+      text: `${formatMembers(nonResponders)} may have accepted a value that ${leader} does not know.`,
       cells: nonResponders.map(locateMember),
     },
   ];
@@ -120,7 +120,7 @@ function* listSlotConditions(
     formula: () => `proposed[${ballot}][${slot + 1}] = None`,
     rule: 'Propose one value in a ballot and slot.',
     explainFailure: () =>
-      `${name} has proposed ${proposed} for ${slotName(slot)} in ${ballotName(ballot)}, and a ballot has one value a slot.`,
+      `${name} has proposed ${proposed} for ${slotName(slot)} in ${ballotName(ballot)}.`,
     places,
   };
   yield {
@@ -165,7 +165,7 @@ export const accept = row(
         formula: () => `${ballot} ≥ promised[${name}]`,
         rule: 'Keep the promise: accept nothing in an earlier ballot.',
         explainFailure: () =>
-          `${name} has promised ${ballotName(promisedBallot)}, so ${ballotName(ballot)} is closed to it, in every slot.`,
+          `${name} has promised ${ballotName(promisedBallot)}, so it rejects ${ballotName(ballot)} in every slot.`,
         places: [locateMember(member)],
       };
     },

@@ -49,8 +49,8 @@ export function* listValueConditions(
     formula: () =>
       `Votes(${formulaArguments}) = {} ∨ ∃ u ∈ Votes(${formulaArguments}) : u.val = ${quoteCommand(value)} ∧ ∀ w ∈ Votes(${formulaArguments}) : u.bal ≥ w.bal`,
     rule: allowsAnyVote
-      ? 'Copy any vote that was reported for the slot.'
-      : 'Copy the reported vote that has the highest ballot.',
+      ? 'Adopt one of the values reported for the slot.'
+      : 'Adopt the reported value with the highest ballot.',
     explainFailure: () => explainForcedValue(state, proposal),
   };
   yield {
@@ -83,17 +83,17 @@ function explainForcedValue(
     ({ votes }) => votes[slot]?.ballot === highest.ballot,
   ).map(({ member }) => member);
   const copyReason = {
-    text: `${leaderName(state, ballot)} has to copy ${highest.value}: of the votes reported for ${slotName(slot)} it has the highest ballot, ${highest.ballot}.`,
+    text: `${leaderName(state, ballot)} must adopt ${highest.value}: of the values reported for ${slotName(slot)} it has the highest ballot, ${highest.ballot}.`,
     cells: holders.map((member) => ({ member, slot })),
   };
   const nonResponders = listNonResponders(state, ballot);
   if (nonResponders.length === 0 || holders.length + nonResponders.length < getQuorumSize(state))
     return [copyReason];
-  const verb = nonResponders.length === 1 ? 'is' : 'are';
+  const verb = nonResponders.length === 1 ? 'has' : 'have';
   return [
     copyReason,
     {
-      text: `${formatMembers(nonResponders)} ${verb} not heard from: with ${formatMembers(holders)} that may be a quorum, and ${highest.value} may be chosen.`,
+      text: `${formatMembers(nonResponders)} ${verb} not replied, and together with ${formatMembers(holders)} may have chosen ${highest.value}.`,
       cells: nonResponders.map((member) => ({ member, slot })),
     },
   ];

@@ -56,8 +56,8 @@ export const rules = rulesOf(actions, {
     if (isIndex(member, members)) return null;
     const all = `R0 to R${members - 1}`;
     return createRangeFailure(
-      `Members go from ${all}.`,
-      `There is no member ${member}: they are ${all}.`,
+      `Nodes go from ${all}.`,
+      `There is no node ${member}: they are ${all}.`,
     );
   },
   ballot: ({ config: { ballots } }, ballot) =>

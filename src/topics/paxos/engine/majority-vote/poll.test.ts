@@ -18,7 +18,7 @@ test('a 2:2 split is deadlocked only by a fifth vote for a third value', () => {
   expect(green.events.map((e) => e.kind)).toEqual(['cast', 'stuck']);
   expect(getMajorityValue(green.state)).toBe(NONE);
   expect(pollEngine.refusalReason(green.state, { type: 'cast', member: 4, value: 1 })).toMatch(
-    'R4 has voted green',
+    'R4 has already accepted green',
   );
 });
 

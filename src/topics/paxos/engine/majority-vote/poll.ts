@@ -60,12 +60,12 @@ export const pollEngine = defineEngine<PollConfig, PollState, PollAction, PollEv
         : [],
     ),
   refusalReason(state, { member, value }) {
-    if (state.votes[member] === undefined) return `There is no member ${member}.`;
+    if (state.votes[member] === undefined) return `There is no acceptor ${member}.`;
     if (value < 0 || value >= state.values) return `There is no value ${value}.`;
     const cast = state.votes[member];
     return cast === NONE
       ? null
-      : `${memberName(member)} has voted ${valueName(cast)}. A vote is cast once and cannot be taken back.`;
+      : `${memberName(member)} has already accepted ${valueName(cast)}, and may accept only one value.`;
   },
   step(state, action) {
     const after = { ...state, votes: state.votes.with(action.member, action.value) };
@@ -80,18 +80,18 @@ export const pollEngine = defineEngine<PollConfig, PollState, PollAction, PollEv
     return { state: after, events };
   },
   caption: createCaption,
-  describe: (_, { member, value }) => `${memberName(member)} votes ${valueName(value)}`,
+  describe: (_, { member, value }) => `${memberName(member)} accepts ${valueName(value)}`,
   invariants: {
     agreement: (state) => {
       const needed = getMajoritySize(state.members);
       const won = range(state.values).filter((value) => countVotes(state, value) >= needed);
-      return won.length > 1 ? `${won.map(valueName).join(' and ')} have both won` : null;
+      return won.length > 1 ? `${won.map(valueName).join(' and ')} are both chosen` : null;
     },
   },
   markKinds: [
-    { id: 'cast', label: 'vote', tone: 'accent' },
+    { id: 'cast', label: 'accepted', tone: 'accent' },
     { id: 'stuck', label: 'stuck', tone: 'danger' },
-    { id: 'decide', label: 'decided', tone: 'accent' },
+    { id: 'decide', label: 'chosen', tone: 'accent' },
   ],
   markKind: (events) => events.at(-1)?.kind ?? null,
   stepSizes: [{ id: 'move', label: 'Move' }],
@@ -102,19 +102,20 @@ function createCaption(state: PollState, events: readonly PollEvent[]): string {
   const needed = spellNumber(getMajoritySize(state.members));
   const [cast] = events;
   if (!cast) {
-    return `${capitalize(spellNumber(state.members))} members, one vote each, and no leader. A colour wins with ${needed} votes.`;
+    return `${capitalize(spellNumber(state.members))} acceptors each pick one value. A value is chosen once ${needed} of them accept it.`;
   }
-  const vote = `${memberName(cast.member)} votes ${valueName(cast.value)}.`;
+  const vote = `${memberName(cast.member)} accepts ${valueName(cast.value)}.`;
   if (events.some((e) => e.kind === 'decide')) {
     const voters = range(state.members).filter((m) => state.votes[m] === cast.value);
-    return `${vote} With the votes of ${formatMembers(voters)} ${valueName(cast.value)} has won; nobody needs to wait for the others.`;
+    return `${vote} ${capitalize(valueName(cast.value))} is now chosen, because ${formatMembers(voters)} are a majority.`;
   }
   if (events.some((e) => e.kind === 'stuck')) {
-    return `${vote} No colour can come to ${needed} any more, whoever still votes. The column is stuck for good.`;
+    return `${vote} The vote is split: no value can reach ${needed} acceptors any more.`;
   }
   const left = listViableValues(state).map(valueName);
-  if (getMajorityValue(state) !== NONE) return `${vote} It changes nothing: the column is decided.`;
+  if (getMajorityValue(state) !== NONE)
+    return `${vote} A value is already chosen, so this changes nothing.`;
   return left.length === 0
-    ? `${vote} It changes nothing: the column is stuck.`
-    : `${vote} ${capitalize(left.join(' or '))} can still win.`;
+    ? `${vote} The vote is already split, so this changes nothing.`
+    : `${vote} ${capitalize(left.join(' or '))} can still be chosen.`;
 }

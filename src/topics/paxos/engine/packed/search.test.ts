@@ -226,7 +226,7 @@ describe('limits', () => {
     [{ quorums1: [0] }, 'one or more'],
     [{ quorums2: [8] }, 'one or more'],
     [{ quorums1: [3, 3] }, 'twice'],
-    [{ acceptors: 0 }, '1 to 20 members'],
+    [{ acceptors: 0 }, '1 to 20 acceptors'],
     [{ values: 0 }, '1 to 20 values'],
     [{ ballots: 1.5 }, '1 to 30 ballots'],
   ])('rejects the invalid model %o', (override, message) => {

@@ -6,7 +6,7 @@ import type { PendingRequest, SaboteurAction, SaboteurEvent, SaboteurState } fro
 
 /** Describes the observable events, from which the reader has to infer the disabled rule. */
 export function createCaption(state: SaboteurState, events: readonly SaboteurEvent[]): string {
-  if (events.length === 0) return 'R0 leads, and asks everybody for a promise.';
+  if (events.length === 0) return 'Proposer R0 sends prepare(0) to all acceptors.';
   return events.map((event) => describeEvent(state, event)).join(' ');
 }
 
@@ -15,29 +15,29 @@ function describeEvent(state: SaboteurState, event: SaboteurEvent): string {
   const name = memberName(member);
   switch (kind) {
     case 'ask':
-      return `${name} puts on the hat, and asks for promises in ballot ${ballot}.`;
+      return `Proposer ${name} sends prepare(${ballot}).`;
     case 'promise':
       return describePromise(state, ballot, member);
     case 'propose':
-      return `${name} has heard enough, and proposes ${valueName(value)}, ${because === NONE ? 'its own choice' : `as ${memberName(because)} voted`}.`;
+      return `${name} has a quorum and proposes ${valueName(value)}, ${because === NONE ? 'its own choice' : `which ${memberName(because)} reported`}.`;
     case 'vote':
-      return `${name} votes ${valueName(value)} in ballot ${ballot}.`;
+      return `${name} accepts ${valueName(value)} in ballot ${ballot}.`;
     case 'win':
-      return `${capitalize(valueName(value))} has won ballot ${ballot}.`;
+      return `${capitalize(valueName(value))} is chosen.`;
     case 'late':
-      return `${name} reads it and does nothing. That costs no move.`;
+      return `${name} ignores the message, which costs no move.`;
     case 'copy':
-      return `There is one more copy of it for ${name}.`;
+      return `The network duplicates the message to ${name}.`;
     case 'lose':
-      return `The message to ${name} is lost, and nobody is told.`;
+      return `The network drops the message to ${name}.`;
     case 'silence':
-      return `${name} falls silent.`;
+      return `${name} pauses.`;
     case 'wake':
-      return `${name} is back, with all that it had written down.`;
+      return `${name} resumes with its state intact.`;
     case 'right':
-      return 'That is the rule.';
+      return 'Correct: that rule was off.';
     case 'wrong':
-      return 'That rule was kept. Look once more at who voted, and for what.';
+      return 'That rule was kept. Check again which acceptor accepted which value.';
   }
 }
 
@@ -45,29 +45,31 @@ function describePromise({ spec }: SaboteurState, ballot: number, member: number
   const promise = listPromises(spec.messages, ballot).find(({ acceptor }) => acceptor === member)!;
   const vote =
     promise.votedBallot === NONE
-      ? 'has not voted yet'
-      : `last voted ${valueName(promise.votedValue)}, in ballot ${promise.votedBallot}`;
-  return `${memberName(member)} promises ballot ${ballot}, and says that it ${vote}.`;
+      ? 'no accepted value'
+      : `${valueName(promise.votedValue)} from ballot ${promise.votedBallot}`;
+  return `${memberName(member)} promises ballot ${ballot} and reports ${vote}.`;
 }
 
-/** A message in words: “vote green in ballot 0”. */
+/** Formats a request as `prepare(0)` or `accept(0, green)`. */
 export function describeRequest(
   { spec }: SaboteurState,
   { kind, ballot }: Pick<PendingRequest, 'kind' | 'ballot'>,
 ): string {
-  if (kind === 'promise') return `promise ballot ${ballot}`;
-  return `vote ${valueName(listProposals(spec.messages, ballot)[0]!.value)} in ballot ${ballot}`;
+  if (kind === 'promise') return `prepare(${ballot})`;
+  return `accept(${ballot}, ${valueName(listProposals(spec.messages, ballot)[0]!.value)})`;
 }
+
+const NETWORK_VERBS = { deliver: 'Deliver', copy: 'Duplicate', lose: 'Drop' } as const;
 
 export function describeAction(state: SaboteurState, action: SaboteurAction): string {
   switch (action.type) {
     case 'silence':
-      return `Silence ${memberName(action.member)}`;
+      return `Pause ${memberName(action.member)}`;
     case 'wake':
-      return `Wake ${memberName(action.member)}`;
+      return `Resume ${memberName(action.member)}`;
     case 'guess':
-      return 'Say which rule is off';
+      return 'Name the rule that is off';
     default:
-      return `${capitalize(action.type)} the message that asks ${memberName(action.to)} to ${describeRequest(state, action)}`;
+      return `${NETWORK_VERBS[action.type]} ${describeRequest(state, action)} to ${memberName(action.to)}`;
   }
 }

@@ -64,9 +64,9 @@ export const saboteurEngine = defineEngine<
   describe: describeAction,
   invariants: { agreement: ({ spec }) => checkAgreement(spec) },
   markKinds: [
-    { id: 'vote', label: 'vote', tone: 'ink' },
+    { id: 'vote', label: 'accepted', tone: 'ink' },
     { id: 'propose', label: 'proposal', tone: 'active' },
-    { id: 'win', label: 'win', tone: 'accent' },
+    { id: 'win', label: 'chosen', tone: 'accent' },
   ],
   markKind: (events) =>
     (['win', 'propose', 'vote'] as const).find((id) => events.some(({ kind }) => kind === id)) ??
@@ -78,22 +78,22 @@ export const saboteurEngine = defineEngine<
 function refusalReason(state: SaboteurState, action: SaboteurAction): string | null {
   const hasDisagreement = countChosenValues(state) > 1;
   if (action.type === 'guess') {
-    if (!hasDisagreement) return 'First make two colours win.';
-    return state.guesses.includes(action.rule) ? 'You have said that already.' : null;
+    if (!hasDisagreement) return 'First get two values chosen.';
+    return state.guesses.includes(action.rule) ? 'You have already guessed that rule.' : null;
   }
-  if (hasDisagreement) return 'Two colours have won. What is left is to say which rule is off.';
+  if (hasDisagreement) return 'Two values are chosen. Now name the rule that is off.';
   if (action.type === 'silence' || action.type === 'wake') {
     if (action.member >= state.spec.board.acceptors)
       return `There is no ${memberName(action.member)}.`;
     if (isPaused(state, action.member) === (action.type === 'wake')) return null;
-    return `${memberName(action.member)} is ${action.type === 'wake' ? 'awake' : 'silent'} already.`;
+    return `${memberName(action.member)} is already ${action.type === 'wake' ? 'running' : 'paused'}.`;
   }
   const request = state.pendingRequests.find((one) => isSameRequest(one, action));
-  if (!request) return 'There is no such message on its way.';
+  if (!request) return 'No such message is in flight.';
   if (action.type === 'copy' && request.copies === MAX_COPIES)
-    return 'There are enough copies of it.';
+    return 'A message can have at most three copies.';
   return action.type === 'deliver' && isPaused(state, action.to)
-    ? `${memberName(action.to)} is silent and reads nothing. Press it to wake it.`
+    ? `${memberName(action.to)} is paused and receives nothing. Press it to resume it.`
     : null;
 }
 

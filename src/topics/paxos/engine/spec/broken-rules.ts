@@ -29,11 +29,17 @@ interface RuleText {
 
 export const RULE_TEXTS: Readonly<Record<BrokenRule, RuleText>> = {
   'skip-phase-1': { name: 'Run phase 1 first', fault: 'proposers skip phase 1' },
-  equivocate: { name: 'Propose one value per ballot', fault: 'a ballot may have several proposals' },
+  equivocate: {
+    name: 'Propose one value per ballot',
+    fault: 'a ballot may have several proposals',
+  },
   'ignore-votes': { name: 'Adopt a reported value', fault: 'proposers ignore reported values' },
   'omit-votes': { name: 'Report the accepted value', fault: 'promises omit the accepted value' },
   'break-promise': { name: 'Keep promises', fault: 'acceptors break their promises' },
-  'copy-any': { name: 'Adopt from the highest ballot', fault: 'proposers adopt any reported value' },
+  'copy-any': {
+    name: 'Adopt from the highest ballot',
+    fault: 'proposers adopt any reported value',
+  },
   amnesia: { name: 'Keep state after a crash', fault: 'a restart erases an acceptor’s state' },
   'vote-no-promise': {
     name: 'Raise the promise on accept',
@@ -51,6 +57,9 @@ export const RULE_TEXTS: Readonly<Record<BrokenRule, RuleText>> = {
     name: 'Count only this ballot’s promises',
     fault: 'promises for old ballots count too',
   },
-  prune: { name: 'Keep state after a value is chosen', fault: 'acceptors may erase a chosen value' },
+  prune: {
+    name: 'Keep state after a value is chosen',
+    fault: 'acceptors may erase a chosen value',
+  },
   'count-twice': { name: 'Count each acceptor once', fault: 'a duplicated promise counts twice' },
 };

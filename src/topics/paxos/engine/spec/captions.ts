@@ -1,5 +1,5 @@
-import { isRuleOff } from './broken-rules.ts';
 import { capitalize } from '#core/format.ts';
+import { isRuleOff } from './broken-rules.ts';
 import { listChosen } from './chosen.ts';
 import { formatQuorum, memberName, valueName } from './names.ts';
 import { NONE, type SpecAction, type SpecEvent, type SpecState } from './types.ts';

@@ -167,7 +167,7 @@ test('one proposal in a ballot, proposals for votes, and their safety are checke
     messages: [{ type: '2b', ballot: 0, acceptor: 1, value: 1 }],
   };
   expect(specInvariants.validity(state)).toBe(
-    'R1 voted for blue in ballot 0, which nobody proposed.',
+    'R1 accepted blue in ballot 0, although it was not proposed there.',
   );
 });
 

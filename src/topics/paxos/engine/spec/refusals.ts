@@ -1,5 +1,5 @@
-import { isRuleOff } from './broken-rules.ts';
 import { capitalize } from '#core/format.ts';
+import { isRuleOff } from './broken-rules.ts';
 import { listChosen } from './chosen.ts';
 import { listProposals, listUsablePromises } from './messages.ts';
 import { listMembers, listPromiseQuorums } from './model-config.ts';

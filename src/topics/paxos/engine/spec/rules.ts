@@ -156,7 +156,8 @@ export function applyAction(state: SpecState, action: SpecAction): SpecState {
  */
 function recordVote(after: SpecState, { ballot, acceptor, value }: VoteAction): SpecState {
   const { board, maxBal, maxVBal, maxVal } = after;
-  const raisesMaxBal = !isRuleOff(board, 'vote-no-promise') && !isRuleOff(board, 'lower-overwrites');
+  const raisesMaxBal =
+    !isRuleOff(board, 'vote-no-promise') && !isRuleOff(board, 'lower-overwrites');
   const nextMaxBal = raisesMaxBal ? Math.max(ballot, maxBal[acceptor]!) : maxBal[acceptor]!;
   if (ballot < maxVBal[acceptor]! && !isRuleOff(board, 'lower-overwrites')) return after;
   const same = nextMaxBal === maxBal[acceptor] && ballot === maxVBal[acceptor];

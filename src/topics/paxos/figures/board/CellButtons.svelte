@@ -44,7 +44,9 @@ function press(cell: GridCell): void {
       data-name="ballot-{ballot}"
       aria-pressed={isSelected}
       aria-label="Show the proposer of ballot {ballot}"
-      style="left: {layout.getX(ballot)}; width: {layout.cellWidth}; top: 0; height: {layout.headerHeight - 2}px"
+      style="left: {layout.getX(
+        ballot,
+      )}; width: {layout.cellWidth}; top: 0; height: {layout.headerHeight - 2}px"
       onclick={() => controller.select('ballot', isSelected ? null : ballot)}
     ></button>
   {/each}

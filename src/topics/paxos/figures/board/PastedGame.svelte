@@ -6,10 +6,10 @@ import { checkerScenario } from '../../scenarios/small.ts';
 
 const { open }: FigureControlsProps<typeof gameEngine> = $props();
 const EXAMPLE = `members: A, B, C
-ask 0            # A: prepare(0)
-promise 0: A, B  # B: promise(0)
-propose 0 green  # A: accept(0, x)
-vote 0: A, B     # B: accepted(0)`;
+A: prepare(0)
+A, B: promise(0)
+A: accept(0, green)
+A, B: accepted(0, green)`;
 const loadGrammar = async () => (await import('../../games/text-game.ts')).reading;
 </script>
 

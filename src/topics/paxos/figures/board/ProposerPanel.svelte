@@ -45,7 +45,9 @@ const isOpenQuestion = $derived(hidesAnswer && !view.options.some(({ isProposed 
     {:else if controller && view.resendAction}
       {@const action = view.resendAction}
       A prepare was dropped.
-      <button type="button" data-name="resend" onclick={() => controller.act(action)}>Resend</button>
+      <button type="button" data-name="resend" onclick={() => controller.act(action)}>
+        Resend
+      </button>
     {:else}
       {view.prompt}
     {/if}

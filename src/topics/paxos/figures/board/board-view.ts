@@ -92,7 +92,9 @@ function createColumn(state: GameState, ballot: number): GridColumn {
     ballot,
     title: [`Ballot ${ballot}`, String(ballot)],
     subtitle: [
-      ...(values ? [`${leader} proposes ${values}`, `${leader}: ${values}`] : [`proposer ${leader}`]),
+      ...(values
+        ? [`${leader} proposes ${values}`, `${leader}: ${values}`]
+        : [`proposer ${leader}`]),
       `by ${leader}`,
       leader,
     ],
@@ -110,7 +112,11 @@ export function withOutcomes(view: GridView, state: GameState): GridView {
   return { ...view, columns };
 }
 
-function describeOutcome(state: GameState, ballot: number, chosen: readonly ChosenValue[]): Wordings {
+function describeOutcome(
+  state: GameState,
+  ballot: number,
+  chosen: readonly ChosenValue[],
+): Wordings {
   if (chosen.length > 0) {
     const values = chosen.map(({ value }) => valueName(value)).join(', ');
     return [`${values} chosen`, 'chosen', '✓'];

@@ -22,7 +22,8 @@ export function getCellAction(state: GameState, { member, ballot }: Cell): GameA
   const message = state.network.find(
     (sent) => sent.member === member && sent.ballot === ballot && sent.inFlight > 0,
   );
-  if (message && (replies === 'posted' || deliversInOrder)) return getDeliveryAction(state, message);
+  if (message && (replies === 'posted' || deliversInOrder))
+    return getDeliveryAction(state, message);
   const isLeader = getLeader(state, ballot) === member;
   const proposed = listProposedValues(state, ballot);
   const voted = listVotedValues(state, member, ballot);
@@ -33,7 +34,9 @@ export function getCellAction(state: GameState, { member, ballot }: Cell): GameA
   if (!hasPhase1(state) && !isLeader) return { type: 'vote', ballot, member, value: 0 };
   if (isLeader && !isBallotStarted(state, ballot)) return { type: 'ask', ballot };
   const promise: GameAction = { type: 'promise', ballot, member };
-  return !isLeader || rules.isLegal(state, promise) ? promise : { type: 'propose', ballot, value: 0 };
+  return !isLeader || rules.isLegal(state, promise)
+    ? promise
+    : { type: 'propose', ballot, value: 0 };
 }
 
 /** Describes a cell for assistive technology. */

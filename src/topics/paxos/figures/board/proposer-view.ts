@@ -89,7 +89,9 @@ export function describeProgress(state: GameState, ballot: number): Wordings {
   }
   const proposed = listProposedValues(state, ballot);
   if (proposed.length > 0) {
-    const counts = proposed.map((value) => listMembers(getReplySenders(state, ballot, value)).length);
+    const counts = proposed.map(
+      (value) => listMembers(getReplySenders(state, ballot, value)).length,
+    );
     return describeCount(2, Math.max(...counts), getMinQuorumSize(quorums2), 'replies');
   }
   if (!isBallotStarted(state, ballot)) return [];
@@ -100,7 +102,12 @@ export function describeProgress(state: GameState, ballot: number): Wordings {
 
 function describeCount(phase: number, count: number, needed: number, noun: string): Wordings {
   const share = `${count} of ${needed}`;
-  return [`phase ${phase}: ${share} ${noun}`, `${share} ${noun}`, `${count}/${needed} ${noun}`, `${count}/${needed}`];
+  return [
+    `phase ${phase}: ${share} ${noun}`,
+    `${share} ${noun}`,
+    `${count}/${needed} ${noun}`,
+    `${count}/${needed}`,
+  ];
 }
 
 function listPromises(state: GameState, ballot: number): readonly ReplyView[] {

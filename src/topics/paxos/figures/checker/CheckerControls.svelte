@@ -4,13 +4,13 @@ import { Job } from '#player/job.svelte.ts';
 import SearchControls from '#player/SearchControls.svelte';
 import type { FigureControlsProps } from '#player/stage.ts';
 import type { gameEngine } from '../../engine/game/engine.ts';
+import { RULE_TEXTS } from '../../engine/spec/broken-rules.ts';
 import { createModelConfig, getMajoritySize, listQuorums } from '../../engine/spec/model-config.ts';
 import type { BrokenRule, ModelConfig, Quorum, SpecAction } from '../../engine/spec/types.ts';
 import { createCounterexampleRun } from '../../scenarios/counterexample.ts';
 import { checkerScenario } from '../../scenarios/small.ts';
 import { connectCheckService } from '../../workers/check-client.ts';
 import type { CheckService } from '../../workers/check-service.ts';
-import { BROKEN_RULE_LABELS } from './rule-labels.ts';
 import { describeCheckResult } from './verdict.ts';
 
 /** Chooses a board and a rule, and searches every position that play can reach. */
@@ -106,7 +106,7 @@ function check(limit: { maxBytes?: number } = {}) {
 
 <SearchControls {job} {result} {verdict} onsearch={() => check()}>
   <label>
-    Members <select
+    Acceptors <select
       value={acceptors}
       disabled={job.busy}
       onchange={(e) => setMembers(Number(e.currentTarget.value))}
@@ -115,7 +115,7 @@ function check(limit: { maxBytes?: number } = {}) {
     </select>
   </label>
   <label>
-    Colours <select bind:value={values} disabled={job.busy}>
+    Values <select bind:value={values} disabled={job.busy}>
       {#each oneTo(3) as n (n)}<option value={n}>{n}</option>{/each}
     </select>
   </label>
@@ -125,33 +125,33 @@ function check(limit: { maxBytes?: number } = {}) {
     </select>
   </label>
   <label>
-    Promises needed <select bind:value={quorum1} disabled={job.busy}>
+    Phase 1 quorum <select bind:value={quorum1} disabled={job.busy}>
       {#each oneTo(acceptors) as n (n)}<option value={n}>{n}</option>{/each}
-      {#if quorum1 === CUSTOM_QUORUMS}<option value={CUSTOM_QUORUMS}>as drawn</option>{/if}
+      {#if quorum1 === CUSTOM_QUORUMS}<option value={CUSTOM_QUORUMS}>custom</option>{/if}
     </select>
   </label>
   <label>
-    Votes needed <select bind:value={quorum2} disabled={job.busy}>
+    Phase 2 quorum <select bind:value={quorum2} disabled={job.busy}>
       {#each oneTo(acceptors) as n (n)}<option value={n}>{n}</option>{/each}
-      {#if quorum2 === CUSTOM_QUORUMS}<option value={CUSTOM_QUORUMS}>as drawn</option>{/if}
+      {#if quorum2 === CUSTOM_QUORUMS}<option value={CUSTOM_QUORUMS}>custom</option>{/if}
     </select>
   </label>
   <label class="rule">
-    Rules <select
+    Rule to switch off <select
       value={rule}
       disabled={job.busy}
       onchange={(e) => setRule(e.currentTarget.value as BrokenRule | 'none')}
     >
-      <option value="none">All are kept</option>
-      {#each Object.entries(BROKEN_RULE_LABELS) as [id, title] (id)}<option value={id}>
-          {title}
+      <option value="none">None</option>
+      {#each Object.entries(RULE_TEXTS) as [id, { name }] (id)}<option value={id}>
+          {name}
         </option>{/each}
     </select>
   </label>
   {#snippet extraButtons()}
-    {#if isChanged}<button type="button" onclick={setUp}>Play this board</button>{/if}
+    {#if isChanged}<button type="button" onclick={setUp}>Run this model</button>{/if}
     {#if isTooLarge}<button type="button" onclick={() => check({ maxBytes: PARTIAL_SEARCH_BYTES })}>
-        Search as far as memory goes
+        Search until memory is full
       </button>{/if}
   {/snippet}
 </SearchControls>

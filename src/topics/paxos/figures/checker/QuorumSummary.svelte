@@ -17,8 +17,8 @@ const exampleText = $derived.by(() => {
 <p class:bad={view.disjointPairCount > 0}>
   <strong>
     Quorums: {view.disjointPairCount === 0
-      ? `all ${view.pairCount} pairs meet.`
-      : `${view.disjointPairCount} of ${view.pairCount} pairs share nobody.`}
+      ? `all ${view.pairCount} pairs intersect.`
+      : `${view.disjointPairCount} of ${view.pairCount} pairs are disjoint.`}
   </strong>
   {exampleText}
 </p>

@@ -29,9 +29,7 @@ function change(kind: 'quorums1' | 'quorums2', index: number, member: number) {
       data-name="{kind}-{index}-{member}"
       aria-pressed={inside}
       disabled={!controller}
-      aria-label="{memberName(member)}, in a set whose {kind === 'quorums1'
-        ? 'promises are enough'
-        : 'votes decide'}"
+      aria-label="{memberName(member)}, in a phase {kind === 'quorums1' ? 1 : 2} quorum"
       onclick={() => change(kind, index, member)}
     >
       <span>{memberName(member)}</span>
@@ -40,12 +38,12 @@ function change(kind: 'quorums1' | 'quorums2', index: number, member: number) {
 {/snippet}
 
 <section>
-  <h3>Which sets are enough</h3>
+  <h3>Acceptors that two quorums share</h3>
   <div class="scroll">
     <table>
       <thead>
         <tr>
-          <th scope="row">promises of … and votes of …</th>
+          <th scope="row">Phase 1 quorums (rows) and phase 2 quorums (columns)</th>
           {#each view.phase2Quorums as quorum, j (j)}<th scope="col">
               {@render set(quorum, 'quorums2', j)}
             </th>{/each}
@@ -58,7 +56,7 @@ function change(kind: 'quorums1' | 'quorums2', index: number, member: number) {
             {#each view.intersections[i]! as both, j (j)}
               <td class:bad={both === 0}>
                 {both === 0
-                  ? 'nobody'
+                  ? 'none'
                   : listMembers(both).length > 2
                     ? listMembers(both).length
                     : formatMembers(listMembers(both))}
@@ -70,7 +68,7 @@ function change(kind: 'quorums1' | 'quorums2', index: number, member: number) {
     </table>
   </div>
   {#if view.hiddenCount > 0}<p>
-      {view.hiddenCount} sets more are counted, and not in the table.
+      {view.hiddenCount} more quorums are counted but not shown.
     </p>{/if}
 </section>
 

@@ -1,5 +1,4 @@
 import { formatQuorum } from '../../engine/game/names.ts';
-import { listMembers } from '../../engine/spec/model-config.ts';
 import type { ModelConfig, Quorum } from '../../engine/spec/types.ts';
 
 /** Limit per phase; further quorums are only counted. */
@@ -37,9 +36,10 @@ export function createQuorumView({ quorums1, quorums2 }: ModelConfig): QuorumVie
 /** Explains whether a phase 1 quorum would report the votes of a phase 2 quorum. */
 export function describeQuorumPair(first: Quorum, second: Quorum): string {
   const both = first & second;
+  const [promising, accepting] = [formatQuorum(first), formatQuorum(second)];
   return both === 0
-    ? `${formatQuorum(first)} can promise while ${formatQuorum(second)} ${listMembers(second).length === 1 ? 'votes' : 'vote'}, and nobody is in both: the leader would not hear of the votes.`
-    : `Whatever ${formatQuorum(second)} ${listMembers(second).length === 1 ? 'votes' : 'vote'} for, ${formatQuorum(both)} ${listMembers(both).length === 1 ? 'reports' : 'report'} it to a leader who asks ${formatQuorum(first)}.`;
+    ? `Promises from ${promising} miss a value chosen by ${accepting}.`
+    : `Promises from ${promising} reveal a value chosen by ${accepting}, through ${formatQuorum(both)}.`;
 }
 
 /** Toggles a member in the quorum at `index`, and removes empty and duplicate quorums. */

@@ -18,35 +18,33 @@ function getVerdict(size: ModelOptions, request: CheckRequest = {}): string {
 
 describe('the verdict', () => {
   test('of a sound model gives the state count and depth', () => {
-    expect(getVerdict(THREE_ACCEPTORS)).toBe(
-      'All 3,921 positions checked, 16 moves deep: two colours never win.',
-    );
+    expect(getVerdict(THREE_ACCEPTORS)).toMatch(/^All 3,921 states.* 16 steps.*never chosen\.$/);
   });
 
   test('mentions a disabled rule that causes no violation', () => {
     expect(getVerdict({ ...THREE_ACCEPTORS, broken: 'copy-any' })).toMatch(
-      /^All [\d,]+ positions checked, 16 moves deep: two colours never win, although a rule is off\.$/,
+      /^All [\d,]+ states.* 16 steps.*never chosen, although a rule is off\.$/,
     );
   });
 
   test('of a violation counts moves and crashes separately', () => {
     expect(getVerdict({ ...THREE_ACCEPTORS, broken: 'skip-phase-1' })).toMatch(
-      /^Two colours win after 6 moves, the fewest there can be\. It is loaded below, found among [\d,]+ positions\.$/,
+      /^Safety violation.* after 6 steps\./,
     );
     expect(getVerdict({ ...THREE_ACCEPTORS, broken: 'amnesia' })).toMatch(
-      /after 12 moves and a crash, the fewest/,
+      /after 12 steps and a crash/,
     );
   });
 
   test('names a pair of disjoint quorums', () => {
     expect(getVerdict({ ...THREE_ACCEPTORS, quorum1: 1, quorum2: 2 })).toMatch(
-      /after 10 moves, .* R0 can promise, and R1 and R2 vote, without one member in both\.$/,
+      /after 10 steps.* R0 is disjoint .* R1 and R2\.$/,
     );
   });
 
   test('of a stopped search gives the reason and claims no completeness', () => {
     const verdict = getVerdict(THREE_ACCEPTORS, { maxStates: 500 });
-    expect(verdict).toMatch(/Until then: [\d,]+ positions, and two colours win in none\.$/);
+    expect(verdict).toMatch(/limit of 500 states.*checked so far/);
     expect(verdict).not.toMatch(/^All/);
   });
 });

@@ -23,7 +23,9 @@ export function toLocalView(view: GridView, state: GameState, observer: number):
   const isLearned = (ballot: number) => isOwn(ballot) && getLearnedValue(state, ballot) !== NONE;
   const rows = view.rows
     .map((row) =>
-      row.member === observer ? row : maskRow(row, collectPeerKnowledge(state, observer, row.member)),
+      row.member === observer
+        ? row
+        : maskRow(row, collectPeerKnowledge(state, observer, row.member)),
     )
     .map((row) => ({
       ...row,
@@ -86,7 +88,9 @@ function maskRow(row: GridRow, { maxBal, votes, skippedBallots }: PeerKnowledge)
 
 /** Lists the members that have learned a chosen value. */
 export function listLearners(state: GameState): readonly number[] {
-  const learned = listChosen(state.spec).filter(({ ballot }) => getLearnedValue(state, ballot) !== NONE);
+  const learned = listChosen(state.spec).filter(
+    ({ ballot }) => getLearnedValue(state, ballot) !== NONE,
+  );
   return [...new Set(learned.map(({ ballot }) => getLeader(state, ballot)))];
 }
 

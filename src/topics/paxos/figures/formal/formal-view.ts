@@ -1,9 +1,9 @@
-import { isRuleOff } from '../../engine/spec/broken-rules.ts';
 import { getLeader } from '../../engine/game/messages.ts';
 import { memberName, valueName } from '../../engine/game/names.ts';
 import { isProtocolAction, type ProtocolAction } from '../../engine/game/protocol.ts';
 import { rules } from '../../engine/game/rules.ts';
 import type { GameAction, GameState } from '../../engine/game/types.ts';
+import { isRuleOff } from '../../engine/spec/broken-rules.ts';
 import { NONE } from '../../engine/spec/types.ts';
 import type { GameFrame } from '../board/board-view.ts';
 import type { FormalPage } from './log-formal.ts';
@@ -55,21 +55,24 @@ function createHeading(
   isRefused: boolean,
 ): Pick<FormalPage, 'name' | 'note'> {
   if (!transition)
-    return { name: 'Init', note: 'Nobody has taken part in anything, and nothing is sent.' };
+    return {
+      name: 'Init',
+      note: 'No acceptor has promised or accepted anything, and no message is sent.',
+    };
   const { action, isForced } = transition;
   if (action.type === 'prune' || (action.type === 'restart' && action.memory === 'lost')) {
     return {
       name: `${memberName(action.member)} forgets`,
-      note: 'The specification has no such action: what a member has written down stays.',
+      note: 'The specification has no such action: an acceptor never loses its state.',
     };
   }
   if (!isProtocolAction(action)) {
     return {
       name: 'UNCHANGED vars',
-      note: 'The specification does not see this: it is about the table, not the protocol.',
+      note: 'This step concerns the network or a crash, which the specification does not model.',
     };
   }
-  const note = isForced ? 'was not enabled, and was done all the same.' : '';
+  const note = isForced ? 'was not enabled, and was forced.' : '';
   const { name }: ActionNotation<ProtocolAction> = NOTATION[action.type];
   return { name: name(action), note: isRefused ? 'was tried, and is not enabled.' : note };
 }
@@ -150,7 +153,7 @@ function summarizeMessages(state: GameState): string {
   });
   const leaders =
     getLeader(state, 0) === 0
-      ? ' The specification names no leader: whoever has a quorum’s 1b may send the 2a.'
+      ? ' The specification assigns no proposers: any node with a quorum of 1b messages may send the 2a.'
       : '';
   return `msgs holds ${counts.join(', ')}.${leaders}`;
 }

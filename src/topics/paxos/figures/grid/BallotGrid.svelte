@@ -118,7 +118,13 @@ const isCited = ({ member, ballot }: GridCell): boolean =>
             <text class="heading" x="-46" y={middle + (note ? -3 : 5)} text-anchor="end">
               {name}
             </text>
-            <text class="small" class:conflict={isCrashed} x="-46" y={middle + 13} text-anchor="end">
+            <text
+              class="small"
+              class:conflict={isCrashed}
+              x="-46"
+              y={middle + 13}
+              text-anchor="end"
+            >
               {note}
             </text>
           </g>
@@ -145,8 +151,13 @@ const isCited = ({ member, ballot }: GridCell): boolean =>
             rx="3"
           />
           {#if cell.note}
-            <text class="small" x={layout.getX(cell.ballot, 0.5)} y={middle + 5} text-anchor="middle">
-              <FittedText wordings={layout.fit(cell.note)} />
+            <text
+              class="small"
+              x={layout.getX(cell.ballot, 0.5)}
+              y={middle + 5}
+              text-anchor="middle"
+            >
+              <FittedText wordings={layout.fit(cell.note, { letterPx: 6.5, reservedPx: 10 })} />
             </text>
           {/if}
         {/each}

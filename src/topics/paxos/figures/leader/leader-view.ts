@@ -54,7 +54,15 @@ function createCell(
   const latestVote = position.find(([responder]) => responder === member);
   const isReported = latestVote !== undefined && (ballot >= latestVote[1] || member === LEADER);
   if (triedValues.length === 0 && ballot < BALLOT && !isReported) {
-    return { member, ballot, votes: [], isClosed: false, isChosen: false, isUnknown: true, note: ['?'] };
+    return {
+      member,
+      ballot,
+      votes: [],
+      isClosed: false,
+      isChosen: false,
+      isUnknown: true,
+      note: ['?'],
+    };
   }
   const vote = listVotes(spec.messages, ballot).find(({ acceptor }) => acceptor === member);
   return {

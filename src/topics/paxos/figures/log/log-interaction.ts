@@ -135,7 +135,7 @@ export function describeIntent(state: LogState, intent: LogIntent): string {
   }
   return rules.isLegal(state, intent)
     ? logEngine.describe(state, intent)
-    : 'See why nothing is to be done';
+    : 'Show why no step is possible';
 }
 
 /** UI state that selects the content of the panel. */
@@ -177,9 +177,9 @@ function createProposalMenu(state: LogState, ballot: number, slot: number): Feed
   const leader = memberName(getLeader(state, ballot));
   const plan = planSlots(state, ballot)[slot]!;
   const explanations: Readonly<Record<typeof plan.kind, string>> = {
-    copy: 'A vote is reported for it. Try another value to see what stands against it.',
-    gap: 'No vote is reported for it, so any value is safe. A no-op is quickest, and brings no new command before the ones behind it.',
-    free: 'No vote is reported for it or behind it.',
+    copy: 'A promise reported a value for this slot. Try a different value to see why it is rejected.',
+    gap: 'No promise reported a value for this slot, so any value is safe. A no-op fills the gap immediately.',
+    free: 'No promise reported a value for this slot or a later one.',
     known: '',
     proposed: '',
   };
@@ -197,7 +197,7 @@ function listProposalOptions(
   ballot: number,
   slot: number,
 ): readonly FeedbackOption[] {
-  const verbs = { copy: 'copy', gap: 'fill', free: 'put', known: '', proposed: '' } as const;
+  const verbs = { copy: 'adopt', gap: 'fill', free: 'put', known: '', proposed: '' } as const;
   const kind = planSlots(state, ballot)[slot]!.kind;
   return listCandidateProposals(state, ballot, slot).flatMap((action) => {
     if (action.type !== 'propose') return [];
@@ -229,14 +229,14 @@ function createMemberMenu(state: LogState, member: number): Feedback {
     tone: 'active',
     title: memberName(member),
     rule: '',
-    lines: [{ text: `It ${isUp ? 'is there' : 'is down'}, ${promiseText} and ${log}.` }],
+    lines: [{ text: `It ${isUp ? 'is running' : 'has crashed'}, ${promiseText} and ${log}.` }],
     options: moves.flatMap((action) => (action ? [createOption(state, action)] : [])),
   };
 }
 
 const ACTION_LABELS: Readonly<Record<LogAction['type'], (action: LogAction) => string>> = {
   submit: () => 'Send a command',
-  ask: (action) => `Ask for ballot ${'ballot' in action ? action.ballot : ''}`,
+  ask: (action) => `Start ballot ${'ballot' in action ? action.ballot : ''}`,
   promise: (action) => `Promise ballot ${'ballot' in action ? action.ballot : ''}`,
   propose: () => 'Propose',
   accept: () => 'Accept',
@@ -263,13 +263,13 @@ function describeIdleState(state: LogState): Pick<Feedback, 'tone' | 'title' | '
     return chosen ? up.every(({ learned }) => learned[slot] !== null) : !pending;
   });
   if (done && up.length >= getQuorumSize(state)) {
-    const text = 'Who is there knows all that is chosen, and all commands are sent.';
+    const text = 'Every running node has learned all chosen commands.';
     return { tone: 'fresh', title: 'Nothing is left to do', lines: [{ text }] };
   }
   const text =
     up.length < getQuorumSize(state)
-      ? `It takes ${getQuorumSize(state)} members to choose anything, and ${up.length} ${up.length === 1 ? 'is' : 'are'} up.`
-      : 'The leader cannot finish what it has begun, and nobody else has a ballot left.';
+      ? `It takes ${getQuorumSize(state)} acceptors to choose a value, and ${up.length} ${up.length === 1 ? 'is' : 'are'} up.`
+      : 'The leader cannot finish its slots, and no other node has a ballot left.';
   return { tone: 'calm', title: 'Nothing more can be chosen now', lines: [{ text }] };
 }
 
@@ -279,12 +279,12 @@ function createHintFeedback(state: LogState): Feedback {
   const description = logEngine.describe(state, hint);
   const option = {
     name: 'hint',
-    label: 'Make the move',
-    ariaLabel: `Make the move: ${description}`,
+    label: 'Take this step',
+    ariaLabel: `Take this step: ${description}`,
   };
   return {
     tone: 'calm',
-    title: 'Next useful move',
+    title: 'Next useful step',
     rule: '',
     lines: [{ text: `${description}.` }],
     options: [{ ...option, action: hint, isLegal: true }],

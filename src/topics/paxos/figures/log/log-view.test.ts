@@ -12,13 +12,13 @@ describe('the log figure', () => {
   test('lists the leader’s plan for each slot once it has a quorum', () => {
     const { columns, rows, promisesSummary } = at('gap');
     expect(rows.filter((row) => row.isLeader).map((row) => row.name)).toEqual(['R1']);
-    expect(promisesSummary).toBe('R1 has heard R1, R2 and R3: a quorum.');
+    expect(promisesSummary).toBe('Leader R1 has promises from R1, R2 and R3: a quorum.');
     expect(columns.map((c) => `${c.plan!.label} ${c.plan!.value}`)).toEqual([
       'known x=1',
       'known y=2',
       'fill no-op',
-      'copy x=4',
-      'copy y=5',
+      'adopt x=4',
+      'adopt y=5',
       'next z=3',
       'free null',
     ]);

@@ -83,7 +83,7 @@ export function createLogView({ state }: LogFrame): LogView {
 const PLAN_LABELS: Readonly<Record<SlotPlan['kind'], string>> = {
   proposed: 'sent',
   known: 'known',
-  copy: 'copy',
+  copy: 'adopt',
   gap: 'fill',
   free: 'free',
 };
@@ -157,9 +157,9 @@ function createCell(state: LogState, member: number, { slot, status }: LogColumn
 }
 
 function describePromises(state: LogState, ballot: number): string {
-  if (ballot === NONE) return 'Nobody leads.';
+  if (ballot === NONE) return 'There is no leader.';
   const { promises } = state.ballots[ballot]!;
   const names = formatMembers(promises.map(({ member }) => member));
   const quorumText = isPrepared(state, ballot) ? 'a quorum' : 'no quorum yet';
-  return `${memberName(getLeader(state, ballot))} has heard ${names}: ${quorumText}.`;
+  return `Leader ${memberName(getLeader(state, ballot))} has promises from ${names}: ${quorumText}.`;
 }

@@ -1,6 +1,5 @@
 import { MESSAGE_NAMES } from '../../engine/game/message-text.ts';
-import { getRecipient, listVotedValues } from '../../engine/game/messages.ts';
-import { memberName } from '../../engine/game/names.ts';
+import { listVotedValues } from '../../engine/game/messages.ts';
 import type { GameState } from '../../engine/game/types.ts';
 import type { GridView, Wordings } from '../grid/grid-view.ts';
 
@@ -34,8 +33,7 @@ export function listLaneNotes(state: GameState): readonly LaneNote[] {
   return state.network.flatMap((message) => {
     const { kind, member, inFlight, deliveries } = message;
     if (inFlight > 0 || (kind === '2a' && listVotedValues(state, member, 0).length > 0)) return [];
-    const recipient = memberName(getRecipient(state, message));
-    const wordings = deliveries > 0 ? [`✓ at ${recipient}`, '✓'] : ['× dropped', '×'];
+    const wordings = deliveries > 0 ? ['✓ delivered', '✓'] : ['× dropped', '×'];
     return { member, lane: KINDS.indexOf(kind), wordings };
   });
 }

@@ -36,13 +36,20 @@ export interface MessageView extends MessageKey {
 }
 
 /** Lists the messages in flight, oldest first. `previous` is the state of the frame before. */
-export function listMessages(state: GameState, previous: GameState | undefined): readonly MessageView[] {
+export function listMessages(
+  state: GameState,
+  previous: GameState | undefined,
+): readonly MessageView[] {
   return state.network
     .filter(({ inFlight }) => inFlight > 0)
     .map((message) => createMessageView(state, message, previous ?? state));
 }
 
-function createMessageView(state: GameState, message: SentMessage, previous: GameState): MessageView {
+function createMessageView(
+  state: GameState,
+  message: SentMessage,
+  previous: GameState,
+): MessageView {
   const { kind, ballot, member, value, inFlight, isHeld } = message;
   const recipient = getRecipient(state, message);
   return {
@@ -65,7 +72,9 @@ function createMessageView(state: GameState, message: SentMessage, previous: Gam
 export function isDeliveryOf(action: GameAction | null | undefined, message: MessageKey): boolean {
   if (action?.type === 'deliver') return isSameMessage(action, message);
   if (action?.type === 'vote') return isSameMessage({ ...action, kind: '2a' }, message);
-  return action?.type === 'promise' && isSameMessage({ ...action, kind: '1a', value: NONE }, message);
+  return (
+    action?.type === 'promise' && isSameMessage({ ...action, kind: '1a', value: NONE }, message)
+  );
 }
 
 /** Orders messages for the list: the one that `next` delivers first, and those that must wait last. */
@@ -89,7 +98,9 @@ export function getNetworkAction(
 export function getDeliveryAction(state: GameState, message: MessageKey): GameAction {
   if (findMessage(state, message)?.isHeld) return getNetworkAction('release', message);
   const effect = state.config.replies === 'at-once' ? getRequestedAction(message) : null;
-  return effect && protocolRules.isLegal(state, effect) ? effect : getNetworkAction('deliver', message);
+  return effect && protocolRules.isLegal(state, effect)
+    ? effect
+    : getNetworkAction('deliver', message);
 }
 
 /** Lists the deliveries, oldest first, after which no further message can be delivered. */
@@ -138,5 +149,7 @@ function describeVoteEffect(state: GameState, { ballot, value }: MessageKey): st
   if (getLearnedValue(state, ballot) !== NONE) return 'already knows the outcome';
   const count = listMembers(getReplySenders(state, ballot, value)).length + 1;
   const needed = getMinQuorumSize(state.config.board.quorums2);
-  return count < needed ? `has ${count} of ${needed} replies` : `learns ${valueName(value)} is chosen`;
+  return count < needed
+    ? `has ${count} of ${needed} replies`
+    : `learns ${valueName(value)} is chosen`;
 }

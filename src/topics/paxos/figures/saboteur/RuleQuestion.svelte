@@ -17,10 +17,10 @@ interface Props {
 const { guesses, brokenRule, controller, width }: Props = $props();
 /** Behaviour of the machines without each rule. */
 const RULE_LABELS: Readonly<Record<CandidateRule, string>> = {
-  'ignore-votes': 'Leaders ignore old votes',
-  'break-promise': 'Promises are not kept',
-  'copy-any': 'Leaders copy any old vote',
-  'lower-overwrites': 'A late vote hides a newer one',
+  'ignore-votes': 'Proposers ignore reported values',
+  'break-promise': 'Acceptors break promises',
+  'copy-any': 'Proposers adopt any reported value',
+  'lower-overwrites': 'A late accept overwrites a higher one',
 };
 const isSolved = $derived(guesses.some((rule) => rule === brokenRule));
 </script>

@@ -16,7 +16,7 @@ interface Props {
   tool: Tool;
 }
 let { winners, controller, tool = $bindable() }: Props = $props();
-const TOOLS: readonly Tool[] = ['deliver', 'copy', 'lose', 'silence'];
+const TOOLS = { deliver: 'Deliver', copy: 'Duplicate', lose: 'Drop', silence: 'Pause' } as const;
 </script>
 
 <div class="row">
@@ -27,7 +27,7 @@ const TOOLS: readonly Tool[] = ['deliver', 'copy', 'lose', 'silence'];
     disabled={!controller || winners.length > 1}
   />
   <p class="goal">
-    <span class="visually-hidden">Colours that have won: {winners.length} of 2</span>
+    <span class="visually-hidden">Chosen values: {winners.length} of 2</span>
     {#each [0, 1] as place (place)}
       <svg viewBox="-20 -20 40 40" width="40" height="40" aria-hidden="true">
         <circle class:won={winners[place] !== undefined} r="18" />

@@ -38,7 +38,7 @@ function createRow(state: SaboteurState, member: number): TableRow<RequestKey> {
   const name = memberName(member);
   const cells = range(spec.board.ballots).map((ballot) => createCell(state, member, ballot));
   const votes = cells.flatMap(({ ballot, vote }) =>
-    vote === null ? [] : [`voted ${valueName(vote)} in ballot ${ballot}`],
+    vote === null ? [] : [`accepted ${valueName(vote)} in ballot ${ballot}`],
   );
   const clauses = [maxBal === NONE ? 'promised nothing' : `promised ballot ${maxBal}`, ...votes];
   return {
@@ -47,7 +47,7 @@ function createRow(state: SaboteurState, member: number): TableRow<RequestKey> {
     isSilent,
     isLeader: activeBallot !== NONE && getLeader(state, activeBallot) === member,
     promisedBallot: maxBal > 0 ? maxBal : null,
-    ariaLabel: `${name} has ${clauses.join(', ')}. Press to ${isSilent ? 'wake' : 'silence'} it.`,
+    ariaLabel: `${name} has ${clauses.join(', ')}. Press to ${isSilent ? 'resume' : 'pause'} it.`,
     cells,
     inbox: state.pendingRequests
       .filter(({ to }) => to === member)
@@ -80,7 +80,7 @@ function createMessageView(
   return {
     message,
     name: `${kind} ${ballot} ${to}`,
-    text: kind === 'promise' ? 'promise?' : `vote ${ballot}`,
+    text: kind === 'promise' ? `prepare(${ballot})` : 'accept',
     copies,
     value: kind === 'vote' ? listProposals(state.spec.messages, ballot)[0]!.value : null,
     ariaLabel: `${memberName(to)}, ${describeRequest(state, message)}${copies > 1 ? `, ${copies} copies` : ''}`,

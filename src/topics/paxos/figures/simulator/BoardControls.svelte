@@ -4,9 +4,9 @@ import type { gameEngine } from '../../engine/game/engine.ts';
 import { getLeader, isCrashed } from '../../engine/game/messages.ts';
 import { memberName } from '../../engine/game/names.ts';
 import type { GameState } from '../../engine/game/types.ts';
+import { getHighestBallot } from '../board/board-view.ts';
 import FittedText from '../grid/FittedText.svelte';
 import type { GridLayout } from '../grid/grid-layout.ts';
-import { getHighestBallot } from '../board/board-view.ts';
 import { listAcceptorControls, listUnusedBallots } from './simulator-view.ts';
 
 /** Buttons on the simulator's board: Send prepare for each unused ballot, Crash for each acceptor. */
@@ -56,7 +56,8 @@ function start({ currentTarget }: Event, ballot: number): void {
         class="acceptor"
         data-name="{action.type}-{member}"
         aria-label="{label} {memberName(member)}"
-        style="left: {i * BUTTON_PX - layout.gutter}px; width: {BUTTON_PX - 4}px; top: {layout.getTop(member)}px; height: {layout.cellHeight}px"
+        style="left: {i * BUTTON_PX - layout.gutter}px; width: {BUTTON_PX -
+          4}px; top: {layout.getTop(member)}px; height: {layout.cellHeight}px"
         onclick={() => controller.act(action)}
       >
         <span class="face" class:danger={action.type !== 'restart'}>{label}</span>

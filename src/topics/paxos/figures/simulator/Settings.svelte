@@ -16,12 +16,20 @@ interface Props {
 }
 const { config, controller }: Props = $props();
 
-const MAIN_RULES: readonly BrokenRule[] = ['skip-phase-1', 'break-promise', 'ignore-votes', 'amnesia'];
+const MAIN_RULES: readonly BrokenRule[] = [
+  'skip-phase-1',
+  'break-promise',
+  'ignore-votes',
+  'amnesia',
+];
 const MORE_RULES = BROKEN_RULES.filter((rule) => !MAIN_RULES.includes(rule));
 const ACCEPTOR_COUNTS = range(3, 8);
 
 const board = $derived(config.board);
-const [size1, size2] = $derived([getMinQuorumSize(board.quorums1), getMinQuorumSize(board.quorums2)]);
+const [size1, size2] = $derived([
+  getMinQuorumSize(board.quorums1),
+  getMinQuorumSize(board.quorums2),
+]);
 const menus = $derived.by(() => {
   const quorumSizes = range(1, board.acceptors + 1);
   const counts = [...new Set([...ACCEPTOR_COUNTS, board.acceptors])].toSorted((a, b) => a - b);
@@ -40,7 +48,8 @@ const quorumText = $derived.by(() => {
 });
 const moreOffCount = $derived(MORE_RULES.filter((rule) => isRuleOff(board, rule)).length);
 
-const change = (update: SettingChange): void => controller?.configure?.(changeSetting(config, update));
+const change = (update: SettingChange): void =>
+  controller?.configure?.(changeSetting(config, update));
 </script>
 
 {#snippet switches(rules: readonly BrokenRule[])}

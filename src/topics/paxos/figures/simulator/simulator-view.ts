@@ -108,7 +108,8 @@ export function describeNextStep(state: GameState, ballot: number): string {
     return `Pick a value for ${memberName(getLeader(state, ballot))} to propose in ballot ${ballot}.`;
   }
   const next = findNextBallot(state);
-  if (next === undefined) return 'No running proposer has a ballot left. Restart one, or press Reset.';
+  if (next === undefined)
+    return 'No running proposer has a ballot left. Restart one, or press Reset.';
   return getHighestBallot(state) === NONE
     ? `Start ballot ${next} with the button at the top of its column. Step then delivers the oldest message.`
     : `Start ballot ${next} with the button at the top of its column.`;

@@ -3,7 +3,6 @@ import { type Snippet, tick } from 'svelte';
 import Hat from '#drawing/Hat.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
-import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Value from '#drawing/Value.svelte';
@@ -11,9 +10,7 @@ import { getValueColour } from '../colours.ts';
 import type { MessageView, TableRow } from './table-view.ts';
 
 /** Table with one row per machine: its inbox, the machine, and its row of the board. */
-interface Props extends StageParts {
-  /** Text alternative of the picture. Default: the frame's caption. */
-  label?: string;
+interface Props {
   rows: readonly TableRow<Message>[];
   /** Whether two values are chosen. */
   hasDisagreement?: boolean;
@@ -25,12 +22,10 @@ interface Props extends StageParts {
   /** Called on a press on a machine. */
   onmachine?: ((row: TableRow) => void) | undefined;
   highlightsMachines?: boolean;
-  selectedMember?: number | null;
   /** Replacement for the buttons of messages and machines. */
   overlay?: Snippet | undefined;
 }
 const {
-  label,
   rows,
   hasDisagreement = false,
   gazeTarget = -1,
@@ -38,17 +33,16 @@ const {
   onmessage,
   onmachine,
   highlightsMachines = false,
-  selectedMember = null,
   overlay,
-  ...parts
 }: Props = $props();
 
 /** CSS pixels: the numbers of the ballots, then a row each. */
 const HEADER_HEIGHT = 24;
-const rowHeight = $derived(Math.min(78, Math.floor(315 / rows.length)));
-const small = $derived(rowHeight < 78);
-const y = (member: number) => HEADER_HEIGHT + member * rowHeight;
-const middle = (member: number) => y(member) + rowHeight / 2 - 2;
+const ROW_HEIGHT = 78;
+const PIECE_SIZE = 38;
+const PACKET_SIZE = { width: 92, height: 30 } as const;
+const y = (member: number) => HEADER_HEIGHT + member * ROW_HEIGHT;
+const middle = (member: number) => y(member) + ROW_HEIGHT / 2 - 2;
 /** Horizontal layout: inboxes, then machines, then the board. */
 const LANE_END_PERCENT = 31;
 const MACHINE_X_PERCENT = 38;
@@ -57,8 +51,6 @@ const ballots = $derived(rows[0]?.cells.length ?? 0);
 const columnX = (ballot: number, share = 0) =>
   `${BOARD_X_PERCENT + ((100 - BOARD_X_PERCENT) * (ballot + 0.97 * share)) / ballots}%`;
 const width = $derived(`${((100 - BOARD_X_PERCENT) * 0.97) / ballots}%`);
-const pieceSize = $derived(small ? 30 : 38);
-const packetSize = $derived(small ? { width: 50, height: 25 } : { width: 92, height: 30 });
 
 /** Runs the action, and restores keyboard focus if it removed the pressed button. */
 async function press(event: Event, act: () => void) {
@@ -73,65 +65,49 @@ async function press(event: Event, act: () => void) {
 }
 </script>
 
-<Stage
-  {label}
-  height={HEADER_HEIGHT + rowHeight * rows.length}
-  overlay={overlay ?? table}
-  {...parts}
->
+<Stage height={HEADER_HEIGHT + ROW_HEIGHT * rows.length} overlay={overlay ?? table}>
   {#snippet picture()}
     {#each { length: ballots }, ballot}
-      <text class="strong mono" x={columnX(ballot, 0.5)} y="16" text-anchor="middle">{ballot}</text>
+      <text class="small name" x={columnX(ballot, 0.5)} y="16" text-anchor="middle">
+        Ballot {ballot}
+      </text>
     {/each}
+    <text class="small name" y="16">Messages to</text>
     {#each rows as { member, name, isSilent, isLeader, cells } (member)}
       <rect
         class="well"
         x="0"
         y={y(member)}
         width="{LANE_END_PERCENT}%"
-        height={rowHeight - 6}
+        height={ROW_HEIGHT - 6}
         rx="4"
       />
       <svg x="{MACHINE_X_PERCENT}%" y={middle(member) - 6} overflow="visible">
         <Machine
           isHeadOnly
-          width={small ? 34 : 42}
+          width={42}
           {isSilent}
           {isLeader}
           gaze={[0.6, gazeTarget < 0 ? 0 : Math.sign(gazeTarget - member)]}
         />
-        <text
-          class="small name"
-          class:picked={selectedMember === member}
-          y={small ? 31 : 37}
-          text-anchor="middle"
-        >
+        <text class="small name" y="37" text-anchor="middle">
           {name}
         </text>
       </svg>
-      {#each cells as { ballot, isClosed, isInChosenQuorum, isUnknown, hat } (ballot)}
+      {#each cells as { ballot, isClosed, isInChosenQuorum } (ballot)}
         <rect
           class="cell"
           class:shut={isClosed}
           class:won={isInChosenQuorum}
           class:lost={isInChosenQuorum && hasDisagreement}
-          class:fog={isUnknown}
           data-shared-id="cell {member} {ballot}"
           data-motion-phase="2"
           x={columnX(ballot)}
           {width}
           y={y(member)}
-          height={rowHeight - 6}
+          height={ROW_HEIGHT - 6}
           rx="3"
         />
-        {#if isUnknown && !hat}<text
-            class="soft"
-            x={columnX(ballot, 0.5)}
-            y={middle(member) + 5}
-            text-anchor="middle"
-          >
-            ?
-          </text>{/if}
       {/each}
     {/each}
     {#each rows as { member, promisedBallot, cells } (member)}
@@ -143,7 +119,7 @@ async function press(event: Event, act: () => void) {
           x={columnX(promisedBallot)}
           width="7"
           y={y(member) - 2}
-          height={rowHeight - 2}
+          height={ROW_HEIGHT - 2}
           transform="translate(-6)"
         />
       {/if}
@@ -155,7 +131,7 @@ async function press(event: Event, act: () => void) {
             x={columnX(ballot, 0.5)}
             y={middle(member) + (hat ? 7 : 0)}
           >
-            <Value colour={getValueColour(vote)} size={pieceSize} />
+            <Value colour={getValueColour(vote)} size={PIECE_SIZE} />
           </SharedElement>
         {/if}
         {#if hat}
@@ -163,7 +139,7 @@ async function press(event: Event, act: () => void) {
             <svg x={columnX(ballot, 0.5)} y={middle(member) + 7} overflow="visible">
               <Value
                 colour={getValueColour(hat.value ?? 1)}
-                size={pieceSize - 2}
+                size={PIECE_SIZE - 2}
                 state="open"
                 text={hat.value === null ? '?' : undefined}
               />
@@ -172,10 +148,10 @@ async function press(event: Event, act: () => void) {
           <SharedElement
             name="hat {ballot}"
             x={columnX(ballot, 0.5)}
-            y={middle(member) - pieceSize * 0.26}
+            y={middle(member) - PIECE_SIZE * 0.26}
             isDelayed
           >
-            <Hat width={pieceSize * 0.9} />
+            <Hat width={PIECE_SIZE * 0.9} />
           </SharedElement>
         {/if}
       {/each}
@@ -184,32 +160,31 @@ async function press(event: Event, act: () => void) {
 </Stage>
 
 {#snippet table()}
-  <div class="table" class:small role="group" aria-label="Messages and machines">
+  <div class="table" role="group" aria-label="Messages and acceptors">
     {#each rows as one (one.member)}
       {@const { member, ariaLabel, inbox } = one}
-      {@const height = small || inbox.length < 3 ? packetSize.height : 26}
-      <ul style="width: {LANE_END_PERCENT}%; top: {y(member)}px; height: {rowHeight - 6}px">
+      {@const height = inbox.length < 3 ? PACKET_SIZE.height : 26}
+      <ul style="width: {LANE_END_PERCENT}%; top: {y(member)}px; height: {ROW_HEIGHT - 6}px">
         {#each inbox as message (message.name)}
           <li data-shared-id={message.name} data-from={message.from} data-to={message.to}>
             <button
               type="button"
               class="message has-content"
-              class:held={message.isHeld}
               data-name={message.name.replaceAll(' ', '-')}
               disabled={messageAction === null}
               onclick={(event) => press(event, () => onmessage(message))}
             >
               <svg
-                viewBox="{-packetSize.width / 2 - 1} {-height / 2 - 0.5} {packetSize.width +
+                viewBox="{-PACKET_SIZE.width / 2 - 1} {-height / 2 - 0.5} {PACKET_SIZE.width +
                   2} {height + 1}"
                 aria-hidden="true"
               >
                 {#if message.value === null}<Packet
                     text={message.text}
-                    width={packetSize.width}
+                    width={PACKET_SIZE.width}
                     {height}
                   />{:else}
-                  <Packet text={message.text} width={packetSize.width} {height}>
+                  <Packet text={message.text} width={PACKET_SIZE.width} {height}>
                     <Value colour={getValueColour(message.value)} size={height * 0.62} />
                   </Packet>
                 {/if}
@@ -231,8 +206,7 @@ async function press(event: Event, act: () => void) {
           class:offered={highlightsMachines}
           data-name="machine-{member}"
           aria-label={ariaLabel}
-          aria-pressed={selectedMember === null ? undefined : selectedMember === member}
-          style="left: calc({MACHINE_X_PERCENT}% - 24px); top: {y(member)}px; height: {rowHeight -
+          style="left: calc({MACHINE_X_PERCENT}% - 24px); top: {y(member)}px; height: {ROW_HEIGHT -
             6}px"
           onclick={(event) => press(event, () => onmachine(one))}
         ></button>
@@ -245,10 +219,6 @@ async function press(event: Event, act: () => void) {
 .name {
   font-weight: 700;
   fill: var(--ink);
-}
-.picked {
-  fill: var(--accent);
-  text-decoration: underline;
 }
 /* The card and well colours have too little contrast in dark mode. */
 .cell {
@@ -264,11 +234,6 @@ async function press(event: Event, act: () => void) {
 }
 .cell.lost {
   stroke: var(--danger);
-}
-.cell.fog {
-  fill: none;
-  stroke: var(--edge);
-  stroke-dasharray: 3 4;
 }
 ul {
   position: absolute;
@@ -289,21 +254,11 @@ ul {
   width: 94px;
   height: 36px;
 }
-.small ul {
-  padding: 0 2px;
-}
-.small .message {
-  width: 50px;
-  height: 27px;
-}
 .message svg {
   display: block;
   overflow: visible;
   width: 100%;
   height: 100%;
-}
-.held svg {
-  opacity: 0.55;
 }
 .copies {
   position: absolute;
@@ -323,18 +278,18 @@ ul {
   box-shadow: inset 0 0 0 2px var(--accent);
 }
 @container (max-width: 559px) {
-  .table:not(.small) ul {
+  .table ul {
     flex-flow: column;
     justify-content: center;
     gap: 0;
   }
   /* Three stacked messages are slightly taller than a lane and its gap. */
-  .table:not(.small) li:nth-last-child(n + 3),
-  .table:not(.small) li:nth-last-child(n + 3) ~ li {
+  .table li:nth-last-child(n + 3),
+  .table li:nth-last-child(n + 3) ~ li {
     height: 26px;
   }
-  .table:not(.small) li:nth-last-child(n + 3) .message,
-  .table:not(.small) li:nth-last-child(n + 3) ~ li .message {
+  .table li:nth-last-child(n + 3) .message,
+  .table li:nth-last-child(n + 3) ~ li .message {
     height: 27px;
   }
 }

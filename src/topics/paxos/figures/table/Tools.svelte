@@ -1,7 +1,8 @@
 <script lang="ts" generics="Tool extends string">
 /** Radio group that selects the effect of a press. */
 interface Props {
-  tools: readonly Tool[];
+  /** Label of each tool. */
+  tools: Readonly<Record<Tool, string>>;
   tool: Tool;
   label: string;
   disabled?: boolean;
@@ -12,7 +13,7 @@ const id = $props.id();
 
 <fieldset {disabled}>
   <legend class="visually-hidden">{label}</legend>
-  {#each tools as one (one)}
+  {#each Object.entries<string>(tools) as [one, name] (one)}
     <label class:chosen={tool === one}>
       <input
         type="radio"
@@ -20,7 +21,7 @@ const id = $props.id();
         name="{id}-tool"
         value={one}
         bind:group={tool}
-      />{one}
+      />{name}
     </label>
   {/each}
 </fieldset>
@@ -42,7 +43,6 @@ label {
   padding: 0 16px;
   border-radius: 4px;
   font-weight: 650;
-  text-transform: capitalize;
   cursor: pointer;
 }
 .chosen {
@@ -60,7 +60,7 @@ label:has(:focus-visible) {
 }
 @container (max-width: 559px) {
   label {
-    padding: 0 9px;
+    padding: 0 7px;
     font-size: 14px;
   }
 }

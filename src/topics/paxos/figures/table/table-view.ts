@@ -14,7 +14,6 @@ export interface MessageView<Message = unknown> {
   /** Value in the message; `null` in phase 1. */
   readonly value: number | null;
   readonly copies: number;
-  readonly isHeld?: boolean;
   readonly ariaLabel: string;
 }
 
@@ -27,8 +26,6 @@ export interface TableCell {
   readonly hat: { readonly value: number | null } | null;
   /** Whether the vote belongs to a quorum that chose a value. */
   readonly isInChosenQuorum: boolean;
-  /** Whether the cell is hidden in the observer's local view. */
-  readonly isUnknown?: boolean;
 }
 
 export interface TableRow<Message = unknown> {

@@ -51,7 +51,7 @@ function bindValues(moves: readonly Move[]): readonly string[] {
   const names = listDistinctNames(moves.flatMap(({ value }) => value ?? []));
   const excess = moves.find(({ value }) => value && value === names[COLOURS.length]);
   if (excess) {
-    const predicate = `brings a fourth value, “${excess.value}”, and the board has three colours.`;
+    const predicate = `brings a fourth value, “${excess.value}”, but the simulation has only three.`;
     throw new NotationError(excess.line.number, predicate, `propose ${excess.ballot} ${names[0]}`);
   }
   const unclear = moves.find(
@@ -59,7 +59,7 @@ function bindValues(moves: readonly Move[]): readonly string[] {
   );
   if (unclear) {
     const { line, report, actors, ballot } = unclear;
-    const predicate = `reports “${report!.at(-1)}”, which is no value that this text proposes.`;
+    const predicate = `reports “${report!.at(-1)}”, which this text never proposes.`;
     throw new NotationError(line.number, predicate, `${actors.join(', ')}: promise(${ballot})`);
   }
   const others = names.filter((name) => indexOfName(COLOURS, name) < 0);
@@ -76,7 +76,7 @@ function findProposer(moves: readonly Move[], ballot: string): string | undefine
   if (!rival) return first?.actors[0];
   throw new NotationError(
     rival.line.number,
-    `lets ${rival.actors[0]} lead ballot ${ballot}, which is ${first!.actors[0]}’s. The board cannot play two leaders with one number.`,
+    `lets ${rival.actors[0]} use ballot ${ballot}, which belongs to ${first!.actors[0]}. Two proposers cannot share a ballot number.`,
     `${rival.actors[0]}: prepare(${Number.parseInt(ballot, 10) + 1})`,
   );
 }
@@ -107,7 +107,7 @@ function bindBallots(
     if (!fits(next, i)) {
       throw new NotationError(
         moves.find((move) => move.ballot === ballot)!.line.number,
-        `finds no room: the board has ${MAX_MODEL_SIZE.ballots} ballots, which ${leaderCount} members lead in turn. Leave out ballots, or the names of their leaders.`,
+        `needs too many ballots: the simulation has ${MAX_MODEL_SIZE.ballots}, which ${leaderCount} proposers use in turn. Remove some ballots, or the names of their proposers.`,
         `ask ${ballot}`,
       );
     }
@@ -156,7 +156,7 @@ export function bindNames(moves: readonly Move[], setup: Setup<BrokenRule>): Bin
     external.length > 0
       ? sentence
       : sentence.replaceAll(
-          /\b(?:R\d|green|blue|red|(?<=\b(?:ballot|in|promise[sd]?) )\d+)\b/gi,
+          /\b(?:R\d|green|blue|red|(?<=\b(?:ballot|in|promise[sd]?) |\w\(|@)\d+)\b/gi,
           translateWord,
         );
   return { members, values, ballots, aliases, translate };

@@ -1,7 +1,7 @@
 import { capitalize } from '#core/format.ts';
-import { listProposableValues } from '../../engine/game/protocol.ts';
 import { gameEngine } from '../../engine/game/engine.ts';
 import { getLeader } from '../../engine/game/messages.ts';
+import { listProposableValues } from '../../engine/game/protocol.ts';
 import type { GameState } from '../../engine/game/types.ts';
 import { memberName, valueName } from '../../engine/spec/names.ts';
 import { findChoosingQuorums } from '../../engine/spec/safety.ts';
