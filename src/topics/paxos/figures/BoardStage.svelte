@@ -3,6 +3,7 @@ import type { Snippet } from 'svelte';
 import type { StageProps } from '#player/stage.ts';
 import type { gameEngine } from '../engine/game/engine.ts';
 import type { GameAction } from '../engine/game/types.ts';
+import { checkAgreement } from '../engine/spec/invariants.ts';
 import BoardLegend, { type BoardMark } from './BoardLegend.svelte';
 import {
   countColumns,
@@ -50,7 +51,8 @@ const marks = $derived<readonly BoardMark[]>([
   'vote',
   ...(showsPromises ? (['promise', 'closed'] as const) : []),
   'changed',
-  view.hasDisagreement ? 'conflict' : 'chosen',
+  'chosen',
+  ...(checkAgreement(frames.at(-1)!.state.spec) === null ? [] : (['conflict'] as const)),
 ]);
 
 const refusedAction = $derived(controller?.refusedAction?.action);

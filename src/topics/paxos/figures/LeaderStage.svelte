@@ -33,9 +33,7 @@ const layout = createGridLayout({ rows: MODEL.acceptors, columns: MODEL.ballots,
 </script>
 
 {#snippet legend()}
-  <BoardLegend
-    marks={['vote', 'promise', 'closed', 'unknown', view.hasDisagreement ? 'conflict' : 'chosen']}
-  />
+  <BoardLegend marks={['vote', 'promise', 'closed', 'unknown', 'chosen', 'conflict']} />
 {/snippet}
 
 <BallotGrid {view} {layout} {label} legend={hasPanelOutlet() ? legend : undefined} />

@@ -19,6 +19,7 @@ import {
   describeNextStep,
   getCurrentBallot,
   listAcceptorControls,
+  listUnusedBallots,
 } from './simulator/simulator-view.ts';
 
 /** The board with every control: ballots, proposals, the network, crashes, quorums and rules. */
@@ -57,7 +58,13 @@ const view = $derived(createMessageBoardView(frame, messages, columns, ballot));
   {#snippet overlay()}
     <CellMessages {messages} {view} {layout} />
     {#if controller}
-      <CellButtons state={gameState} {view} {layout} {controller} />
+      <CellButtons
+        state={gameState}
+        {view}
+        {layout}
+        {controller}
+        coveredBallots={listUnusedBallots(gameState, columns)}
+      />
       <BoardControls state={gameState} {layout} {controller} />
     {/if}
   {/snippet}

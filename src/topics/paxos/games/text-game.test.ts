@@ -86,7 +86,7 @@ test('each move lists newly allowed proposals and values that can no longer be c
   expect(after('R4 promises ballot 1').possible).toEqual([
     'R1 may propose green, blue or red in ballot 1.',
   ]);
-  expect(after('R1 proposes green in ballot 1').lost).toContain(
+  expect(after('R1 proposes green in 1').lost).toContain(
     'Blue and red can no longer be chosen in ballot 1.',
   );
   expect(after('R2 promises ballot 3').possible).toEqual(['R3 may propose blue in ballot 3.']);

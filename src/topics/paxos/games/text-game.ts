@@ -200,6 +200,12 @@ function judge(moves: readonly PlayedMove[], state: GameState): Game['outcome'] 
   };
 }
 
+/** Names an action for the output of `play`, in which a proposal keeps its released wording. */
+function describeMove(state: GameState, action: GameAction): string {
+  const label = gameEngine.describe(state, action);
+  return action.type === 'propose' ? label.replace(' in ballot ', ' in ') : label;
+}
+
 function playMoves(
   script: readonly Move[],
   binding: Binding,
@@ -209,7 +215,7 @@ function playMoves(
   let state = initial;
   for (const move of script) {
     for (const action of toActions(move, binding, state, moves)) {
-      const label = { line: move.line.number, move: gameEngine.describe(state, action) };
+      const label = { line: move.line.number, move: describeMove(state, action) };
       const refusal = findRefusal(state, action, move, binding);
       if (refusal)
         return {

@@ -13,8 +13,10 @@ interface Props {
   view: GridView;
   layout: GridLayout;
   controller: StageController<typeof gameEngine>;
+  /** Ballots whose heading has a different button. */
+  coveredBallots?: readonly number[];
 }
-const { state, view, layout, controller }: Props = $props();
+const { state, view, layout, controller, coveredBallots = [] }: Props = $props();
 
 function press(cell: GridCell): void {
   const action = getCellAction(state, cell);
@@ -37,7 +39,7 @@ function press(cell: GridCell): void {
   {/each}
 </div>
 <div>
-  {#each view.columns as { ballot } (ballot)}
+  {#each view.columns.filter(({ ballot }) => !coveredBallots.includes(ballot)) as { ballot } (ballot)}
     {@const isSelected = controller.selection.ballot === ballot}
     <button
       type="button"
