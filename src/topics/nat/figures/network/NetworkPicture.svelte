@@ -132,43 +132,46 @@ const isFocusCentred = $derived(focus?.beside === 'nothing');
 {/snippet}
 
 <style>
-/* A part with the class `full` needs a wide middle. One with `compact` replaces it. */
-.network {
+/*
+ * A part with the class `full` needs a wide middle. One with `compact` replaces it. Selectors start
+ * at the stage, so that they also apply to the removed elements in its exit layer.
+ */
+:global(.stage:has(.network) > *) {
   --full: inline;
   --compact: none;
   --compact-grid: none;
 }
-.network :global(.full) {
+:global(.stage:has(.network) .full) {
   display: var(--full);
 }
-.network :global(.compact) {
+:global(.stage:has(.network) .compact) {
   display: var(--compact);
 }
-.network :global(.halo) {
+:global(.stage:has(.network) .halo) {
   paint-order: stroke;
   stroke: var(--board);
   stroke-width: 4px;
   stroke-linejoin: round;
 }
 /* Offsets of a packet, and of its button, from the shape beside it. */
-.network :global(:is(.token, .cross)) {
+:global(.stage:has(.network) :is(.token, .cross)) {
   --gap: 0px;
   --lift: 0px;
   translate: calc(var(--side) * var(--gap)) calc(var(--lift) + var(--stack, 0) * 27px);
 }
-.network :global(.by-host) {
+:global(.stage:has(.network) .by-host) {
   --gap: 80px;
 }
-.network :global(.by-port) {
+:global(.stage:has(.network) .by-port) {
   --gap: 58px;
 }
-.network :global(.by-server) {
+:global(.stage:has(.network) .by-server) {
   --gap: 112px;
 }
-.network :global(.by-shared) {
+:global(.stage:has(.network) .by-shared) {
   --lift: 26px;
 }
-.network .cross.by-port {
+.drop .cross.by-port {
   --gap: 42px;
 }
 .outer {
@@ -244,12 +247,12 @@ const isFocusCentred = $derived(focus?.beside === 'nothing');
   --min-slide-width: 720px;
 }
 @container (max-width: 859px) {
-  .crowded {
+  :global(.stage:has(.crowded) > *) {
     --full: none;
     --compact: inline;
     --compact-grid: grid;
   }
-  .crowded :global(.by-server) {
+  :global(.stage:has(.network.crowded) .by-server) {
     --gap: 52px;
   }
   .low-labels :global(.sheet) {
@@ -257,7 +260,7 @@ const isFocusCentred = $derived(focus?.beside === 'nothing');
   }
 }
 @container (max-width: 659px) {
-  .network {
+  :global(.stage:has(.network) > *) {
     --full: none;
     --compact: inline;
     --compact-grid: grid;
@@ -265,22 +268,22 @@ const isFocusCentred = $derived(focus?.beside === 'nothing');
   .network :global(.sheet) {
     height: var(--narrow-picture) !important;
   }
-  .network :global(.token:is(.by-host, .by-port)) {
+  :global(.stage:has(.network) .token:is(.by-host, .by-port)) {
     --gap: 34px;
     --lift: -21px;
     scale: 0.55;
   }
-  .network :global(.token.by-host) {
+  :global(.stage:has(.network) .token.by-host) {
     --gap: 46px;
   }
-  .network :global(.token.by-port.high) {
+  :global(.stage:has(.network) .token.by-port.high) {
     --lift: 21px;
   }
-  .network :global(.by-server) {
+  :global(.stage:has(.network) .by-server) {
     --gap: 40px;
     scale: 0.55;
   }
-  .network .cross.by-port {
+  .drop .cross.by-port {
     --gap: 37px;
   }
   .token:is(.by-host, .by-port, .by-server) text,
