@@ -234,7 +234,7 @@ test('without UDP the talk goes back to the relay', async ({ page }) => {
 
 test('ICE without a TURN server is a run beside the one with it', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/ice-relay/end/');
-  await expect(figure.caption).toContainText('A selects relay → learned');
+  await expect(figure.caption).toContainText('A selects relay → prflx');
   await figure.openSettings();
   await figure.press('TURN server');
   await expect(figure.tabs).toHaveText(['Main line', 'Without a TURN server']);

@@ -101,9 +101,9 @@ function restartWith(config: IcePairConfig) {
   {/snippet}
   {#snippet legend()}
     <Legend>
-      <li><b>own</b> host address</li>
-      <li><b>seen</b> by the STUN server</li>
-      <li><b>learned</b> from a packet</li>
+      <li><b>host</b> own address</li>
+      <li><b>srflx</b> server-reflexive (STUN)</li>
+      <li><b>prflx</b> peer-reflexive</li>
       <li><b>relay</b> TURN address</li>
     </Legend>
   {/snippet}
@@ -196,7 +196,7 @@ function restartWith(config: IcePairConfig) {
   stroke-dasharray: none;
 }
 .over {
-  opacity: 0.5;
+  opacity: 0.8;
 }
 .on text,
 .on .ports.small {

@@ -3,7 +3,7 @@ import { doorScenarios } from '../scenarios/door.ts';
 import DoorsStage from './DoorsStage.svelte';
 
 export default {
-  title: 'Two doors',
+  title: 'Two stateful firewalls',
   stage: DoorsStage,
   scenarios: doorScenarios,
 } satisfies FigureSpec;

@@ -81,7 +81,7 @@ const packetPosition = $derived.by(() => {
             height={DOOR.height}
           />
         </g>
-        <text class="label" y="184" text-anchor="middle">{formatSide(side)}’s router</text>
+        <text class="label" y="184" text-anchor="middle">{formatSide(side)}’s firewall</text>
         <text
           class="state"
           class:open
@@ -92,7 +92,7 @@ const packetPosition = $derived.by(() => {
         >
           {#if open}<tspan class="more">{'open to '}</tspan>{formatSide(getOtherSide(side))}, {Math.ceil(
               seconds[side]() / 1000,
-            )} s{:else}shut{/if}
+            )} s{:else}no entry{/if}
         </text>
         <rect class="well" x={-BAR / 2} width={BAR} y="207" height="6" rx="3" />
         <rect
@@ -162,7 +162,7 @@ const packetPosition = $derived.by(() => {
           {#each SIDES as side (side)}
             {@const row = findFilterRule(now, side)}
             <tr>
-              <th scope="row">{formatSide(side)}’s router</th>
+              <th scope="row">{formatSide(side)}’s firewall</th>
               <td class:address={row}>{row?.remote ?? 'no entry'}</td>
               <td>{row ? `${Math.ceil(getRemainingOpenMs(now, side) / 1000)} s` : ''}</td>
             </tr>

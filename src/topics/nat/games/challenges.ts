@@ -88,10 +88,10 @@ const twoHardRouters: ChallengeOptions<SwitchesState, SwitchesAction> = {
   isWon: ({ path }) => path !== null && path !== 'relayed',
   goalPhrase: { imperative: 'Open two hard routers', past: 'Opened two hard routers' },
   debrief: {
-    lesson: 'A port that stays the same is worth more than a door that stands open.',
+    lesson: 'Hole punching needs an endpoint-independent mapping on at least one side.',
     explanation:
-      'As long as both routers change their ports, nobody knows where to knock. That is why “static port” is the first thing to try.',
-    section: 'it-does-not-connect-what-would-fix-it',
+      'While both NATs are symmetric, neither host knows which port to send to. That is why “static port” is the first thing to try.',
+    section: 'in-practice-fixing-a-failed-connection',
   },
 };
 
@@ -106,10 +106,10 @@ export const challenges: readonly AnyChallenge[] = [
       isWon: ({ lastPacket }) => lastPacket?.by === 'a' && lastPacket.fate === 'arrived',
       goalPhrase: { imperative: 'Get past the thief', past: 'Got past the thief' },
       debrief: {
-        lesson: 'One lost packet says nothing. Send it again.',
+        lesson: 'One lost packet does not prove that the path is blocked, so retry.',
         explanation:
           'On a real network any packet may be lost, the one that opens a door as well. So programs send several, some tenths of a second apart.',
-        section: 'firewalls-why-does-the-answer-come-in',
+        section: 'filtering-which-inbound-packets-are-accepted',
       },
     },
     { thief: true },
@@ -124,10 +124,10 @@ export const challenges: readonly AnyChallenge[] = [
       isWon: ({ net, openSince }) => openSince !== null && net.now - openSince >= 60_000,
       goalPhrase: { imperative: 'Keep both doors open', past: 'Kept both doors open' },
       debrief: {
-        lesson: 'A way that is not used is gone after half a minute.',
+        lesson: 'An idle entry expires after 30 seconds.',
         explanation:
           'Programs that want to be reached send a small packet every 15 to 25 seconds. It is called a keepalive.',
-        section: 'it-does-not-connect-what-would-fix-it',
+        section: 'in-practice-fixing-a-failed-connection',
       },
     },
     { thief: false },

@@ -5,7 +5,7 @@ const kinds: readonly TextKind[] = [
     id: 'nat',
     order: 30,
     figure: 'Yours',
-    section: 'it-does-not-connect-what-would-fix-it',
+    section: 'in-practice-fixing-a-failed-connection',
     title: 'netcheck, SDP',
     question: 'Why do they not connect?',
     highlight: 'MappingVariesByDestIP: true',

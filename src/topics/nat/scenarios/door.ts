@@ -25,8 +25,8 @@ export function suggestAction({ lastPacket, net }: DoorsState): DoorsAction {
 export const doorScenarios: readonly AnyScenario[] = [
   defineScenario(doorsEngine, {
     id: 'two-doors',
-    title: 'Two doors that open from the inside only',
-    summary: 'The first packet dies at the other’s door, and leaves its own ajar.',
+    title: 'Two stateful firewalls',
+    summary: 'The first packet is dropped, but creates the entry that accepts the second.',
     config: { thief: false },
     course: (state, { actionCount }) => (actionCount < SCRIPT.length ? suggestAction(state) : null),
     maxFrames: 200,
@@ -38,7 +38,8 @@ export const doorScenarios: readonly AnyScenario[] = [
     },
     opening: {
       from: 0,
-      prompt: 'A wants to talk to B. Each door opens from the inside only.',
+      prompt:
+        'Each firewall accepts inbound packets only from an address that its host has sent to. Can A reach B?',
       buttonLabel: 'Send a packet',
     },
     figures: ['Doors'],

@@ -20,9 +20,9 @@ type EventOfKind<Kind extends ChecklistEvent['kind']> = Extract<
 
 /** The figure's one-word names of the candidate types of RFC 8445 §5.1.1. */
 export const CANDIDATE_TYPE_LABELS: Readonly<Record<CandidateType, string>> = {
-  host: 'own',
-  'server-reflexive': 'seen',
-  'peer-reflexive': 'learned',
+  host: 'host',
+  'server-reflexive': 'srflx',
+  'peer-reflexive': 'prflx',
   relayed: 'relay',
 };
 
@@ -39,7 +39,7 @@ export const createPairFormatter =
   ({ components }: IcePairConfig): PairFormatter =>
   ({ local, remote }) => {
     // A reflexive local candidate is shown as its base. RFC 8445 §6.1.2.4.
-    const from = local.type === 'relayed' ? 'relay' : 'own';
+    const from = local.type === 'relayed' ? 'relay' : 'host';
     const pair = `${from} → ${CANDIDATE_TYPE_LABELS[remote.type]}`;
     return components === 1 ? pair : `${pair} (${COMPONENT_NAMES[local.component - 1]})`;
   };

@@ -144,7 +144,7 @@ describe('ice-frozen', () => {
     const { local, remote } = thawed!.pair;
     expect([local.type, remote.type]).toEqual(['host', 'server-reflexive']);
     expect(captionOf(at('thaws'))).toContain(
-      'That thaws own → seen (RTCP): it is of the same foundation',
+      'That thaws host → srflx (RTCP): it is of the same foundation',
     );
   });
   test('each component selects a pair after its own nomination delay', () => {
@@ -232,7 +232,7 @@ test('a check that is lost by hand is not answered', () => {
   let state = checklistEngine.init(DEFAULT_ICE_PAIR, 5);
   const drop = () => checklistEngine.enabled(state).find(({ type }) => type === 'drop');
   while (!drop()) state = checklistEngine.step(state, { type: 'next' }).state;
-  expect(checklistEngine.describe(state, drop()!)).toMatch(/^Lose B’s check of own → own$/);
+  expect(checklistEngine.describe(state, drop()!)).toMatch(/^Lose B’s check of host → host$/);
   const { events, state: after } = checklistEngine.step(state, drop()!);
   expect(events).toMatchObject([{ kind: 'died', side: 'b' }]);
   expect(after.checks[0]).toMatchObject({ result: 'died' });

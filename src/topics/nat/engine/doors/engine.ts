@@ -184,28 +184,27 @@ export const doorsEngine = defineEngine<DoorsConfig, DoorsState, DoorsAction, Do
 });
 
 function formatCaption(state: DoorsState, [event]: readonly DoorsEvent[]): string {
-  if (!event) return 'Two machines, and two doors that open from the inside only.';
+  if (!event) return 'Two hosts are behind stateful firewalls, whose tables are empty.';
   if (event.kind === 'sent') return describeSend(event.by, event.fate);
-  const open = SIDES.filter((side) => findFilterRule(state, side));
-  const seconds = (side: Side) => Math.ceil(getRemainingOpenMs(state, side) / 1000);
-  const [first, second] = open;
+  const start = `${WAIT_MS / 1000} s pass.`;
   if (event.shut.length === 2)
-    return `Nobody wrote for ${RULE_TIMEOUT_MS / 1000} seconds, and both doors fell shut. Whoever writes now is a stranger again.`;
+    return `Both entries expire after ${RULE_TIMEOUT_MS / 1000} idle seconds, so both firewalls drop inbound packets again.`;
   if (event.shut.length === 1)
-    return `${formatSide(event.shut[0]!)}’s door fell shut: nobody had gone out through it for a while.`;
-  if (!first) return 'Time passes, and both doors stay shut.';
-  if (second && seconds(first) === seconds(second))
-    return `Time passes. Both doors fall shut in ${seconds(first)} seconds, unless somebody writes.`;
-  return second
-    ? `Time passes. A’s door falls shut in ${seconds('a')} seconds and B’s in ${seconds('b')}, unless somebody writes.`
-    : `Time passes. ${formatSide(first)}’s door falls shut in ${seconds(first)} seconds, unless ${formatSide(first)} writes again.`;
+    return `The entry in ${formatSide(event.shut[0]!)}’s firewall expires, because no outbound packet has refreshed it.`;
+  const timers = SIDES.filter((side) => findFilterRule(state, side)).map(
+    (side) =>
+      `${formatSide(side)}’s entry expires in ${Math.ceil(getRemainingOpenMs(state, side) / 1000)} s`,
+  );
+  return timers.length > 0
+    ? `${start} ${timers.join(', and ')}.`
+    : `${start} Both tables stay empty.`;
 }
 
 function describeSend(by: Side, fate: PacketOutcome): string {
   const [me, other] = [formatSide(by), formatSide(getOtherSide(by))];
   if (fate === 'stolen')
-    return `${other}’s door stood open to ${me}, and the packet got through. Then somebody took it.`;
+    return `${other}’s firewall accepts ${me}’s packet, but the packet is lost before it reaches ${other}.`;
   return fate === 'arrived'
-    ? `${other}’s door stands open to ${me}, and ${me}’s packet gets in. Now both doors are open.`
-    : `The packet died at ${other}’s door. But on its way out it opened ${me}’s own door, for ${other} alone.`;
+    ? `${other}’s firewall accepts ${me}’s packet, because it has an entry for ${me}. Both firewalls now have entries.`
+    : `${other}’s firewall drops ${me}’s packet, but ${me}’s own firewall now has an entry for ${other}.`;
 }
