@@ -86,7 +86,7 @@ test('the glossary has each term once, and capitals only in names', () => {
   const terms = html.match(/(?<=<dt[^>]*><a[^>]*>)[^<]+/g)!;
   expect(new Set(terms.map((term) => term.toLowerCase())).size).toBe(terms.length);
   const raftTerms = ['quorum', 'split brain', 'PreVote', 'ReadIndex', 'learner', 'no-op', 'fsync'];
-  const names = ['Bloom filter', 'Lamport timestamp', 'Fugue', 'Eg-walker', 'WireGuard', 'Lemma 1'];
+  const names = ['Bloom filter', 'Lamport timestamp', 'Fugue', 'Eg-walker', 'WebRTC', 'Lemma 1'];
   const sentenceStarts = ['filtering', 'read amplification'];
   expect(terms).toEqual(expect.arrayContaining([...raftTerms, ...names, ...sentenceStarts]));
 });

@@ -26,7 +26,7 @@ function readRunningText(slug: string): string {
   for (const part of article.querySelectorAll('.figure-mount, nav, header, footer, dialog'))
     part.remove();
   const blocks = article.querySelectorAll('article p, article li');
-  const outermost = blocks.filter((block) => !block.parentNode.closest('li'));
+  const outermost = blocks.filter((block) => !block.parentNode?.closest('li'));
   return outermost.map(({ text }) => text.replaceAll(/\s+/g, ' ')).join('\n');
 }
 

@@ -65,7 +65,7 @@ test('a worker, a fetched store and an exported picture are within the policy', 
   expect(picture.suggestedFilename()).toMatch(/\.png$/);
   figure = await FigureView.open(page, '/embed/paxos/any-board/');
   const worker = page.waitForEvent('worker');
-  await figure.press('Check every position');
+  await figure.press('Check all states');
   await worker;
   await expect(figure.root.locator('.meter .number').first()).toHaveText(/\d/);
   expect(violations()).toEqual([]);
@@ -141,7 +141,7 @@ for (const [embedderPolicy, openerPolicy] of [
       await expect(figure).toHaveAttribute('data-ready', 'true');
     // A worker without a policy of its own is blocked, which `pageErrors` reports.
     const worker = page.waitForEvent('worker');
-    await inIframe.getByRole('button', { name: 'Check every position' }).click();
+    await inIframe.getByRole('button', { name: 'Check all states' }).click();
     await worker;
     await expect(inIframe.locator('.meter .number').first()).toHaveText(/\d/);
   });

@@ -22,12 +22,12 @@ interface Props {
 const { job, result, verdict, onsearch, children, extraButtons }: Props = $props();
 </script>
 
-<div class="figure-controls" role="group" aria-label="Check every position">
+<div class="figure-controls" role="group" aria-label="Check all states">
   {@render children()}
   {#if job.busy}
     <button type="button" onclick={() => job.cancel()}>Cancel</button>
   {:else}
-    <button type="button" class="main" onclick={onsearch}>Check every position</button>
+    <button type="button" class="main" onclick={onsearch}>Check all states</button>
     {@render extraButtons?.()}
   {/if}
   {#if job.reports.length > 0 || result}

@@ -40,11 +40,11 @@ const bars = $derived.by(() => {
 
 <div class="meter">
   <p aria-live={busy ? 'off' : 'polite'}>
-    <span class="number">{formatInteger(latest?.distinct ?? 0)}</span> positions,
+    <span class="number">{formatInteger(latest?.distinct ?? 0)}</span> states,
     <span class="number">{formatInteger(latest?.generated ?? 0)}</span> moves tried,
     <span class="number">{Math.max(0, (latest?.depth ?? 0) - 1)}</span> moves deep
     {#if statesPerSecond > 0}<span class="speed">
-        {formatInteger(statesPerSecond)} positions a second
+        {formatInteger(statesPerSecond)} states per second
       </span>{/if}
   </p>
   <svg
@@ -63,7 +63,7 @@ const bars = $derived.by(() => {
       <path d={progressPath} />
     {/if}
   </svg>
-  {#if result}<p class="soft">positions by number of moves</p>{/if}
+  {#if result}<p class="soft">states by number of steps</p>{/if}
 </div>
 
 <style>

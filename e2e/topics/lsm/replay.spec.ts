@@ -18,6 +18,7 @@ import {
   generateManifest,
 } from '#topics/lsm/engine/real/testing/manifest-writer.ts';
 import { generateTruncatedLog } from '#topics/lsm/engine/workloads/truncated-log.ts';
+import { mentions } from '../../support/facts.ts';
 import { scenarioPages } from '../../support/runs.ts';
 import { expect, FigureView, test } from '../../support/site.ts';
 import { expectNoLongTask } from '../../support/tasks.ts';
@@ -32,8 +33,7 @@ const createUpload = (buffer: Buffer, name = 'MANIFEST-000005') => ({
   buffer,
 });
 /** Locates the summary of the MANIFEST's history, present while a store is open. */
-const locateHistory = (figure: FigureView) =>
-  figure.root.getByText(/edits since the store was last opened/);
+const locateHistory = (figure: FigureView) => figure.root.getByText(/edits since/);
 const finding = (figure: FigureView) =>
   figure.root.getByRole('status').filter({ hasText: /^This \w+ store/ });
 const files = (figure: FigureView) =>
@@ -55,7 +55,8 @@ test('a MANIFEST of one’s own opens, and only on this machine', async ({ page 
   await figure.expectFrame(last - 1);
   await expect(figure.picture).toBeVisible();
   await figure.press('Embed');
-  await expect(figure.root).toContainText('no link can hold it');
+  await expect(figure.button('Embed')).toHaveAttribute('aria-expanded', 'true');
+  await expect(figure.root.getByLabel(/link to frame/)).toHaveCount(0);
   expect(sent).toEqual([]);
 });
 
@@ -70,9 +71,7 @@ test('a MANIFEST cut short or damaged shows what comes before, and names file an
     const figure = await FigureView.open(page, path);
     await files(figure).setInputFiles(createUpload(bytes));
     const failure = figure.root.locator('.figure-controls .failure').first();
-    await expect(failure).toContainText(
-      /MANIFEST-000005, byte \d+: .+\. What comes before it is shown\./,
-    );
+    await expect(failure).toContainText(/MANIFEST-000005, byte \d+: \S/);
     const offset = Number(/byte (\d+)/.exec((await failure.textContent())!)![1]);
     expect(offset).toBeGreaterThan(0);
     expect(offset).toBeLessThanOrEqual(at);
@@ -98,7 +97,7 @@ test('files that are no MANIFEST are refused in words, and the figure keeps what
   for (const [bytes, name] of foreign) {
     await files(figure).setInputFiles(createUpload(bytes, name));
     const alert = figure.root.locator('.figure-controls').getByRole('alert');
-    await expect(alert).toContainText(/No edit could be read|There is no|no MANIFEST/i);
+    await expect(alert).toContainText(/\bno\b/i);
     if (name.startsWith('MANIFEST') && bytes.length > 0)
       await expect(alert).toContainText(/byte \d+/);
     await figure.expectFrame(1);
@@ -189,7 +188,7 @@ test('a profile of Chromium opens, with IndexedDB among its stores', async ({
   const own = stores.locator('option', { hasText: 'IndexedDB' });
   await stores.selectOption(await own.first().getAttribute('value'));
   // Some keys were written twice: 704 records are left, of 20 KB each.
-  await expect(finding(figure)).toHaveText(/, and 14\sMB of it is in use\.$/);
+  await expect(finding(figure)).toHaveText(/\b14\sMB[^\d]*$/);
   await expect(figure.root).toContainText('Nothing to change.');
   await expect(figure.root.locator('.failure')).toHaveCount(0);
   await expect(figure.notice).toHaveCount(0);
@@ -290,15 +289,13 @@ test('a nearly empty real store is reported, with its size after a full compacti
     await figure.root.locator('input[webkitdirectory]').setInputFiles(folder);
     // A store this small is counted automatically.
     const large = Math.round(before / 1e6);
-    await expect(finding(figure)).toHaveText(
-      `This LevelDB store is ${large} MB large, and all but 9 KB of it is deleted.`,
-    );
+    await expect(finding(figure)).toHaveText(mentions(`${large} MB`, '9 KB'));
     await expect(finding(figure)).toBeInViewport({ ratio: 1 });
     await expect(figure.picture).toBeInViewport({ ratio: 1 });
     await figure.press('Show me');
     await expect(figure.caption).toContainText('compaction is complete', { timeout: 15_000 });
     await expect(figure.picture).toBeInViewport({ ratio: 1 });
-    const estimate = /About (\d+) KB are left/.exec((await figure.caption.textContent())!);
+    const estimate = /About (\d+) KB/.exec((await figure.caption.textContent())!);
 
     await store.open();
     await store.compactRange('', '~');

@@ -22,7 +22,7 @@ async function watchCounts(page: Page): Promise<() => Promise<string[]>> {
 }
 
 const BOARD = '/embed/paxos/any-board/';
-const CHECK = 'Check every position';
+const CHECK = 'Check all states';
 const verdict = (figure: FigureView) => figure.root.locator('.figure-controls').getByRole('status');
 /** The count of positions found so far. */
 const counted = (figure: FigureView) => figure.root.locator('.meter .number').first();

@@ -17,7 +17,7 @@ const choose = (page: Page, value: number) => page.locator(`[data-name="choose-$
 /** Returns the board's text alternative, without the caption. */
 const position = async (page: Page) =>
   (await page.locator('.board svg.picture').getAttribute('aria-label'))!.replace(/^.*\?/, '');
-const result = async (page: Page) => page.getByLabel('Your result, to send on').inputValue();
+const result = async (page: Page) => page.locator('#result-text').inputValue();
 
 test('a wrong colour is played until two have won, and the right one cannot be broken', async ({
   page,

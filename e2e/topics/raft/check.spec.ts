@@ -5,7 +5,7 @@ import { getShareLink } from '../paxos/support.ts';
 
 /** Every position of three machines, searched from the board of Raft. */
 
-const CHECK = 'Check every position';
+const CHECK = 'Check all states';
 const verdict = (figure: FigureView) => figure.root.locator('.figure-controls').getByRole('status');
 
 test('every position of three machines is checked, without a long task on the page', async ({

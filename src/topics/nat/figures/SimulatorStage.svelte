@@ -99,10 +99,8 @@ summary {
   /* The second table is directly below the first, whose column titles it shares. */
   .tables :global(.device:nth-child(2):last-child) {
     min-height: calc(var(--head) + var(--rows) * var(--row));
-  }
-  .tables :global(.device:nth-child(2):last-child th) {
-    line-height: 0;
-    visibility: hidden;
+    --titles-height: 0;
+    --titles-visibility: hidden;
   }
   .key :global(ul) {
     gap: 0 10px;

@@ -25,6 +25,6 @@ const canSearch = $derived(
       />
     {/await}
   {:else}
-    <button type="button" onclick={() => (isSearchOpen = true)}>Check every position</button>
+    <button type="button" onclick={() => (isSearchOpen = true)}>Check all states</button>
   {/if}
 {/snippet}

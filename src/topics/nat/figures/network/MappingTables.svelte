@@ -106,7 +106,8 @@ td {
 th {
   font-size: 1em;
   font-weight: 600;
-  line-height: var(--head);
+  line-height: var(--titles-height, var(--head));
+  visibility: var(--titles-visibility, inherit);
   color: var(--soft);
 }
 td {

@@ -62,12 +62,16 @@ export function createProposerView(state: GameState, ballot: number): ProposerVi
   const ask: GameAction = { type: 'ask', ballot };
   const sent = proposed.map((value) => `accept(${ballot}, ${valueName(value)})`).join(', ');
   const awaited = hasPhase1(state) ? 'a quorum has promised' : `${memberName(leader)} restarts`;
+  const readyPrompt =
+    allowed.length < state.config.board.values
+      ? 'Propose, or try an unsafe value:'
+      : 'Propose a value:';
   return {
     title: `Proposer ${memberName(leader)}, ballot ${ballot}`,
     status: isCrashed(state, leader) ? 'crashed' : (describeProgress(state, ballot)[1] ?? ''),
     replies: hasPhase1(state) ? listPromises(state, ballot) : listVotes(state, ballot),
     emptyText: hasPhase1(state) ? 'No promise has arrived.' : 'No acceptor has accepted a value.',
-    prompt: isReady ? 'Propose a value:' : sent ? `Sent ${sent}` : `Propose, once ${awaited}:`,
+    prompt: isReady ? readyPrompt : sent ? `Sent ${sent}` : `Propose, once ${awaited}:`,
     options: range(state.config.board.values).map((value) => ({
       value,
       action: { type: 'propose', ballot, value },

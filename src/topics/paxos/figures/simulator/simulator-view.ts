@@ -17,7 +17,7 @@ import {
   type GameFrame,
   getHighestBallot,
 } from '../board/board-view.ts';
-import { describeProgress } from '../board/proposer-view.ts';
+import { describeProgress, listChosenValues } from '../board/proposer-view.ts';
 import type { GridView } from '../grid/grid-view.ts';
 import type { MessageView } from '../messages/message-view.ts';
 
@@ -104,6 +104,8 @@ export function listAcceptorControls(state: GameState, member: number): readonly
 
 /** Describes what the reader can do while no message is in flight. */
 export function describeNextStep(state: GameState, ballot: number): string {
+  if (listChosenValues(state).length > 1)
+    return 'Two values are chosen, so safety is violated. Step back to see how, or press Reset.';
   if (listProposableValues(state, ballot).length > 0) {
     return `Pick a value for ${memberName(getLeader(state, ballot))} to propose in ballot ${ballot}.`;
   }
