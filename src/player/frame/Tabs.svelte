@@ -4,6 +4,14 @@ import type { Player } from '../player.svelte.ts';
 
 const { player }: { player: Player } = $props();
 
+/** Scrolls the row of tabs, and not the page, to the selected tab. */
+function revealSelected(list: HTMLElement) {
+  void player.branchId;
+  const tab = list.querySelector<HTMLElement>('[aria-selected=true]');
+  const overflow = tab ? tab.getBoundingClientRect().right - list.getBoundingClientRect().right : 0;
+  if (overflow > 0) list.scrollLeft += overflow;
+}
+
 function onkeydown(event: KeyboardEvent) {
   const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
   if (step === 0) return;
@@ -17,7 +25,14 @@ function onkeydown(event: KeyboardEvent) {
 </script>
 
 <div class="branches">
-  <div class="tabs" role="tablist" aria-label="Branches" tabindex="-1" {onkeydown}>
+  <div
+    class="tabs"
+    role="tablist"
+    aria-label="Branches"
+    tabindex="-1"
+    {onkeydown}
+    {@attach revealSelected}
+  >
     {#each player.timeline.branches as branch (branch.id)}
       {@const selected = branch.id === player.branchId}
       <button

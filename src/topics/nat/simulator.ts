@@ -12,5 +12,5 @@ export const simulator: Simulator = {
     'udp-blocked',
   ],
   description:
-    'Choose two NAT types, send STUN requests and probes, and watch each NAT rewrite, accept or drop the packets.',
+    'Choose two NAT types, send STUN requests and probes, and watch each NAT rewrite, accept or drop the packets. As in Linux, an idle entry expires after 30 s, or after 120 s once it has carried a reply.',
 };

@@ -24,6 +24,24 @@ export function findPortMismatch(
   );
 }
 
+/** Finds a different public port of the same socket that has an entry for a packet's source address. */
+function findPortForSender(
+  { tables }: NetState,
+  device: string,
+  packet: Packet,
+): number | undefined {
+  const { mappings } = tables[device]!;
+  const target = mappings.find(({ outside }) => isSameEndpoint(outside, packet.to));
+  const prefix = formatEndpoint(packet.from).replace(/\d+$/, '');
+  return mappings.findLast(
+    (mapping) =>
+      target &&
+      mapping !== target &&
+      isSameEndpoint(mapping.inside, target.inside) &&
+      mapping.filterRules.some(({ remote }) => remote.startsWith(prefix)),
+  )?.outside.port;
+}
+
 /** Returns the cause of a drop as a short clause, in terms of the table of the device. */
 export function describeDropCause(net: NetState, { packet, where, reason }: DropEvent): string {
   const { port } = packet.to;
@@ -34,6 +52,8 @@ export function describeDropCause(net: NetState, { packet, where, reason }: Drop
   if (reason.code !== 'filtered') return formatDropReason(reason);
   const expected = findPortMismatch(net, where, packet)?.remote.split(':').at(-1);
   if (expected) return `the source port is ${packet.from.port} instead of ${expected}`;
+  const rightPort = findPortForSender(net, where, packet);
+  if (rightPort) return `the port for this sender is ${rightPort}, not ${port}`;
   const { ip, additionalIps = [] } = net.topology.hosts.stun!;
   const isStunServer = ({ remote }: FilterRule) =>
     [ip, ...additionalIps].includes(remote.replace(/^\[|\]?:\d+$/g, '')) || remote === ip;

@@ -79,7 +79,8 @@ function getStop(net: NetState, event: NetEvent): Stop | null {
 /** Whether an event shows that the last drop no longer describes the situation. */
 function supersedes(event: NetEvent, { event: drop }: PastDrop): boolean {
   if (event.kind === 'emit') return event.packet.payload.is === 'stun-request';
-  if (event.kind === 'receive') return event.packet.payload.is === 'probe-answer';
+  if (event.kind === 'receive')
+    return ['probe-answer', 'relayed'].includes(event.packet.payload.is);
   return event.kind === 'pass' && event.device === drop.where && event.packet.by === drop.packet.by;
 }
 
