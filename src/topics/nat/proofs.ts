@@ -5,12 +5,12 @@ export const proofs: readonly Proof[] = [
     id: 'linux',
     comparisonFiles: ['linux'],
     figures: ['Network', 'Matrix', 'Path'],
-    summary: 'attempts through two NATs that ended as in the Linux kernel',
-    title: 'Who gets through: the Linux kernel and our engine',
+    summary: 'connection attempts with the same result as in the Linux kernel',
+    title: 'Hole punching: the Linux kernel and our simulation',
     method:
-      'Seven kinds of firewall and NAT were built in Linux itself, out of network namespaces and iptables, and every pair of them tried to connect over real sockets, each side first. “Learned” means that an answer came from an address nobody had offered.',
-    referenceHeading: 'What Linux did',
-    engineHeading: 'What our engine says',
+      'We built seven types of firewall and NAT from Linux network namespaces and iptables. Every pair then tried to connect over real sockets, once with each side sending first. “Learned” means that a host replied to an address that had not been signalled.',
+    referenceHeading: 'Result on Linux',
+    engineHeading: 'Result of the simulation',
     command: 'sudo npm run test:kernel',
   },
 ];

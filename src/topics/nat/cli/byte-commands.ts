@@ -57,13 +57,17 @@ async function loadJson(text: string, context: CommandContext): Promise<unknown>
 
 const stunCommand: CliCommand = {
   name: 'stun',
-  summary: 'a STUN message from bytes, or to bytes',
+  summary: 'decode or encode a STUN message',
   arguments: [
     { name: 'verb', summary: 'decode or encode' },
-    { name: 'input', summary: 'bytes in hexadecimal; or the message as JSON, or a file of it' },
+    { name: 'input', summary: 'hexadecimal bytes to decode, or JSON (inline or a file) to encode' },
   ],
   options: [
-    { flag: '--password', value: 'P', summary: 'what its integrity was made with, for decode' },
+    {
+      flag: '--password',
+      value: 'P',
+      summary: 'password with which decode verifies MESSAGE-INTEGRITY',
+    },
   ],
   async run(input, context) {
     const { verb } = input.arguments;
@@ -82,13 +86,21 @@ const stunCommand: CliCommand = {
 
 const birthdayCommand: CliCommand = {
   name: 'birthday',
-  summary: 'one side opens sockets, the other guesses their ports',
+  summary: 'simulate guessing a public port of a symmetric NAT',
   arguments: [],
   options: [
-    { flag: '--sockets', value: 'N', summary: 'sockets that the hard side opens; 256' },
-    { flag: '--probes', value: 'N', summary: 'ports that the easy side guesses; 1024' },
-    { flag: '--trials', value: 'N', summary: 'how often; 500' },
-    { flag: '--seed', value: 'N', summary: 'seed of what is drawn at random; 1' },
+    {
+      flag: '--sockets',
+      value: 'N',
+      summary: 'number of sockets behind the symmetric NAT (default: 256)',
+    },
+    {
+      flag: '--probes',
+      value: 'N',
+      summary: 'number of ports that the peer guesses (default: 1024)',
+    },
+    { flag: '--trials', value: 'N', summary: 'number of trials (default: 500)' },
+    { flag: '--seed', value: 'N', summary: 'random seed (default: 1)' },
   ],
   async run(input, context) {
     const sockets = parseIntegerOption(input, 'sockets', 256, { min: 1, max: 30_000 });

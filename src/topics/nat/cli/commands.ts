@@ -20,12 +20,12 @@ const parseSeed = (input: CommandInput): number =>
 const SEED_OPTION = {
   flag: '--seed',
   value: 'N',
-  summary: 'seed of what is drawn at random; 1',
+  summary: 'random seed (default: 1)',
 } as const;
 
 const connectCommand: CliCommand = {
   name: 'connect',
-  summary: 'two peers find a way to each other, packet by packet',
+  summary: 'simulate a connection attempt between two hosts behind NATs',
   arguments: [],
   options: [...PAIR_OPTIONS, SEED_OPTION],
   async run(input) {
@@ -42,7 +42,7 @@ const summarizeRemedyResult = ({ outcome, config, ...change }: RemedyResult) => 
 
 const fixCommand: CliCommand = {
   name: 'fix',
-  summary: 'plays a pair that finds no way of its own with every remedy, the cheapest first',
+  summary: 'simulate each common fix for a failed connection, cheapest first',
   arguments: [],
   options: [...PAIR_OPTIONS, SEED_OPTION],
   async run(input) {
@@ -62,7 +62,7 @@ const fixCommand: CliCommand = {
 
 const matrixCommand: CliCommand = {
   name: 'matrix',
-  summary: 'every kind against every kind',
+  summary: 'simulate every pair of NAT types',
   arguments: [],
   options: [SEED_OPTION],
   async run(input) {
@@ -82,20 +82,20 @@ const matrixCommand: CliCommand = {
 
 const discoverCommand: CliCommand = {
   name: 'discover',
-  summary: 'tests by which a host finds out about its NAT',
+  summary: 'run the STUN tests that determine a NAT’s type',
   arguments: [],
   options: [
     {
       flag: '--kind',
       value: 'DEVICE',
-      summary: 'what stands in front of it, as for connect',
+      summary: 'NAT type or product, as for connect',
     },
     {
       flag: '--test',
       value: 'WHICH',
-      summary: 'rfc5780, or classic: RFC 3489, as most testers do; rfc5780',
+      summary: 'rfc5780, or classic for RFC 3489, which most tools use (default: rfc5780)',
     },
-    { flag: '--ignores-change', value: null, summary: 'the server ignores CHANGE-REQUEST' },
+    { flag: '--ignores-change', value: null, summary: 'make the server ignore CHANGE-REQUEST' },
     SEED_OPTION,
   ],
   async run(input) {
@@ -112,7 +112,7 @@ const discoverCommand: CliCommand = {
 
 const presetsCommand: CliCommand = {
   name: 'presets',
-  summary: 'devices by the names that people know, each with its source',
+  summary: 'list the product presets and their sources',
   arguments: [],
   options: [],
   async run() {

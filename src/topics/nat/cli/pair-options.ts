@@ -84,28 +84,28 @@ const option = (
 
 /** Behavior options, without their device prefix. */
 const BEHAVIOR_OPTIONS: readonly (readonly [name: string, value: string, summary: string])[] = [
-  ['mapping', 'HOW', `what a port outside depends on: ${formatKeys(DEPENDENCES)}`],
-  ['filtering', 'HOW', 'what decides who is let in: the same three'],
-  ['ports', 'WHICH', `which port a socket has outside: ${formatKeys(PORTS)}`],
-  ['early', 'HOW', `what becomes of packets that nobody waits for: ${formatKeys(EARLY)}`],
-  ['timeout', 'SECONDS', 'how long a row lives without packets; 30, answered 120'],
+  ['mapping', 'HOW', `mapping behaviour: ${formatKeys(DEPENDENCES)}`],
+  ['filtering', 'HOW', 'filtering behaviour, with the same values as for mapping'],
+  ['ports', 'WHICH', `allocation of public ports: ${formatKeys(PORTS)}`],
+  ['early', 'HOW', `handling of unsolicited inbound packets: ${formatKeys(EARLY)}`],
+  ['timeout', 'SECONDS', 'idle timeout of a mapping (default: 30, or 120 after a reply)'],
   ['udp', 'WHETHER', formatKeys(UDP)],
 ];
 const createBehaviorOptions = (device: string): readonly CommandOption[] =>
   BEHAVIOR_OPTIONS.map(([name, value, summary]) => option(`${device}-${name}`, value, summary));
 
 const OPTIONS_A: readonly CommandOption[] = [
-  option('a', 'DEVICE', `in front of A: ${formatKeys(DEVICE_CHOICES)}`),
+  option('a', 'DEVICE', `A’s NAT or firewall: ${formatKeys(DEVICE_CHOICES)}`),
   ...createBehaviorOptions('a'),
-  option('a-portmap', null, 'A asks its router for a port: UPnP, NAT-PMP or PCP', '--portmap-a'),
-  option('a-forward', null, 'a port is forwarded to A by hand'),
-  option('a-port', 'N', 'the port that A listens at'),
-  option('a-strict', null, 'A’s program answers only at addresses that it was told of'),
-  option('a-container', null, 'A’s program runs in a container, behind Docker’s bridge'),
+  option('a-portmap', null, 'request a port mapping for A (UPnP, NAT-PMP or PCP)', '--portmap-a'),
+  option('a-forward', null, 'forward a port to A'),
+  option('a-port', 'N', 'A’s local port'),
+  option('a-strict', null, 'make A reply only to signalled addresses'),
+  option('a-container', null, 'run A in a container, behind Docker’s bridge'),
   option(
     'a-cgn',
     '[DEVICE]',
-    `beyond that a carrier’s NAT, or a second router; ${CARRIER.kind}`,
+    `add a carrier-grade NAT or a second router (default: ${CARRIER.kind})`,
     '--cgn-a',
   ),
   ...createBehaviorOptions('a-cgn'),
@@ -116,19 +116,23 @@ const toOptionForB = ({ flag, value, legacyFlag }: CommandOption): CommandOption
 export const PAIR_OPTIONS: readonly CommandOption[] = [
   ...OPTIONS_A,
   ...OPTIONS_A.map(toOptionForB),
-  option('cgn-shared', '[DEVICE]', `both are in one network behind this NAT; ${CARRIER.kind}`),
+  option(
+    'cgn-shared',
+    '[DEVICE]',
+    `put both hosts behind one shared NAT (default: ${CARRIER.kind})`,
+  ),
   ...createBehaviorOptions('cgn-shared'),
-  option('hairpin', null, 'what both are behind turns packets round'),
-  option('family', 'WHICH', 'ipv4, ipv6, or nat64 where A has only IPv6; ipv4'),
-  option('protocol', 'WHICH', 'udp or tcp; udp'),
-  option('relay', 'WHICH', 'a relay over tcp or udp, or none; tcp'),
-  option('first', 'a|b', 'who sends first; a'),
-  option('lead', 'MS', 'by how many milliseconds; 50'),
-  option('low-ttl', null, 'the first packets die before they reach the other'),
-  option('neighbour', null, 'a machine beside A uses the same port'),
-  option('pause', 'SECONDS', 'once through, nobody says anything for so long'),
-  option('keepalive', 'SECONDS', 'but each sends a small packet so often'),
-  option('birthday', null, 'one hard side is met by guessing ports'),
+  option('hairpin', null, 'enable hairpinning on the shared NAT'),
+  option('family', 'WHICH', 'ipv4, ipv6, or nat64, in which A has only IPv6 (default: ipv4)'),
+  option('protocol', 'WHICH', 'udp or tcp (default: udp)'),
+  option('relay', 'WHICH', 'relay transport: tcp, udp or none (default: tcp)'),
+  option('first', 'a|b', 'host that sends first (default: a)'),
+  option('lead', 'MS', 'head start of that host, in milliseconds (default: 50)'),
+  option('low-ttl', null, 'send the first probes with a TTL too low to reach the peer'),
+  option('neighbour', null, 'add a host behind A’s NAT that uses the same port'),
+  option('pause', 'SECONDS', 'idle time after the hosts connect'),
+  option('keepalive', 'SECONDS', 'interval between keepalives during the pause'),
+  option('birthday', null, 'guess the ports of one symmetric NAT'),
 ];
 
 /** Seconds as milliseconds, up to a day; `null` where the option is not there. */
@@ -274,12 +278,14 @@ function rejectIneffectiveOptions({ options }: CommandInput, config: PairConfig)
     }
   }
   if (options.hairpin && !config.carriers.shared) {
-    throw new BadInput('--hairpin changes nothing without --cgn-shared: they share no device.');
+    throw new BadInput('--hairpin changes nothing without --cgn-shared: the hosts share no NAT.');
   }
   if (options.neighbour && !getDeviceBehavior(config, 'a')) {
     throw new BadInput('--neighbour changes nothing: there is no device in front of A to share.');
   }
   if (options.keepalive !== undefined && config.pause === 0) {
-    throw new BadInput('--keepalive changes nothing without --pause: nobody is silent.');
+    throw new BadInput(
+      '--keepalive changes nothing without --pause: the connection is never idle.',
+    );
   }
 }

@@ -81,16 +81,19 @@ const disablesFiltering = ({ axis, to }: SwitchesAction): boolean =>
 
 const twoHardRouters: ChallengeOptions<SwitchesState, SwitchesAction> = {
   id: 'two-hard-routers',
-  title: 'Two hard routers',
-  goal: 'Set the switches so that A and B get through to each other.',
+  title: 'Two symmetric NATs',
+  goal: 'Change the NAT settings so that A and B connect directly.',
   rules:
-    'Both routers have another port for each destination. After each switch the two machines try again. Letting in anybody is not allowed.',
+    'Both NATs use a different public port for each destination. The hosts retry after each change. You may not make a NAT accept packets from any source.',
   isWon: ({ path }) => path !== null && path !== 'relayed',
-  goalPhrase: { imperative: 'Open two hard routers', past: 'Opened two hard routers' },
+  goalPhrase: {
+    imperative: 'Connect through two symmetric NATs',
+    past: 'Connected through two symmetric NATs',
+  },
   debrief: {
     lesson: 'Hole punching needs an endpoint-independent mapping on at least one side.',
     explanation:
-      'While both NATs are symmetric, neither host knows which port to send to. That is why “static port” is the first thing to try.',
+      'While both NATs are symmetric, neither host knows which port to send to. On pfSense and OPNsense, Static Port gives a socket one public port for all destinations.',
     section: 'in-practice-fixing-a-failed-connection',
   },
 };
@@ -99,16 +102,19 @@ export const challenges: readonly AnyChallenge[] = [
   createDoorsChallenge(
     {
       id: 'thief',
-      title: 'A thief on the wire',
+      title: 'Hole punching with packet loss',
       goal: 'Get a packet from A to B.',
       rules:
-        'Each door opens from the inside only, for half a minute. Somebody on the way takes the first packet that gets through.',
+        'Each door is a firewall: an outbound packet opens it for 30 seconds. The network loses the first packet that would have arrived.',
       isWon: ({ lastPacket }) => lastPacket?.by === 'a' && lastPacket.fate === 'arrived',
-      goalPhrase: { imperative: 'Get past the thief', past: 'Got past the thief' },
+      goalPhrase: {
+        imperative: 'Connect despite packet loss',
+        past: 'Connected despite packet loss',
+      },
       debrief: {
         lesson: 'One lost packet does not prove that the path is blocked, so retry.',
         explanation:
-          'On a real network any packet may be lost, the one that opens a door as well. So programs send several, some tenths of a second apart.',
+          'A real network can lose any packet, so programs send several probes, a few hundred milliseconds apart.',
         section: 'filtering-which-inbound-packets-are-accepted',
       },
     },
@@ -117,16 +123,16 @@ export const challenges: readonly AnyChallenge[] = [
   createDoorsChallenge(
     {
       id: 'one-minute',
-      title: 'One minute',
-      goal: 'Keep both doors open for a whole minute.',
+      title: 'One minute of keepalives',
+      goal: 'Keep both firewalls open for a whole minute.',
       rules:
-        'A door falls shut when nobody has gone out through it for half a minute. Waiting for ten seconds is a move, too.',
+        'Each door is a firewall: its entry expires 30 seconds after the last outbound packet. Waiting ten seconds also counts as a move.',
       isWon: ({ net, openSince }) => openSince !== null && net.now - openSince >= 60_000,
-      goalPhrase: { imperative: 'Keep both doors open', past: 'Kept both doors open' },
+      goalPhrase: { imperative: 'Keep both firewalls open', past: 'Kept both firewalls open' },
       debrief: {
         lesson: 'An idle entry expires after 30 seconds.',
         explanation:
-          'Programs that want to be reached send a small packet every 15 to 25 seconds. It is called a keepalive.',
+          'To stay reachable, programs send a keepalive every 15 to 25 seconds. This small packet restarts the entry’s timer.',
         section: 'in-practice-fixing-a-failed-connection',
       },
     },
@@ -141,7 +147,9 @@ export const challenges: readonly AnyChallenge[] = [
     figure: 'Switches',
     par: pars['two-hard-routers'],
     refusalReason: (_: SwitchesState, action: SwitchesAction) =>
-      disablesFiltering(action) ? 'That would let in anybody at all.' : null,
+      disablesFiltering(action)
+        ? 'That setting accepts packets from any source, which this game does not allow.'
+        : null,
     loadSolver: async () =>
       (await import('#core/search/solver.ts')).createSolver(
         switchesEngine,

@@ -13,10 +13,10 @@ const createObservation = (field: string, meaning: string, findings: NetworkFind
   ({ kind: 'network', program: 'browser', field, meaning, findings }) as const;
 
 const TYPES: Readonly<Record<string, string>> = {
-  host: 'an address of the machine',
-  srflx: 'an address seen by a STUN server',
-  prflx: 'an address seen by the other machine',
-  relay: 'a place on a relay',
+  host: 'host candidate',
+  srflx: 'server-reflexive candidate',
+  prflx: 'peer-reflexive candidate',
+  relay: 'relay candidate',
 };
 
 export const CANDIDATE_RULES: readonly LineRule[] = [
@@ -66,29 +66,30 @@ export const CANDIDATE_RULES: readonly LineRule[] = [
   ],
   [
     /\bSTUN (?:binding|allocate) request timed out/i,
-    () => createObservation('error text', 'a STUN server did not answer', { stunFailed: true }),
+    () => createObservation('error text', 'a STUN server did not respond', { stunFailed: true }),
   ],
   [
     /\bICE failed\b|\b(?:ice)?connection ?state(?:change)?\W+(?:\w+\W+){0,3}failed\b/i,
-    () => createObservation('ICE failed', 'ICE found no pair that works', { iceFailed: true }),
+    () =>
+      createObservation('ICE failed', 'ICE found no working candidate pair', { iceFailed: true }),
   ],
   createIgnoreRule(
     /^Time\s+(?:Component\s+)?Type\s+Foundation|^\d+\.\d+\s+Done$/,
-    'the frame of a table',
+    'a table header or border',
   ),
   createIgnoreRule(
     /^(?:icecandidate(?:error)?|icegatheringstatechange|iceconnectionstatechange|connectionstatechange|signalingstatechange|negotiationneeded|createOffer|createAnswer|setLocalDescription|setRemoteDescription|addIceCandidate)\b/i,
-    'an event of a browser',
+    'a browser event',
   ),
   createIgnoreRule(
     /^(?:url: (?:stun|turn)s?:|host_candidate:|sdpMid|error_text:|type: (?:offer|answer))/i,
     'a detail of an event',
   ),
-  createIgnoreRule(/^a=(?:[\w-]+)(?::|$)/, 'an attribute of an offer'),
-  [/^m=\w+ \d+ /, () => createObservation('', 'a stream of an offer', {})],
+  createIgnoreRule(/^a=(?:[\w-]+)(?::|$)/, 'an SDP attribute'),
+  [/^m=\w+ \d+ /, () => createObservation('', 'an SDP media section', {})],
   createIgnoreRule(
     /^(?:v=0|o=\S+ \d+ \d+ IN|s=\S|t=\d+ \d+|c=IN IP|b=\w+:\d)/,
-    'the head of an offer',
+    'an SDP header line',
   ),
 ];
 

@@ -13,14 +13,14 @@ type Diagnosis = readonly [
 /** Diagnoses one kind of finding; the first rule that does not return `null` wins. */
 type DiagnosisRule = (network: NetworkReport) => Diagnosis | null;
 
-const HARD = 'A hard router: it opens another port for each destination';
+const HARD = 'A hard (symmetric) NAT uses a different public port for each destination';
 
-/** The kind of the router, after “is behind”. */
+/** The type of NAT, as the object of “has”. */
 export function describeRouter({ findings }: NetworkReport): string {
-  if (findings.udp === false) return 'a network that lets no UDP out';
-  if (findings.open) return 'no router at all';
-  if (!findings.mapping) return 'a router whose kind is not known';
-  return findings.mapping === 'endpoint-independent' ? 'an easy router' : 'a hard router';
+  if (findings.udp === false) return 'a firewall that blocks UDP';
+  if (findings.open) return 'no NAT';
+  if (!findings.mapping) return 'a NAT of unknown type';
+  return findings.mapping === 'endpoint-independent' ? 'an easy NAT' : 'a hard NAT';
 }
 
 const diagnoseCarrierNat: DiagnosisRule = (network) => {
@@ -28,16 +28,16 @@ const diagnoseCarrierNat: DiagnosisRule = (network) => {
   if (!hasCarrierNat(network)) return null;
   const subject =
     portMapping === true
-      ? 'The router forwarded the port, and it still cannot'
-      : 'No port of the router can';
+      ? 'The router forwarded the port, but it cannot'
+      : 'Forwarded ports cannot';
   const kind = !mapping
     ? ''
     : mapping === 'endpoint-independent'
-      ? ' Towards others that NAT is an easy one, so that direct connections from inside still work.'
-      : ' That NAT is a hard one too: it opens another port for each destination.';
+      ? ' The mapping is endpoint-independent (an easy NAT), so hole punching still works.'
+      : ' The NAT is also symmetric: it uses a different public port for each destination.';
   return [
-    'This address is shared with others.',
-    `${subject} be reached from the internet: its outside address ${wan} belongs to a carrier’s NAT, which many customers share.${kind}`,
+    'You are behind carrier-grade NAT (CGNAT).',
+    `${subject} be reached from the internet, because the router’s WAN address ${wan} is inside a carrier’s NAT, which many customers share.${kind}`,
     'wan',
   ];
 };
@@ -45,23 +45,23 @@ const diagnoseCarrierNat: DiagnosisRule = (network) => {
 const diagnoseDoubleNat: DiagnosisRule = ({ findings: { wan, doubleNat, address } }) => {
   if (wan && classifyIpv4(wan) === 'private') {
     return [
-      'A second router is in front.',
-      `Two routers translate one after the other: the outside address of this one, ${wan}, is private, so that a port forwarded here alone is not reached from the internet.`,
+      'You are behind a double NAT.',
+      `Two routers translate your packets: this router’s WAN address, ${wan}, is private. A port that is forwarded only here is unreachable from the internet.`,
       'wan',
     ];
   }
   if (wan && address && wan !== address) {
     return [
-      'Forwarded ports cannot be reached.',
-      `The internet sees ${address} and not the router’s own address ${wan}: another NAT or a VPN is in between, and ports forwarded at the router are not reached there.`,
+      'A second NAT or VPN is upstream.',
+      `Your public address is ${address}, but the router’s WAN address is ${wan}. Ports that the router forwards are therefore unreachable at the public address.`,
       'wan',
       'address',
     ];
   }
   return doubleNat
     ? [
-        'One router is too many.',
-        'Two routers translate one after the other, so that a port forwarded at one alone is not reached from the internet.',
+        'You are behind a double NAT.',
+        'Two routers translate your packets, so a port that is forwarded on only one of them is unreachable from the internet.',
         'doubleNat',
       ]
     : null;
@@ -72,11 +72,11 @@ const diagnoseRefusedMapping: DiagnosisRule = ({ findings: { refused: port, erro
   const has = wan ? ` and has a public address, ${wan}` : '';
   const why =
     error === 718
-      ? ': another machine has the port, or one may ask only for oneself'
+      ? ', because the port is mapped to a different host, or because a host may map ports only to itself'
       : ` with error ${error}`;
   return [
-    'This machine did not get the port.',
-    `The router does UPnP${has}; it refused port ${port.port} for ${port.client}${why}.`,
+    'The router rejected the port mapping.',
+    `The router supports UPnP${has}, but it rejected port ${port.port} for ${port.client}${why}.`,
     'refused',
   ];
 };
@@ -88,34 +88,35 @@ const diagnosePortMapping: DiagnosisRule = ({
   if (!programs.has('router') || mapping) return null;
   if (portMapping === false) {
     return [
-      'Programs cannot open a port here.',
-      'The router gives out no ports, so that no program can ask for one.',
+      'Port mapping is unavailable.',
+      'The router does not grant port mappings, so programs cannot open a public port.',
       'portMapping',
     ];
   }
-  if (!wan) return portMapping ? ['The port is forwarded.', 'The router gave out the port.'] : null;
+  if (!wan)
+    return portMapping ? ['The port is forwarded.', 'The router granted the port mapping.'] : null;
   return portMapping
     ? [
         'The port is forwarded.',
-        `The router gave out the port, and its address ${wan} is public: it can be reached from the internet.`,
+        `The router granted the port mapping. Its WAN address ${wan} is public, so the port is reachable from the internet.`,
       ]
     : [
-        'Forwarding a port works here.',
-        `The router has a public address, ${wan}: a port that it forwards can be reached from the internet.`,
+        'Port forwarding works here.',
+        `The router has a public address, ${wan}, so a forwarded port is reachable from the internet.`,
       ];
 };
 
 const diagnoseBlockedUdp: DiagnosisRule = ({ findings }) =>
   findings.captivePortal
     ? [
-        'Somebody has to sign in first.',
-        'A captive portal is in the way: nothing else works before somebody has signed in on its page.',
+        'A captive portal blocks traffic.',
+        'This network intercepts connections until you sign in on its login page.',
         'captivePortal',
       ]
     : findings.udp === false
       ? [
-          'This network blocks direct connections.',
-          'No UDP comes out of this network, so that everything goes over a relay.',
+          'This network blocks outbound UDP.',
+          'No UDP request got a response, so all traffic has to use a relay.',
           'udp',
         ]
       : null;
@@ -124,7 +125,7 @@ const diagnoseNoNat: DiagnosisRule = ({ findings }) =>
   findings.open
     ? [
         'There is no NAT here.',
-        `This machine has an address of its own on the internet${findings.ipv6 ? ', for IPv4 and IPv6' : ''}: no router translates in front of it.`,
+        `This host has its own public address${findings.ipv6 ? ' for both IPv4 and IPv6' : ''}, so its packets are not translated.`,
       ]
     : null;
 
@@ -132,18 +133,18 @@ const diagnoseIpv6Only: DiagnosisRule = ({ findings }) =>
   findings.ipv4 === false && findings.ipv6
     ? [
         'Direct connections need IPv6 here.',
-        'This network has IPv6, and no way out over UDP in IPv4: it meets machines with IPv6 directly, and those that have only IPv4 over a relay.',
+        'UDP works over IPv6 but not over IPv4. This host connects directly to peers with IPv6, and needs a relay for IPv4-only peers.',
         'ipv4',
       ]
     : null;
 
 const OPEN: Diagnosis = [
-  'This console is well connected.',
-  'This console can be reached by everybody; nothing needs to be changed.',
+  'The NAT type is open.',
+  'Any peer can connect to this console, so nothing needs to be changed.',
 ];
 const UNTESTED: Diagnosis = [
-  'The console’s test failed.',
-  'The console’s test got no answer over UDP.',
+  'The console’s NAT test failed.',
+  'The test received no response over UDP.',
   'console',
 ];
 
@@ -153,35 +154,35 @@ const CONSOLE: Readonly<Record<string, Diagnosis>> = {
   'Type 1': OPEN,
   A: OPEN,
   Moderate: [
-    'This console has the usual type.',
-    'This console is reached by most others, and not by those whose type is Strict; most homes have this.',
+    'The NAT type is moderate.',
+    'This console connects to most peers, but not to those whose NAT type is Strict. That is normal for a home network.',
   ],
   'Type 2': [
-    'This console has the usual type.',
-    'Healthy: the console is behind a router, as nearly every one is, and is reached well enough; nothing needs to be changed.',
+    'The NAT type is moderate.',
+    'Healthy: the console is behind a typical home NAT and connects to most peers, so nothing needs to be changed.',
   ],
   B: [
-    'This console has the usual type.',
-    'Healthy: the console is behind a router, as most are, and is reached well enough; nothing needs to be changed.',
+    'The NAT type is moderate.',
+    'Healthy: the console is behind a typical home NAT and connects to most peers, so nothing needs to be changed.',
   ],
   Strict: [
-    'This console cannot be reached.',
-    'Others cannot open a connection to this console, so that it plays and talks only with those whose type is Open.',
+    'The NAT type is strict.',
+    'Peers cannot connect to this console, so games and voice chat work only with peers whose NAT type is Open.',
     'console',
   ],
   'Type 3': [
-    'This console cannot be reached.',
-    'Others cannot open a connection to this console, so that it plays and talks only with those who can be reached.',
+    'The NAT type is strict.',
+    'Peers cannot connect to this console, so games and voice chat work only with peers that accept inbound connections.',
     'console',
   ],
   C: [
-    'Some others cannot be met.',
-    'The router opens another port for each destination, though one that can be guessed, so that some others are not reached.',
+    'The NAT is symmetric, with predictable ports.',
+    'The router uses a different public port for each destination. The port can be predicted, so only some peers fail to connect.',
     'console',
   ],
   D: [
-    'Most others cannot be met.',
-    'The router opens another port for each destination, so that this console meets only those with type A.',
+    'The NAT is symmetric.',
+    'The router uses a different public port for each destination, so this console connects only to peers with NAT type A.',
     'console',
   ],
   F: UNTESTED,
@@ -191,38 +192,40 @@ const CONSOLE: Readonly<Record<string, Diagnosis>> = {
 const diagnoseConsole: DiagnosisRule = ({ findings }) => CONSOLE[findings.console ?? ''] ?? null;
 
 const describePortPreservation = ({ findings }: NetworkReport): string =>
-  findings.portKept ? ', and it keeps the port' : '';
+  findings.portKept ? ' The NAT preserves the source port.' : '';
 
 const diagnoseEasyNat: DiagnosisRule = (network) => {
   const { mapping, filtering, portMapping } = network.findings;
   if (mapping !== 'endpoint-independent') return null;
   if (filtering === 'endpoint-independent') {
     return [
-      'Direct connections work here.',
-      'The easiest kind: one outside port for all destinations, and everybody is let in.',
+      'This is a full-cone NAT, or none.',
+      'Mapping and filtering are both endpoint-independent: a socket keeps one public port, which accepts packets from any source. Direct connections work.',
     ];
   }
-  const lets = filtering ? ' that lets in only those it has written to, as most homes have' : '';
+  const filter = filtering
+    ? ' Like most home routers, it accepts packets only from hosts that you have sent to.'
+    : '';
   return [
-    'Nothing is wrong with this router.',
-    `An easy router${lets}: it has one outside port for all destinations${describePortPreservation(network)}, so that direct connections work with all but the hard ones.${portMapping === false ? ' It gives out no ports when it is asked, and needs none.' : ''}`,
+    'The NAT is endpoint-independent (easy).',
+    `An easy NAT keeps one public port for all destinations, so hole punching works unless the peer has a symmetric NAT.${filter}${describePortPreservation(network)}${portMapping === false ? ' Port mapping is unavailable, but is not needed.' : ''}`,
   ];
 };
 
 const diagnoseHardNat: DiagnosisRule = ({ findings: { mapping, portMapping, ipv6 } }) => {
   if (!mapping) return null;
   const six = ipv6
-    ? ' But this machine has IPv6, and meets others that have it directly there.'
+    ? ' This host also has IPv6, so it can connect directly to peers with IPv6.'
     : '';
   return portMapping
     ? [
-        'It depends on a forwarded port.',
-        `${HARD}. But it gives out ports when it is asked, and everybody reaches such a port if the router’s own address is a public one.${six}`,
+        'Symmetric NAT, but port mapping is available.',
+        `${HARD}. However, the router grants port mappings, which any peer can reach if its WAN address is public.${six}`,
         'mapping',
       ]
     : [
-        ipv6 ? 'Direct connections work best over IPv6.' : 'Direct connections mostly fail here.',
-        `${HARD}, so that most others behind a router are reached over a relay only.${six}`,
+        ipv6 ? 'The NAT is symmetric, but IPv6 works.' : 'The NAT is symmetric.',
+        `${HARD}, so most connections to peers behind a NAT need a relay.${six}`,
         'mapping',
       ];
 };
@@ -230,8 +233,8 @@ const diagnoseHardNat: DiagnosisRule = ({ findings: { mapping, portMapping, ipv6
 const diagnoseIceFailure: DiagnosisRule = ({ findings, candidates }) =>
   findings.iceFailed
     ? [
-        'The connection failed.',
-        `No direct way was found between the two${candidates && candidates.relayedCount === 0 ? ', and there was no relay to fall back on' : ''}.`,
+        'ICE failed.',
+        `No candidate pair passed its connectivity check${candidates && candidates.relayedCount === 0 ? ', and there was no relay candidate to fall back on' : ''}.`,
         'iceFailed',
       ]
     : null;
@@ -240,8 +243,8 @@ const diagnoseIceFailure: DiagnosisRule = ({ findings, candidates }) =>
 const diagnoseTurnLogin: DiagnosisRule = ({ programs, findings: { error } }) =>
   programs.has('browser') && error === 401
     ? [
-        'The relay refused the login.',
-        'The TURN server did not accept the name or the password in “iceServers”.',
+        'TURN authentication failed.',
+        'The TURN server rejected the username or the credential in “iceServers”.',
         'error',
       ]
     : null;
@@ -250,8 +253,8 @@ const diagnosePing: DiagnosisRule = ({ findings: { pinged, udp } }) =>
   pinged === undefined || udp !== undefined
     ? null
     : [
-        'A ping is the wrong test.',
-        `${pinged ? 'The other machine answers' : 'Nobody answered'}; a ping uses no UDP, and tells nothing of the router.`,
+        'Ping does not test NAT traversal.',
+        `${pinged ? 'The host replied' : 'The host did not reply'}, but ping uses ICMP instead of UDP, so the result says nothing about the NAT type.`,
       ];
 
 const diagnosePartialEvidence: DiagnosisRule = (network) => {
@@ -261,37 +264,34 @@ const diagnosePartialEvidence: DiagnosisRule = (network) => {
     const sockets = candidates?.sockets ?? 0;
     const why =
       sockets > 1
-        ? `: its ${sockets} outside ports belong to sockets of their own, as behind every router; sound, picture and RTCP have one each`
-        : `${describePortPreservation(network)}; one server alone does not tell an easy router from a hard one`;
-    return [
-      'The router may be either kind.',
-      `UDP comes out of this network${sockets > 1 ? '. Nothing is said of the kind of router' : ''}${why}.`,
-    ];
+        ? ` The ${sockets} public ports belong to separate sockets (audio, video and RTCP can each have one), so they do not indicate a symmetric NAT.`
+        : `${describePortPreservation(network)} One STUN server is not enough to distinguish an easy NAT from a hard (symmetric) one.`;
+    return ['The NAT type is still unknown.', `Outbound UDP works.${why}`];
   }
   if (findings.stunFailed) {
     return [
-      'There is no outside address yet.',
-      `The STUN server did not answer, so that no outside address is known${programs.has('browser') ? ': the browser can meet only machines in its own network' : ''}.`,
+      'The STUN request failed.',
+      `The STUN server did not respond, so the public address is unknown.${programs.has('browser') ? ' The browser can connect only to hosts in its own network.' : ''}`,
       'stunFailed',
     ];
   }
   if (!candidates) {
     return programs.has('browser') && Object.keys(findings).length === 0
       ? [
-          'The addresses come later.',
-          'This offer has no candidates, which browsers send later, one by one.',
+          'There are no ICE candidates yet.',
+          'This offer contains no candidates. With trickle ICE, a browser sends them separately, after the offer.',
         ]
       : null;
   }
   if (candidates.reflexiveCount > 0) return null;
   return candidates.relayedCount > 0
     ? [
-        'No direct way is offered.',
-        'Only a place on a relay is offered, so that everything goes over it.',
+        'There are only relay candidates.',
+        'No server-reflexive (srflx) candidate is offered, so traffic to other networks goes through the TURN server.',
       ]
     : [
-        'No outside address is offered.',
-        'These candidates are addresses of the machine’s own network alone, so that it meets only machines there.',
+        'There are only host candidates.',
+        'No server-reflexive (srflx) candidate is offered, so this host can connect only within its own network.',
       ];
 };
 

@@ -229,7 +229,7 @@ export class EvidenceDraft {
     const isUp = status === undefined || status === 'Connected';
     const path = type === 'P2P' ? 'direct' : type === 'Relayed' ? 'relayed' : 'idle';
     this.#peers.push({
-      name: fields.get('name') ?? 'the other machine',
+      name: fields.get('name') ?? 'the peer',
       from: 'netbird',
       line: this.#netbirdLine,
       path: isUp ? path : status === 'Disconnected' ? 'offline' : 'idle',

@@ -24,17 +24,17 @@ interface Expected {
   readonly never?: RegExp;
 }
 
-const HARD = /another port for each destination/;
-const KIND = /easy or a hard one/;
-const OTHER_SIDE = /other side/;
+const HARD = /different public port for each destination/;
+const KIND = /easy or hard/;
+const OTHER_SIDE = /peer/;
 const CARRIER: Expected = {
-  summary: /cannot be reached|can be reached.*carrier’s NAT/,
-  advice: [/provider.*address of your own/, /IPv6/],
-  missing: [/carrier’s NAT is like/],
-  never: /Forward|Switch on|ext_perform_stun/,
+  summary: /cannot be reached.*carrier’s NAT/,
+  advice: [/provider.*public IPv4/, /IPv6/],
+  missing: [/type of the carrier’s NAT/],
+  never: /Forward |Enable|ext_perform_stun/,
 };
 const SOCKETS: Expected = {
-  summary: /^UDP comes out.*sockets of their own/,
+  summary: /^Outbound UDP works.*separate sockets/,
   missing: [KIND],
   never: HARD,
 };
@@ -42,52 +42,56 @@ const SOCKETS: Expected = {
 /** By the case's id. */
 const EXPECTED: Readonly<Record<string, Expected>> = {
   'netcheck-easy': {
-    summary: /^An easy router.*needs none/,
+    summary: /^An easy NAT.*not needed/,
     missing: [OTHER_SIDE],
     never: /broken/,
   },
-  'netcheck-hard-ipv6': { summary: /hard router.*IPv6/, advice: [/^Use IPv6/], missing: [/IPv6/] },
+  'netcheck-hard-ipv6': { summary: /symmetric.*IPv6/, advice: [/^Use IPv6/], missing: [/IPv6/] },
   'netcheck-json': { summary: HARD, advice: [/UPnP/], missing: [OTHER_SIDE] },
   'portmapping-not-checked': {
-    summary: /^An easy router/,
-    missing: [/gives out ports: no test/],
-    never: /gives out ports when/,
+    summary: /^An easy NAT/,
+    missing: [/port mapping.*upnpc -s/],
+    never: /grants port mappings/,
   },
-  'varies-empty': { summary: /^UDP comes out/, missing: [KIND], never: /^(?:An easy|A hard)/ },
-  'ipv6-only': { summary: /IPv6, and no way out over UDP in IPv4/, never: /No UDP|^An easy/ },
+  'varies-empty': { summary: /^Outbound UDP works/, missing: [KIND], never: /^(?:An easy|A hard)/ },
+  'ipv6-only': { summary: /IPv6 but not over IPv4/, never: /No UDP|^An easy/ },
   'tailscale-status': {
-    summary: /nas is reached directly, and phone over a relay.*probably/,
+    summary: /nas is connected directly, but phone is relayed.*probably/,
     missing: [/tailscale netcheck/],
     never: /hard|no UDP/i,
   },
   'tailscale-ping-becomes-direct': { summary: /^Healthy.*directly/, never: /only/ },
-  'netbird-p2p': { summary: /^Healthy.*directly.*both routers/, never: /relay/ },
-  'netbird-old-relay': { summary: /over a relay/, missing: [/Why the direct ways/], never: /hard/ },
-  'stunclient-full': { summary: /^An easy router.*keeps the port/, missing: [OTHER_SIDE] },
+  'netbird-p2p': { summary: /^Healthy.*directly.*both NATs/, never: /relay/ },
+  'netbird-old-relay': { summary: /through a relay/, missing: [/Which NAT/], never: /hard/ },
+  'stunclient-full': { summary: /^An easy NAT.*preserves the source port/, missing: [OTHER_SIDE] },
   'stunclient-behavior-fail': {
-    summary: /^UDP comes out.*keeps the port/,
+    summary: /^Outbound UDP works.*preserves the source port/,
     missing: [/two addresses/],
     never: /^An easy/,
   },
   'coturn-natdiscovery': {
-    summary: /easiest kind.*everybody/,
+    summary: /endpoint-independent.*any source/,
     missing: [/NAT at all/],
     never: HARD,
   },
-  'stun-097-port-dependent': { summary: /^An easy router that lets in only/, never: HARD },
+  'stun-097-port-dependent': { summary: /^An easy NAT.*only from/, never: HARD },
   'pion-behaviour': { summary: HARD, advice: [/UPnP/, /Static Port/, /Forward/, /IPv6/] },
   'chromium-sound-picture': SOCKETS,
   'firefox-sound-picture': SOCKETS,
   'internals-two-mids': SOCKETS,
-  'chromium-shown': { summary: /keeps the port/, missing: [KIND], never: /^(?:An easy|A hard)/ },
+  'chromium-shown': {
+    summary: /preserves the source port/,
+    missing: [KIND],
+    never: /^(?:An easy|A hard)/,
+  },
   'two-servers-one-socket': { summary: HARD, advice: [/TURN/], missing: [OTHER_SIDE] },
   'host-only-stun-failed': {
-    summary: /did not answer/,
-    missing: [/another server/],
+    summary: /did not respond/,
+    missing: [/different server/],
     never: /No UDP/,
   },
-  'esp32-blanks': { summary: /keeps the port/, missing: [KIND], never: /^An easy/ },
-  'public-host': { summary: /address of its own/, missing: [/firewall/], never: /behind/ },
+  'esp32-blanks': { summary: /preserves the source port/, missing: [KIND], never: /^An easy/ },
+  'public-host': { summary: /own public address/, missing: [/firewall/], never: /behind/ },
   'coturn-401-first': {
     summary: /^Healthy: alice/,
     missing: [/data flowed/],
@@ -95,32 +99,36 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   },
   'coturn-403': {
     summary: /relay works.*192\.168\.1\.20/,
-    advice: [/^Leave that/],
+    advice: [/^Keep this rule/],
     missing: [/pair/],
   },
   'miniupnpd-reserved': CARRIER,
   'upnpc-carrier': CARRIER,
   'router-page': CARRIER,
   'upnpc-conflict': {
-    summary: /does UPnP.*refused port 27015/,
-    advice: [/192\.168\.1\.95 itself.*another port/],
+    summary: /supports UPnP.*rejected port 27015/,
+    advice: [/192\.168\.1\.95 itself.*other than 27015/],
     missing: [/upnpc -l/],
     never: /carrier|is off/,
   },
-  'xbox-strict': { summary: /^Others cannot open/, advice: [/^If UPnP is off/], missing: [/^Why/] },
-  'ps-type-2': { summary: /^Healthy.*nothing needs to be changed/, never: HARD },
-  'switch-d': { summary: /only those with type A/, advice: [/UPnP/, /Static Port/], never: /DMZ/ },
-  'xbox-double': { summary: /^Two routers/, advice: [/only bridge/], missing: [/Which two/] },
-  'two-machines': {
-    summary: /laptop has a hard router, server an easy router.*depends/,
-    advice: [/At laptop or server: Forward/],
-    missing: [/let in at server/],
+  'xbox-strict': {
+    summary: /^Peers cannot connect/,
+    advice: [/^If UPnP is disabled/],
+    missing: [/WAN address/],
   },
-  'one-line': { summary: HARD, missing: [OTHER_SIDE], never: /gives out ports when/ },
+  'ps-type-2': { summary: /^Healthy.*nothing needs to be changed/, never: HARD },
+  'switch-d': { summary: /only.*type A/, advice: [/UPnP/, /Static Port/], never: /DMZ/ },
+  'xbox-double': { summary: /^Two routers/, advice: [/bridge mode/], missing: [/Which two/] },
+  'two-machines': {
+    summary: /laptop has a hard NAT, server has an easy NAT.*depends/,
+    advice: [/At laptop or server: Forward/],
+    missing: [/filtering at server/],
+  },
+  'one-line': { summary: HARD, missing: [OTHER_SIDE], never: /grants port mappings/ },
   'ping-output': {
-    summary: /tells nothing of the router/,
+    summary: /ICMP/,
     missing: [/netcheck/],
-    never: /easy router/,
+    never: /easy NAT/,
   },
 };
 
@@ -173,7 +181,7 @@ const TEXTS: readonly (readonly [string, string, Expected])[] = [
   [
     'an office without UDP',
     '* UDP: false\n* IPv4: (no addr found)\n* IPv6: no\n* MappingVariesByDestIP: \n* PortMapping: ',
-    { summary: /^No UDP comes out/, advice: [/^Let UDP out.*agrees/] },
+    { summary: /^No UDP/, advice: [/allow outbound UDP/] },
   ],
   [
     'the router’s name, in a question around the test',
@@ -188,7 +196,7 @@ const TEXTS: readonly (readonly [string, string, Expected])[] = [
   [
     'two reports that contradict each other and have no address',
     '* MappingVariesByDestIP: true\n* MappingVariesByDestIP: false',
-    { summary: null, missing: [/one machine or of several/] },
+    { summary: null, missing: [/one host or several/] },
   ],
   [
     'an offer that a log has written into one line',
@@ -198,27 +206,27 @@ const TEXTS: readonly (readonly [string, string, Expected])[] = [
   [
     'a console log after the connection has failed',
     '[Log] 12.311: candidate:1 1 udp 2113937151 5d0c.local 51000 typ host\nICE connection state changed to failed',
-    { summary: /No direct way.*no relay/, advice: [/TURN server/] },
+    { summary: /No candidate pair.*no relay/, advice: [/TURN server/] },
   ],
   [
     'a client whose password the relay does not take',
     '3: : session 001: realm <example.org> user <>: incoming packet message processed, error 401: Unauthorized\n3: : session 001: realm <example.org> user <bob>: incoming packet message processed, error 401: Unauthorized',
-    { summary: /did not accept.*password of bob/, never: /Healthy/ },
+    { summary: /rejected.*password of bob/, never: /Healthy/ },
   ],
   [
     'a relay whose refusal nobody answers',
     '46: session 01: realm <r> user <>: incoming packet message processed, error 401: Unauthorized\n47: session 02: realm <r> user <>: incoming packet message processed, error 401: Unauthorized',
-    { summary: null, missing: [/always refused with 401/] },
+    { summary: null, missing: [/always rejected with 401/] },
   ],
   [
     'miniupnpd behind another router',
     'STUN: ext interface wan with private IP address 192.168.0.142 is now behind restrictive NAT with public IP address 203.0.113.94: Port forwarding is now impossible',
-    { summary: /^Two routers translate/, advice: [/only bridge/] },
+    { summary: /^Two routers translate/, advice: [/bridge mode/] },
   ],
   [
     'a phone behind a peer relay',
     'pong from phone (100.70.11.9) via DERP(fra) in 48ms\npong from phone (100.70.11.9) via peer-relay(203.0.113.5:7777:vni:1) in 20ms\ndirect connection not established',
-    { summary: /over a relay only/, missing: [/Which of the two/] },
+    { summary: /only through a relay/, missing: [/Which of the two/] },
   ],
   [
     'a router behind another one',

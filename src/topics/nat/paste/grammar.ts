@@ -39,7 +39,7 @@ function annotateLine(line: Line, observations: readonly (Observation | null)[])
 
 /** Hint for a text without information on a router. */
 const NO_EVIDENCE_HINT =
-  'Everything on the router: “tailscale netcheck” (it needs no account), or “stunclient --mode behavior SERVER”.';
+  'The NAT type: run “tailscale netcheck” (it needs no account) or “stunclient --mode behavior SERVER”.';
 
 /** Time of the simulated pair, in milliseconds, as in the scenario of the figure. */
 const TIME_LIMIT_MS = 600_000;
@@ -76,7 +76,7 @@ function* buildAnswer(
   const parts = [network, ...analyzePeerPaths(evidence.peers), analyzeTurnLog(evidence.turn)];
   const facts = Object.assign({}, ...parts.map((part) => part.facts));
   const unclearNotes = unclear.map(
-    ({ line, field }) => `What line ${line} means: this value of “${field}” is not known here.`,
+    ({ line, field }) => `What line ${line} means: this value of “${field}” is not recognized.`,
   );
   // A verdict on the network could depend on a field that was not understood.
   const relevant = unclear.length > 0 ? parts.slice(1) : parts;
@@ -128,7 +128,7 @@ export const reading: Grammar = {
       text: '* UDP: true\n* MappingVariesByDestIP: true\n* PortMapping: ',
     },
     {
-      name: 'candidates of a browser',
+      name: 'ICE candidates',
       text: 'candidate:1 1 udp 1686052607 203.0.113.10 36646 typ srflx raddr 192.168.1.5 rport 40001',
     },
     { name: 'stunclient', text: 'Nat behavior: Endpoint Independent Mapping' },

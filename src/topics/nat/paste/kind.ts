@@ -7,7 +7,7 @@ const kinds: readonly TextKind[] = [
     figure: 'Yours',
     section: 'in-practice-fixing-a-failed-connection',
     title: 'netcheck, SDP',
-    question: 'Why do they not connect?',
+    question: 'Why don’t two hosts connect?',
     highlight: 'MappingVariesByDestIP: true',
     sample: `Report:
 	* UDP: true

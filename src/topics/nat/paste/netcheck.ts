@@ -38,11 +38,14 @@ function parseBoolean(
 }
 
 const parseUdp = (value: string) =>
-  parseBoolean('UDP', value, (is) => [is ? 'UDP comes out' : 'no answer over UDP', { udp: is }]);
+  parseBoolean('UDP', value, (is) => [
+    is ? 'outbound UDP works' : 'no response over UDP',
+    { udp: is },
+  ]);
 
 const parseMappingVaries = (value: string) =>
   parseBoolean('MappingVariesByDestIP', value, (is) => [
-    is ? 'another port for each destination' : 'one port for all destinations',
+    is ? 'endpoint-dependent mapping (hard NAT)' : 'endpoint-independent mapping (easy NAT)',
     { mapping: is ? 'address-dependent' : 'endpoint-independent' },
   ]);
 
@@ -54,7 +57,7 @@ const parseHairpin = (value: string) =>
 
 const parseCaptivePortal = (value: string) =>
   parseBoolean('CaptivePortal', value, (is) => [
-    is ? 'a captive portal is in the way' : 'no captive portal',
+    is ? 'captive portal detected' : 'no captive portal',
     { captivePortal: is },
   ]);
 
@@ -84,12 +87,12 @@ function parseFamily(version: 'IPv4' | 'IPv6', value: string): Observation {
 function parsePortMapping(value: string): Observation {
   const kinds = value.match(/\b(?:UPnP|NAT-PMP|PCP)\b/gi);
   if (kinds) {
-    return createObservation('PortMapping', `gives out ports: ${kinds.join(', ')}`, {
+    return createObservation('PortMapping', `port mapping: ${kinds.join(', ')}`, {
       portMapping: true,
     });
   }
   return value === ''
-    ? createObservation('PortMapping', 'gives out no ports', { portMapping: false })
+    ? createObservation('PortMapping', 'no port mapping', { portMapping: false })
     : createObservation('PortMapping', 'port mapping was not tested', {});
 }
 
@@ -106,7 +109,7 @@ const FIELDS: Readonly<Record<string, (value: string) => Observation>> = {
 /** Parses the result for one port-mapping protocol; another may still succeed. */
 const parseMappingProtocol = (kind: string, value: string): Observation =>
   parseBoolean(kind, value, (is) => [
-    is ? `gives out ports: ${kind}` : `no ${kind}`,
+    is ? `port mapping: ${kind}` : `no ${kind}`,
     { portMapping: is },
   ]);
 
@@ -125,10 +128,7 @@ export const NETCHECK_RULES: readonly LineRule[] = [
     /^"(UPnP|PMP|PCP)": ?("\w*"|\w+),?\s*\}?$/,
     ([, kind, value]) => parseMappingProtocol(kind!, value!),
   ],
-  [
-    GLOBAL,
-    ([, ip]) => createObservation('GlobalV4', `seen from outside as ${ip}`, { address: ip! }),
-  ],
+  [GLOBAL, ([, ip]) => createObservation('GlobalV4', `public address ${ip}`, { address: ip! })],
   createIgnoreRule(
     /^"(?:Now|IPv[46]CanSend|OSHasIPv6|ICMPv4|PreferredDERP|Region(?:V[46])?Latency|GlobalV[46](?:Counters)?|MappingVariesByDestIPPort)":/,
     'another field of netcheck',

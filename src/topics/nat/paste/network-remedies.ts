@@ -34,11 +34,11 @@ const createForwardedPair = (network: NetworkReport | null): PairConfig => {
 function* adviseOnCarrierNat(network: NetworkReport): SlicedTask<void, readonly Recommendation[]> {
   const before = createForwardedPair(network);
   const own =
-    'Ask the provider for an IPv4 address of your own, which some give for nothing and some for a fee; ports that the router forwards are then reached.';
+    'Ask your provider for a public IPv4 address, which may cost extra. Forwarded ports then become reachable.';
   return [
     ...(yield* recommendIfEffective(own, before, withDevice(before, 'carrier-a', null))),
     ...(yield* recommendIfEffective(
-      'Or use IPv6, if the other side has it too.',
+      'Alternatively, use IPv6 if the peer also has it.',
       before,
       applyRemedy('ipv6', before),
     )),
@@ -49,11 +49,11 @@ function* adviseOnDoubleNat(): SlicedTask<void, readonly Recommendation[]> {
   const after = createForwardedPair(null);
   const before = withDevice(after, 'carrier-a', { kind: 'linux', name: 'outer router', own: true });
   const bridge =
-    'Let one of the two routers only bridge, if both are yours; ports that the other one forwards are then reached.';
+    'If you control both routers, put one in bridge mode. Ports that the other router forwards then become reachable.';
   return [
     ...(yield* recommendIfEffective(bridge, before, after)),
     recommendUnverified(
-      'If neither can, forward the port twice: from the outer router to the inner one, and there to the machine.',
+      'If neither router has a bridge mode, forward the port twice: from the outer router to the inner router, and from there to the host.',
     ),
   ];
 }
@@ -61,7 +61,7 @@ function* adviseOnDoubleNat(): SlicedTask<void, readonly Recommendation[]> {
 const adviseUpnp = (): SlicedTask<void, readonly Recommendation[]> => {
   const before = withLocation('console-strict', withLocation('home', TYPICAL_PAIR, 'b'), 'a');
   const text =
-    'If UPnP is off in the router, switch it on and restart the console; every program at home may then open ports.';
+    'If UPnP is disabled on the router, enable it and restart the console. Any program in this network can then open a public port.';
   return recommendIfEffective(text, before, applyRemedy('ask', before));
 };
 
@@ -86,14 +86,12 @@ const RULES: readonly AdviceRule[] = [
   (network) => (hasCarrierNat(network) ? adviseOnCarrierNat(network) : null),
   ({ findings }) =>
     findings.captivePortal
-      ? adviseUnverified(
-          'If a page asks you to sign in when you open the browser, do so, and run the test again.',
-        )
+      ? adviseUnverified('Open a browser, sign in if a login page appears, and run the test again.')
       : null,
   ({ findings: { refused } }) =>
     refused
       ? adviseUnverified(
-          `Ask from ${refused.client} itself, or take another port than ${refused.port} if the program can.`,
+          `Request the mapping from ${refused.client} itself, or use a port other than ${refused.port} if the program allows it.`,
         )
       : null,
   (network) => (hasDoubleNat(network) ? adviseOnDoubleNat() : null),

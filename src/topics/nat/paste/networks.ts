@@ -64,24 +64,27 @@ function* analyzeOneNetwork(
 
 /** Returns the name from a prompt or heading, or else an ordinal. */
 const getHostName = ({ name }: NetworkReport, i: number): string =>
-  name ?? ['the first machine', 'the second machine'][i] ?? `machine ${i + 1}`;
+  name ?? ['the first host', 'the second host'][i] ?? `host ${i + 1}`;
 
 const CONNECTIVITY_TEXTS: Readonly<
   Record<Connectivity, readonly [verdict: string, summary: string]>
 > = {
-  direct: ['A direct connection works.', 'They can meet directly.'],
-  relayed: ['These two need a relay.', 'Only a relay joins the two as they are.'],
+  direct: ['A direct connection works.', 'Hole punching can connect them.'],
+  relayed: [
+    'These hosts need a relay.',
+    'With these settings, there is no direct path between them.',
+  ],
   depends: [
     'A direct connection may work.',
-    'Whether they meet directly depends on what is let in at',
+    'Whether they connect directly depends on the NAT filtering at',
   ],
 };
 
-/** “: laptop has a hard router, server an easy router”. */
+/** “: laptop has a hard NAT, server has an easy NAT”. */
 function describeRouters(networks: readonly NetworkReport[], names: readonly string[]): string {
   const kinds = networks.map(describeRouter);
   if (new Set(kinds).size === 1) return `, each with ${kinds[0]}`;
-  return `: ${kinds.map((kind, i) => `${names[i]}${i === 0 ? ' has' : ''} ${kind}`).join(', ')}`;
+  return `: ${kinds.map((kind, i) => `${names[i]} has ${kind}`).join(', ')}`;
 }
 
 /** Lists open questions; those common to all networks appear once. */
@@ -92,7 +95,7 @@ function mergeOpenQuestions(
   const all = networks.map((network) => (canSimulate(network) ? [] : listOpenQuestions(network)));
   return [...new Set(all.flat())].map((text) => {
     const which = names.filter((_, i) => all[i]!.includes(text));
-    return which.length === networks.length ? text : `Of ${formatList(which)}: ${text}`;
+    return which.length === networks.length ? text : `For ${formatList(which)}: ${text}`;
   });
 }
 
@@ -100,10 +103,10 @@ function listPairQuestions(connectivity: Connectivity, open: string): readonly s
   if (connectivity === 'relayed') return [];
   return connectivity === 'direct'
     ? [
-        'Whether a firewall on either side is in the way: “tailscale ping NAME” prints which way the answers take.',
+        'Whether a firewall on either side blocks the path: run “tailscale ping NAME”, which prints the path of each reply.',
       ]
     : [
-        `What is let in at ${open}: “stunclient --mode filtering SERVER” there, with a server that has two addresses.`,
+        `The NAT filtering at ${open}: run “stunclient --mode filtering SERVER” there, with a server that has two addresses.`,
       ];
 }
 
@@ -125,14 +128,14 @@ function* analyzeSeveralNetworks(
       known === 0
         ? null
         : known < networks.length
-          ? 'Only a part is known yet.'
-          : 'These are more than two networks.';
+          ? 'Some NAT types are still unknown.'
+          : 'The text covers more than two networks.';
     return { ...EMPTY_PART, verdict, summary: verdict && summary, facts, missing };
   }
   if (a.findings.ipv6 && b.findings.ipv6) {
     return {
       ...{ ...EMPTY_PART, facts, verdict: 'A direct connection works over IPv6.' },
-      summary: `${summary} Both have IPv6, and meet directly there.`,
+      summary: `${summary} Both have IPv6, which avoids the NATs.`,
     };
   }
   const connectivity = predictConnectivity(a, b);
@@ -182,7 +185,7 @@ export function* analyzeNetworks({
       ...EMPTY_PART,
       facts: { mapping: UNKNOWN },
       missing: [
-        'Whether these reports are of one machine or of several: they contradict each other, and have no addresses that tell. Paste one at a time.',
+        'Whether these reports come from one host or several: they disagree, and contain no addresses that identify the host. Paste one at a time.',
       ],
     };
   }

@@ -6,7 +6,7 @@ import { hasCarrierNat } from './pair.ts';
 /** A test of the mapping that runs where the text came from. */
 const suggestMappingTest = ({ programs }: NetworkReport): string =>
   programs.has('tailscale')
-    ? '“tailscale netcheck” once more'
+    ? '“tailscale netcheck” again'
     : programs.has('console') || programs.has('router')
       ? '“tailscale netcheck” on a computer in the same network (no account is needed)'
       : '“tailscale netcheck”, or “stunclient --mode behavior SERVER” with a server that has two addresses';
@@ -18,36 +18,38 @@ function listRouterQuestions(network: NetworkReport): readonly string[] {
   const { findings, hasContradiction, candidates } = network;
   if (hasContradiction) {
     return [
-      `Whether the router is an easy or a hard one: two tests contradict each other. Ask again: ${suggestMappingTest(network)}.`,
+      `Whether the NAT is easy or hard (symmetric): two tests disagree. Run ${suggestMappingTest(network)}.`,
     ];
   }
   if (findings.stunFailed && !findings.udp) {
     return [
-      'Whether UDP is blocked or only this STUN server is out of reach: the same test with another server tells.',
+      'Whether UDP is blocked or only this STUN server is unreachable: repeat the test with a different server.',
     ];
   }
   if (hasCarrierNat(network) && !findings.mapping) {
-    return [`What the carrier’s NAT is like: ${suggestMappingTest(network)}.`];
+    return [`The type of the carrier’s NAT: run ${suggestMappingTest(network)}.`];
   }
   if (findings.console) return listConsoleQuestions(network);
   if (findings.ipv4 === false && findings.ipv6) {
-    return ['Whether the other side has IPv6: “tailscale netcheck” there.'];
+    return ['Whether the peer has IPv6: run “tailscale netcheck” there.'];
   }
   if (findings.mapping || findings.open || findings.udp === false || findings.doubleNat) return [];
   if (network.programs.has('router')) return [];
-  const servers = candidates ? 'one socket that asks two STUN servers, or ' : '';
-  return [`Whether the router is an easy or a hard one: ${servers}${suggestMappingTest(network)}.`];
+  const servers = candidates ? 'query two STUN servers from one socket, or ' : '';
+  return [
+    `Whether the NAT is easy or hard (symmetric): ${servers}run ${suggestMappingTest(network)}.`,
+  ];
 }
 
 function listConsoleQuestions({ findings }: NetworkReport): readonly string[] {
   if (['Strict', 'Type 3', 'F'].includes(findings.console!)) {
     return [
-      'Why it is so: UPnP may be off, a second router or a carrier’s NAT in front. The router’s status page has its outside (WAN) address and whether UPnP is on.',
+      'The cause, which may be disabled UPnP, a double NAT or carrier-grade NAT: check the WAN address and the UPnP setting on the router’s status page.',
     ];
   }
   return findings.console === 'D' || findings.console === 'C'
     ? [
-        'Whether a carrier’s NAT is in front: the router’s outside (WAN) address begins with 100.64 to 100.127 then.',
+        'Whether you are behind carrier-grade NAT: check whether the router’s WAN address starts with 100.64 to 100.127.',
       ]
     : [];
 }
@@ -56,7 +58,7 @@ export function listOpenQuestions(network: NetworkReport): readonly string[] {
   const { findings, programs, candidates } = network;
   const missing = [...listRouterQuestions(network)];
   if (programs.has('tailscale') && findings.portMapping === undefined && findings.udp !== false) {
-    missing.push('Whether the router gives out ports: no test here tells. “upnpc -s” asks it.');
+    missing.push('Whether the router supports port mapping: run “upnpc -s”.');
   }
   if (
     findings.portMapping === true &&
@@ -64,32 +66,32 @@ export function listOpenQuestions(network: NetworkReport): readonly string[] {
     findings.mapping !== 'endpoint-independent'
   ) {
     missing.push(
-      'Whether the router’s own address is public, without which its ports are not reached: “upnpc -s” prints it as ExternalIPAddress.',
+      'Whether the router’s WAN address is public, which a port mapping requires: run “upnpc -s” and read ExternalIPAddress.',
     );
   }
   if (findings.open) {
-    const port = candidates ? ' to the port of the candidates' : '';
-    missing.push(`Whether a firewall lets UDP in${port}: a try from another network tells.`);
+    const port = candidates ? ' to the candidates’ port' : '';
+    missing.push(`Whether a firewall allows inbound UDP${port}: test from a different network.`);
   }
   if (
     findings.mapping === 'endpoint-independent' &&
     findings.filtering === 'endpoint-independent'
   ) {
     missing.push(
-      'Whether there is a NAT at all: there is none if the machine’s own address (“ip addr”) is the outside one.',
+      'Whether there is a NAT at all: run “ip addr”. If it lists the public address, there is none.',
     );
   }
   if (findings.doubleNat) {
     missing.push(
-      'Which two routers they are: the one whose outside (WAN) address is private is the inner one.',
+      'Which two routers translate: check their WAN addresses. The inner router has a private one.',
     );
   }
-  if (findings.refused) missing.push('Who has the port: “upnpc -l” lists them.');
+  if (findings.refused) missing.push('Which host has the port: list the mappings with “upnpc -l”.');
   if (findings.mapping && !findings.console && !hasCarrierNat(network)) {
     missing.push(
       isHard(network) && findings.ipv6
-        ? 'Whether the other side has IPv6: “tailscale netcheck” there.'
-        : 'What the other side’s router is like, on which it depends as much: the same test there.',
+        ? 'Whether the peer has IPv6: run “tailscale netcheck” there.'
+        : 'The peer’s NAT type, which matters just as much: run the same test there.',
     );
   }
   return missing;

@@ -17,14 +17,14 @@ function parseStatus(name: string, state: string): Observation {
   if (endpoint) {
     return createPathObservation(
       { name, from, path: 'direct', endpoint },
-      `${name} is reached directly`,
+      `${name} is connected directly`,
     );
   }
   const [, relay] = state.match(/\b(?:peer-)?relay "?([^",\s]+)"?/) ?? [];
   return relay
     ? createPathObservation(
         { name, from, path: 'relayed' },
-        `${name} is reached over the relay ${relay}`,
+        `${name} is connected through the relay ${relay}`,
       )
     : createPathObservation({ name, from, path: 'idle' }, `${name}: no traffic now`);
 }
@@ -34,15 +34,15 @@ function parsePong(name: string, via: string): Observation {
   if (/^(?:DERP|peer-relay)\(/.test(via)) {
     return createPathObservation(
       { name, from, path: 'relayed' },
-      `an answer over the relay ${via}`,
+      `a reply through the relay ${via}`,
     );
   }
   return /:\d+$/.test(via)
     ? createPathObservation(
         { name, from, path: 'direct', endpoint: via },
-        `an answer from ${via} directly`,
+        `a direct reply from ${via}`,
       )
-    : { kind: 'nothing', meaning: 'an answer that does not name its path' };
+    : { kind: 'nothing', meaning: 'a reply that does not name its path' };
 }
 
 const SYSTEM = '(?:linux|windows|macOS|iOS|android|tvOS|freebsd|openbsd|netbsd|illumos|solaris|js)';
@@ -54,7 +54,7 @@ export const TAILSCALE_RULES: readonly LineRule[] = [
     ([, name]) =>
       createPathObservation(
         { name: name!, from: 'ping', path: 'offline' },
-        `no answer from ${name}`,
+        `no reply from ${name}`,
       ),
   ],
   // `zerotier-cli peers`.
@@ -64,19 +64,25 @@ export const TAILSCALE_RULES: readonly LineRule[] = [
       link === 'DIRECT'
         ? createPathObservation(
             { name: name!, from: 'status', path: 'direct' },
-            `${name} is reached directly`,
+            `${name} is connected directly`,
           )
         : createPathObservation(
             { name: name!, from: 'status', path: 'relayed' },
-            `${name} is reached over a relay`,
+            `${name} is connected through a relay`,
           ),
   ],
-  createIgnoreRule(/^direct connection not established/, 'no direct path was found while it asked'),
+  createIgnoreRule(
+    /^direct connection not established/,
+    'no direct path was found during the test',
+  ),
   [
     new RegExp(`^(?:100\\.[\\w.*]+|fd7a:\\S+)\\s+(\\S+)\\s+\\S+\\s+${SYSTEM}\\s+(\\S.*)$`, 'i'),
     ([, name, state]) => parseStatus(name!, state!),
   ],
-  createIgnoreRule(/^# (?:Health check|To see the full list|Funnel|\s+-)/, 'a remark of tailscale'),
+  createIgnoreRule(
+    /^# (?:Health check|To see the full list|Funnel|\s+-)/,
+    'other output of tailscale',
+  ),
 ];
 
 const createFieldObservation = (name: string, value: string, meaning: string): Observation => ({
@@ -101,7 +107,7 @@ export const NETBIRD_RULES: readonly LineRule[] = [
   ],
   [
     /^ICE candidate endpoints \(Local\/Remote\): ?(\S*)/,
-    ([, pair]) => createFieldObservation('endpoints', pair!, 'the addresses of the two'),
+    ([, pair]) => createFieldObservation('endpoints', pair!, 'the addresses of both hosts'),
   ],
   [
     /^Status: (Connected|Disconnected|Connecting|Idle)$/,

@@ -5,14 +5,14 @@ import { type AnswerPart, EMPTY_PART, formatList } from './part.ts';
 /** Analysis of peer paths from `tailscale status`, `tailscale ping` and `netbird status`. */
 
 const NETCHECK_HINT =
-  'Which of the two routers is the cause: “tailscale netcheck” on both machines tells (it needs no account).';
+  'Which of the two NATs is the cause: run “tailscale netcheck” on both hosts (it needs no account).';
 
 /** RFC 8445 §4, for readers. */
 const CANDIDATES: Readonly<Record<string, string>> = {
-  host: 'its own address',
-  srflx: 'its router’s address',
-  prflx: 'an address that only the other one saw',
-  relay: 'one on a relay',
+  host: 'a host candidate',
+  srflx: 'a server-reflexive candidate',
+  prflx: 'a peer-reflexive candidate',
+  relay: 'a relay candidate',
 };
 
 const listLineNumbers = (
@@ -29,24 +29,24 @@ function analyzePing(paths: readonly Located<PeerPath>[]): AnswerPart {
   const last = paths.at(-1)!;
   if (last.path === 'offline') {
     return {
-      ...{ ...EMPTY_PART, verdict: 'The other machine is silent.', causes: [last.line] },
-      summary: `${last.name} did not answer.`,
+      ...{ ...EMPTY_PART, verdict: 'The peer is not responding.', causes: [last.line] },
+      summary: `${last.name} did not reply to the ping.`,
       facts: { direct: false },
-      missing: [`Whether ${last.name} is on: “tailscale status” lists it as offline if not.`],
+      missing: [`Whether ${last.name} is online: run “tailscale status”.`],
     };
   }
   const isFirst = paths.some(({ path }) => path === 'relayed');
   return last.path === 'direct'
     ? {
-        ...{ ...EMPTY_PART, verdict: 'The two are connected directly.' },
+        ...{ ...EMPTY_PART, verdict: 'The connection is direct.' },
         summary: isFirst
-          ? `Healthy: the first answers came over a relay while a direct way was looked for, and now ${last.name} answers directly.`
-          : `Healthy: ${last.name} answers directly.`,
+          ? `Healthy: the first replies used a relay during hole punching, and ${last.name} now replies directly.`
+          : `Healthy: ${last.name} replies directly.`,
         facts: { direct: true, endpoint: last.endpoint },
       }
     : {
-        ...{ ...EMPTY_PART, verdict: 'No direct way was found yet.', causes: [last.line] },
-        summary: `${last.name} answered over a relay only; no direct way was found while it was asked${paths.length < 3 ? ', which can take some more tries' : ''}.`,
+        ...{ ...EMPTY_PART, verdict: 'The connection is relayed.', causes: [last.line] },
+        summary: `${last.name} replied only through a relay, so no direct path was found during the test.${paths.length < 3 ? ' Finding one can take a few more pings.' : ''}`,
         facts: { direct: false },
         missing: [NETCHECK_HINT],
       };
@@ -63,24 +63,24 @@ function analyzeStatus(paths: readonly Located<PeerPath>[]): AnswerPart {
     const others = formatList(relayed);
     const summary =
       direct.length > 0
-        ? `${formatList(direct)} ${are(direct)} reached directly, and ${others} over a relay: the trouble is probably in the network of ${others}, not in this machine’s own.`
-        : `${others} ${are(relayed)} reached over a relay, and nobody directly; the cause can be on either side.`;
+        ? `${formatList(direct)} ${are(direct)} connected directly, but ${others} ${are(relayed)} relayed. The cause is therefore probably in the network of ${others}.`
+        : `${others} ${are(relayed)} relayed, and no peer is connected directly. The cause can be on either side.`;
     const verdict =
-      direct.length > 0 ? 'Some machines need a relay.' : 'There is no direct connection.';
+      direct.length > 0 ? 'Some connections are relayed.' : 'There is no direct connection.';
     const causes = listLineNumbers(paths, 'relayed');
     return { ...EMPTY_PART, verdict, summary, causes, facts, missing: [NETCHECK_HINT] };
   }
   if (direct.length > 0) {
     return {
       ...{ ...EMPTY_PART, verdict: 'Direct connections work.' },
-      summary: `Healthy: ${formatList(direct)} ${are(direct)} reached directly.`,
+      summary: `Healthy: ${formatList(direct)} ${are(direct)} connected directly.`,
       facts,
     };
   }
   const isOffline = offline.length > 0;
   const statement = {
     verdict: isOffline
-      ? `${offline.length === 1 ? 'A machine is' : 'Some machines are'} switched off or away.`
+      ? `${offline.length === 1 ? 'A peer is' : 'Some peers are'} unreachable.`
       : null,
     summary: isOffline ? `${formatList(offline)} ${are(offline)} offline.` : null,
     causes: listLineNumbers(paths, 'offline'),
@@ -89,42 +89,42 @@ function analyzeStatus(paths: readonly Located<PeerPath>[]): AnswerPart {
   const missing =
     idle.length > 0
       ? [
-          `How ${formatList(idle.slice(0, 3))} would be reached: a way is looked for only when there is traffic. “tailscale ping NAME” does so.`,
+          `The path to ${formatList(idle.slice(0, 3))}, which is chosen only when there is traffic: run “tailscale ping NAME”.`,
         ]
       : [];
   return { ...EMPTY_PART, ...statement, facts, missing };
 }
 
 function describeNetbirdPeer({ name, path, local, remote }: PeerPath): string {
-  const subject = name === 'the other machine' ? 'the two' : `this machine and ${name}`;
+  const subject = name === 'the peer' ? 'the two hosts' : `this host and ${name}`;
   if (path === 'offline') return `${name} is not connected.`;
   if (path === 'idle') return `There is no connection to ${name} now.`;
   if (path === 'direct') {
     const both =
-      local === 'srflx' && remote === 'srflx' ? ': both routers were opened from inside' : '';
-    return `Healthy: ${subject} talk directly${both}.`;
+      local === 'srflx' && remote === 'srflx' ? ', by hole punching through both NATs' : '';
+    return `Healthy: ${subject} are connected directly${both}.`;
   }
   const own = local
-    ? `: the chosen address of this side is ${CANDIDATES[local] ?? local}, that of the other ${CANDIDATES[remote ?? ''] ?? remote}`
+    ? `. ICE selected ${CANDIDATES[local] ?? local} on this side and ${CANDIDATES[remote ?? ''] ?? remote} on the peer’s side`
     : '';
-  return `${capitalize(subject)} talk over a relay${own}.`;
+  return `${capitalize(subject)} are connected through a relay${own}.`;
 }
 
 function analyzeNetbird(paths: readonly Located<PeerPath>[]): AnswerPart {
   const relayed = paths.some(({ path }) => path === 'relayed');
   const missing = relayed
     ? [
-        'Why the direct ways failed, which can be the router of either side: “tailscale netcheck” or “stunclient --mode behavior SERVER” on both machines tells its kind.',
+        'Which NAT prevents a direct path: run “tailscale netcheck” or “stunclient --mode behavior SERVER” on both hosts.',
       ]
     : [];
   const [first] = paths;
   if (paths.length > 1) return { ...analyzeStatus(paths), missing };
   const { path, local, remote, line } = first!;
   const verdict = {
-    direct: 'The two are connected directly.',
-    relayed: 'The direct ways failed.',
-    offline: 'The other machine is away.',
-    idle: 'The two are not connected.',
+    direct: 'The connection is direct.',
+    relayed: 'The connection is relayed.',
+    offline: 'The peer is offline.',
+    idle: 'The hosts are not connected.',
   }[path];
   return {
     ...{ ...EMPTY_PART, verdict, causes: path === 'direct' ? [] : [line] },

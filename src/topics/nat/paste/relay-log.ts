@@ -10,11 +10,11 @@ export const COTURN_RULES: readonly LineRule[] = [
     /\buser <([^>]*)>: incoming packet (?:message|[A-Z_]+) processed, error (\d{3})/,
     ([, user, code]) =>
       user === '' && code === '401'
-        ? createObservation('the first request, answered with 401 as always', {
+        ? createObservation('the normal 401 challenge to a first request', {
             errorCode: 401,
             hasUsername: false,
           })
-        : createObservation(`a request of ${user || 'a client'} was refused with ${code}`, {
+        : createObservation(`a request of ${user || 'a client'} was rejected with ${code}`, {
             errorCode: Number(code),
             hasUsername: user !== '',
             ...(user && { user }),
@@ -23,32 +23,33 @@ export const COTURN_RULES: readonly LineRule[] = [
   [
     /\buser <([^>]*)>: incoming packet ALLOCATE processed, success/,
     ([, user]) =>
-      createObservation(`${user || 'a client'} got a place on the relay`, {
+      createObservation(`${user || 'a client'} received an allocation`, {
         user,
         allocated: true,
       }),
   ],
   [
     /\bA peer IP (\S+) denied\b/,
-    ([, denied]) => createObservation(`the relay does not send to ${denied}`, { denied }),
+    ([, denied]) => createObservation(`the server denies the peer address ${denied}`, { denied }),
   ],
   [
     /\bsession \d+: (?:new|refreshed), .*username=<([^>]*)>, lifetime=(\d+)/,
     ([, user, lifetime]) =>
-      createObservation(`the place of ${user} is kept for ${lifetime} s`, {
+      createObservation(`the allocation of ${user} lasts ${lifetime} s`, {
         user,
         lifetime: Number(lifetime),
       }),
   ],
-  [/^Received relay addr/, () => createObservation('a place on the relay', { allocated: true })],
+  [/^Received relay addr/, () => createObservation('allocation succeeded', { allocated: true })],
   createIgnoreRule(/^(?:allocate (?:sent|response received)|success$)/, 'a step of a client'),
   [
     /^error (\d{3}) \(([^)]*)\)/,
-    ([, code]) => createObservation(`the relay refused with ${code}`, { errorCode: Number(code) }),
+    ([, code]) =>
+      createObservation(`the server rejected a request with ${code}`, { errorCode: Number(code) }),
   ],
   [
     /^Cannot complete Allocation/i,
-    () => createObservation('the client got no place on the relay', { allocated: false }),
+    () => createObservation('allocation failed', { allocated: false }),
   ],
   createIgnoreRule(/\bsession \d+: /, 'another event of a session'),
   createIgnoreRule(

@@ -24,34 +24,32 @@ type AdviceTemplate = (
 ) => string;
 
 const describePort = (programs: ReadonlySet<SourceProgram>): string =>
-  programs.has('tailscale')
-    ? 'the UDP port of Tailscale (41641, unless it was started with another)'
-    : 'the UDP port of the program';
+  programs.has('tailscale') ? 'Tailscale’s UDP port (default: 41641)' : 'the program’s UDP port';
 
-const STATIC_PORT = 'two machines can then not use the same port for one destination';
+const STATIC_PORT = 'Two hosts then cannot use the same source port for the same destination';
 
 /** Advice that connects any pair; a browser has no TURN server unless one is configured. */
 export const TURN_ADVICE =
-  'Name a TURN server in “iceServers”; it carries everything where no direct way is found, at the cost of its traffic.';
+  'Add a TURN server to “iceServers”. It relays the traffic when no direct path exists, which costs bandwidth.';
 
 /** Each with its cost or its condition. `menu` is empty where the router is not known. */
 const ADVICE_TEMPLATES: Partial<Record<RemedyId, AdviceTemplate>> = {
   ask: ({ menu }) =>
-    `Switch on UPnP or NAT-PMP in the router${menu}, if every program in this network may then open ports to the internet.`,
+    `Enable UPnP or NAT-PMP on the router${menu}. Any program in this network can then open a public port.`,
   'static-port': ({ menu }) =>
     menu
-      ? `Keep the port of outgoing UDP${menu}; ${STATIC_PORT}.`
-      : `On pfSense and OPNsense, an outbound NAT rule with Static Port keeps the port of outgoing UDP; ${STATIC_PORT}.`,
+      ? `Preserve the source port of outbound UDP${menu}. ${STATIC_PORT}.`
+      : `On pfSense or OPNsense, enable Static Port in the outbound NAT rule for UDP. ${STATIC_PORT}.`,
   forward: ({ menu, programs }) =>
-    `Forward ${describePort(programs)} to this machine${menu}, if it may be open to everybody.`,
+    `Forward ${describePort(programs)} to this host${menu}. This exposes the port to the internet.`,
   ipv6: ({ ipv6 }) =>
     ipv6
-      ? 'Use IPv6, which this machine has, if the other side has it too.'
-      : 'Use IPv6 on both sides, if both providers have it.',
+      ? 'Use IPv6 if the peer also has it.'
+      : 'Use IPv6 on both sides, if both providers offer it.',
   'let-udp-out': ({ programs }) =>
     programs.has('tailscale')
-      ? 'Let UDP out to any port, 3478 among them, if whoever runs the firewall agrees; until then the relay carries everything over TCP.'
-      : 'Let UDP out, if whoever runs the firewall agrees; until then a relay over TCP is the only way.',
+      ? 'Ask the firewall’s administrator to allow outbound UDP to any port, including 3478. Until then, all traffic is relayed over TCP.'
+      : 'Ask the firewall’s administrator to allow outbound UDP. Until then, only a relay over TCP works.',
   'turn-tcp': () => TURN_ADVICE,
 };
 
@@ -68,7 +66,7 @@ function needsEasyPeer(before: PairConfig, after: PairConfig): boolean {
   );
   return !isBetter(is!, was!);
 }
-const EASY_PEER = ' This alone is enough only if the other side’s router is an easy one.';
+const EASY_PEER = ' This is enough only if the peer has an easy NAT.';
 
 /** The engine orders remedies by cost, so the cheapest are kept. */
 const MAX_RECOMMENDATIONS = 4;

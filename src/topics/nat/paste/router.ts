@@ -20,19 +20,19 @@ const createRouterObservation = (
   findings,
 });
 
-/** An outer address of the router itself. */
+/** An WAN address of the router itself. */
 function parseWanAddress(address: string): Observation | null {
   const range = classifyIpv4(address);
   if (!range) return null;
   if (range === 'hidden')
-    return createRouterObservation('wan', 'the router has no outer address', {});
+    return createRouterObservation('wan', 'the router has no WAN address', {});
   const of = {
-    carrier: ', of a carrier’s NAT',
-    private: ', of another router',
+    carrier: ', inside a carrier-grade NAT',
+    private: ', a private address',
     public: '',
     other: '',
   };
-  return createRouterObservation('wan', `the router’s outer address is ${address}${of[range]}`, {
+  return createRouterObservation('wan', `the router’s WAN address is ${address}${of[range]}`, {
     wan: address,
   });
 }
@@ -44,15 +44,15 @@ function parseExternalAddress(address: string): Observation | null {
   const range = classifyIpv4(address);
   if (!range) return null;
   return range === 'public'
-    ? createRouterObservation('address', `the internet sees ${address}`, { address })
+    ? createRouterObservation('address', `the public address is ${address}`, { address })
     : parseWanAddress(address);
 }
 
 /** UPnP IGD, WANIPConnection: ConflictInMappingEntry, and “not authorized” of IGD 2. */
 const UPNP_ERRORS: Readonly<Record<string, string>> = {
-  '606': 'it does not allow this machine to ask',
-  '718': 'the port is taken, or one may ask only for oneself',
-  '725': 'it only takes ports without an end date',
+  '606': 'this host is not authorized',
+  '718': 'the port is taken, or a host may map ports only to itself',
+  '725': 'only permanent mappings are supported',
 };
 
 const IP = String.raw`(\d+\.\d+\.\d+\.\d+)`;
@@ -81,7 +81,9 @@ export const ROUTER_RULES: readonly LineRule[] = [
   [
     /^\d+ (?:TCP|UDP) +(\d+)->(\S+)/,
     ([, port, to]) =>
-      createRouterObservation(`given ${port}`, `port ${port} goes to ${to}`, { portMapping: true }),
+      createRouterObservation(`given ${port}`, `port ${port} is forwarded to ${to}`, {
+        portMapping: true,
+      }),
   ],
   [
     new RegExp(
@@ -90,7 +92,7 @@ export const ROUTER_RULES: readonly LineRule[] = [
     ([, ip, address]) =>
       createRouterObservation(
         'behind NAT',
-        `the router’s outer address is ${ip}, and another NAT is in front`,
+        `the router’s WAN address is ${ip}, and a second NAT is upstream`,
         {
           wan: ip!,
           portMapping: false,
@@ -100,30 +102,33 @@ export const ROUTER_RULES: readonly LineRule[] = [
   ],
   [
     /^redirecting port (\d+) to (\S+) protocol/,
-    ([, port, to]) => ({ kind: 'nothing', meaning: `port ${port} was asked for by ${to}` }),
+    ([, port, to]) => ({ kind: 'nothing', meaning: `port ${port} was requested by ${to}` }),
   ],
   [
     /^Returning UPnPError (\d+): (\w+)/,
-    ([, code, name]) => ({ kind: 'nothing', meaning: `the router answered with ${code}, ${name}` }),
+    ([, code, name]) => ({
+      kind: 'nothing',
+      meaning: `the router responded with ${code}, ${name}`,
+    }),
   ],
   [
     /^You are probably behind NAT, enable option ext_perform_stun/,
     () =>
-      createRouterObservation('impossible', 'the router gives out no ports', {
+      createRouterObservation('impossible', 'port mapping is unavailable', {
         portMapping: false,
       }),
   ],
   [
     /^external \S+:(\d+) (?:TCP|UDP) is redirected to internal (\S+)/,
     ([, port, to]) =>
-      createRouterObservation(`redirected ${port}`, `port ${port} goes to ${to}`, {
+      createRouterObservation(`redirected ${port}`, `port ${port} is forwarded to ${to}`, {
         portMapping: true,
       }),
   ],
   [
     /^Mapped public port (\d+) protocol/,
     ([, port]) =>
-      createRouterObservation(`mapped ${port}`, `the router gave out port ${port}`, {
+      createRouterObservation(`mapped ${port}`, `the router mapped port ${port}`, {
         portMapping: true,
       }),
   ],
@@ -132,7 +137,7 @@ export const ROUTER_RULES: readonly LineRule[] = [
     ([, port, , client, code]) =>
       createRouterObservation(
         `refused ${port}`,
-        `port ${port} for ${client} was refused: ${UPNP_ERRORS[code!] ?? `error ${code}`}`,
+        `port ${port} for ${client} was rejected: ${UPNP_ERRORS[code!] ?? `error ${code}`}`,
         {
           error: Number(code),
           refused: { port: Number(port), client: client! },
@@ -143,7 +148,7 @@ export const ROUTER_RULES: readonly LineRule[] = [
   [
     /^No (?:valid )?(?:IGD )?UPnP (?:Internet Gateway )?Device found/i,
     () =>
-      createRouterObservation('no UPnP', 'no router answered over UPnP', { portMapping: false }),
+      createRouterObservation('no UPnP', 'no router responded over UPnP', { portMapping: false }),
   ],
   createIgnoreRule(
     /^(?:Found valid IGD|Local LAN ip address|InternalIP:Port|upnpc ?:|List of UPNP devices|desc:|st:|Connection Type :|Status : |Time started :|MaxBitRate|i protocol exPort|\(c\) \d{4}|Get\w+Entry\(\) returned 713|HTTP REQUEST from|SOAPAction:|Host: |Found a \(not connected\?\) IGD|Trying to continue anyway|Go to http|for more information|initnatpmp\(\)|using gateway|epoch = )/i,
@@ -151,7 +156,7 @@ export const ROUTER_RULES: readonly LineRule[] = [
   ),
   createIgnoreRule(
     /^(?:Or use ext_ip=|Public IP address is required by UPnP)/,
-    'a remark of miniupnpd',
+    'other output of miniupnpd',
   ),
 ];
 
@@ -187,21 +192,17 @@ export const CONSOLE_RULES: readonly LineRule[] = [
           : /\d/.test(letter)
             ? `Type ${letter}`
             : letter;
-      return createConsoleObservation(`a console’s verdict: ${verdict}`, {
+      return createConsoleObservation(`the console’s NAT type: ${verdict}`, {
         console: verdict,
         ...LETTERS[verdict],
       });
     },
   ],
-  [
-    /\bDouble NAT\b/i,
-    () =>
-      createConsoleObservation('two routers translate one after the other', { doubleNat: true }),
-  ],
+  [/\bDouble NAT\b/i, () => createConsoleObservation('double NAT', { doubleNat: true })],
   [
     /^UPnP (?:not|un)[ -]?successful/i,
     () =>
-      createRouterObservation('UPnP', 'the console got no port over UPnP', { portMapping: false }),
+      createRouterObservation('UPnP', 'the console’s UPnP request failed', { portMapping: false }),
   ],
   createIgnoreRule(
     /^(?:Obtain IP Address|Internet Connection|PlayStation.?Network Sign-?In|Connection Speed|Network Name|SSID|Connection Status|MTU|DNS)\b/i,

@@ -54,11 +54,11 @@ function parseBehavior(field: 'mapping' | 'filtering', text: string): Observatio
       : { kind: 'unclear', field, meaning: '' };
   }
   return field === 'mapping'
-    ? createObservation(field, `an outside port for ${SCOPE_LABELS[dependence]}`, {
+    ? createObservation(field, `one public port for ${SCOPE_LABELS[dependence]}`, {
         udp: true,
         mapping: dependence,
       })
-    : createObservation(field, `lets in by ${dependence} filtering`, {
+    : createObservation(field, `${dependence} filtering`, {
         udp: true,
         filtering: dependence,
       });
@@ -106,7 +106,7 @@ function parseStundSummary(text: string): Observation {
   const filtering = filter ? parseDependence(filter) : null;
   return createObservation(
     'Primary',
-    independent ? 'one outside port for all' : 'a port for each destination',
+    independent ? 'endpoint-independent mapping' : 'endpoint-dependent mapping',
     {
       udp: true,
       mapping: independent ? 'endpoint-independent' : 'address-dependent',
@@ -121,7 +121,7 @@ function parseStundSummary(text: string): Observation {
 function parseEndpoint(side: 'local' | 'mapped', text: string): Observation | null {
   const [ip, port] = splitEndpoint(text) ?? [];
   if (!ip || port === undefined) return null;
-  const meaning = side === 'local' ? `the socket ${text}` : `seen from outside as ${text}`;
+  const meaning = side === 'local' ? `local address ${text}` : `public address ${text}`;
   return { kind: 'port', side, ip, port, meaning };
 }
 
@@ -132,7 +132,7 @@ export const STUN_TESTER_RULES: readonly LineRule[] = [
   [/^No NAT! /, () => createObservation('no NAT', 'no translation', { udp: true, open: true })],
   [
     /^Received a request \(maybe a successful hairpinning\)/,
-    () => createObservation('hairpin', 'its own packet came back: hairpinning', { hairpin: true }),
+    () => createObservation('hairpin', 'hairpinning works', { hairpin: true }),
   ],
   [
     /^(?:=> )?(?:nat (?:mapping(?: behaviou?r)?|behaviou?r)|mapping behaviou?r)\s*[:=]\s*(.+)$/i,
@@ -147,8 +147,8 @@ export const STUN_TESTER_RULES: readonly LineRule[] = [
     /^Binding test: (\w+)/i,
     ([, result]) =>
       /success/i.test(result!)
-        ? createObservation('Binding test', 'a STUN server answered', { udp: true })
-        : createObservation('Binding test', 'no STUN server answered', { stunFailed: true }),
+        ? createObservation('Binding test', 'a STUN server responded', { udp: true })
+        : createObservation('Binding test', 'no STUN server responded', { stunFailed: true }),
   ],
   [
     /^(Behaviou?r|Filtering) test: (\w+)/i,
@@ -157,10 +157,7 @@ export const STUN_TESTER_RULES: readonly LineRule[] = [
       meaning: `the ${test!.toLowerCase()} test: ${result}`,
     }),
   ],
-  [
-    /^(?:STUN )?receive timeout/i,
-    () => createObservation('timeout', 'a test without an answer', {}),
-  ],
+  [/^(?:STUN )?receive timeout/i, () => createObservation('timeout', 'a test timed out', {})],
   [/^(?:normal |detected )?nat[ -]?type\s*[:=]\s*(.+)$/i, ([, text]) => parseClassicType(text!)],
   [
     /^(?:Local addr(?:ess)?|LocalAddr)\s*:[\s:]*(\S+)$/i,
@@ -173,16 +170,13 @@ export const STUN_TESTER_RULES: readonly LineRule[] = [
   [
     /^(\d+) packets transmitted, (\d+) (?:packets )?received/,
     ([, , received]) =>
-      createObservation('ping', `${received} answers to a ping`, { pinged: received !== '0' }),
+      createObservation('ping', `${received} ping replies`, { pinged: received !== '0' }),
   ],
-  [
-    /^\d+ bytes from \S+ icmp_seq=/,
-    () => createObservation('', 'an answer to a ping', { pinged: true }),
-  ],
-  createIgnoreRule(/^PING \S+ \(|^--- \S+ ping statistics/, 'the head of a ping'),
+  [/^\d+ bytes from \S+ icmp_seq=/, () => createObservation('', 'a ping reply', { pinged: true })],
+  createIgnoreRule(/^PING \S+ \(|^--- \S+ ping statistics/, 'a ping header'),
   createIgnoreRule(
     /^External (?:port|ip family|ip: (?:none|[\d.]*x+))\b/i,
-    'a detail of the outside address',
+    'a detail of the public address',
   ),
   createIgnoreRule(
     /^(?:Do Test\d|sendto:|recvfrom:|Trying STUN host:|Result: \{)/,
@@ -190,7 +184,7 @@ export const STUN_TESTER_RULES: readonly LineRule[] = [
   ),
   createIgnoreRule(
     /^STUN client version|^running test number|^Return value is/,
-    'a remark of stun',
+    'other output of stun',
   ),
   createIgnoreRule(
     /^(?:-= .+ =-|RFC 5780 response|No ALG:|Response origin:|Other addr(?:ess)?:|Connecting to STUN|Mapping Test|Filtering Test|Sending|Resolved)/i,

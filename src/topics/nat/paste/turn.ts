@@ -3,13 +3,13 @@ import { type AnswerPart, EMPTY_PART } from './part.ts';
 
 /** RFC 8656 §19 and RFC 8489 §14.8, for the requests that clients make. */
 const CODES: Readonly<Record<number, string>> = {
-  403: 'the address is one that the relay is told to deny',
-  437: 'the client’s place on the relay was gone, or it had one already',
-  438: 'the nonce was too old, and the client asks again with a new one',
-  441: 'another user has that place',
-  442: 'the relay does not offer this transport',
-  486: 'the user has as many places as are allowed',
-  508: 'the relay has no ports left',
+  403: 'the server’s configuration forbids the request or the peer’s address',
+  437: 'the client’s allocation no longer exists, or the client already has one',
+  438: 'the nonce is stale, so the client retries with a new one',
+  441: 'the allocation belongs to a different user',
+  442: 'the server does not support this transport protocol',
+  486: 'the user has reached the allocation quota',
+  508: 'the server has no capacity left, such as free relay ports',
 };
 
 /** Builds the part of the answer on a TURN log. A 401 for a client's first request is normal. */
@@ -35,28 +35,28 @@ export function analyzeTurnLog(events: readonly Located<TurnEvent>[]): AnswerPar
   const clientName = user ?? 'the client';
   if (denied) {
     return {
-      verdict: 'One address is not allowed.',
+      verdict: 'The TURN server denied a peer address.',
       causes: events
         .filter((event) => event.denied === denied)
         .map(({ line }) => line)
         .slice(0, 1),
-      summary: `The relay works; it does not send to ${denied}, which it is told to deny.`,
+      summary: `The relay works, but its configuration forbids sending to ${denied}.`,
       advice: [
-        'Leave that as it is: the relay would open its own network to strangers. The next pair of candidates, with the outside address of the other side, is the one to use.',
+        'Keep this rule, because it protects the server’s own network from TURN clients. ICE should use a different candidate pair, with the peer’s public address.',
       ],
       facts,
       missing: [
-        'Whether another pair succeeded: later lines with CREATE_PERMISSION or CHANNEL_BIND tell.',
+        'Whether a different candidate pair succeeded: look for later lines with CREATE_PERMISSION or CHANNEL_BIND.',
       ],
     };
   }
   const code = real.at(-1)?.errorCode;
   if (allocated && (code === undefined || code === 401)) {
     return {
-      ...{ ...EMPTY_PART, verdict: 'The relay works.' },
-      summary: `Healthy: ${clientName} got a place on the relay. The refusal with 401 before it is how every client begins.`,
+      ...{ ...EMPTY_PART, verdict: 'The TURN server works.' },
+      summary: `Healthy: ${clientName} received an allocation. An initial 401 response is the normal authentication challenge.`,
       facts,
-      missing: ['Whether data flowed: the lines “usage: … rp=, sp=” count the packets.'],
+      missing: ['Whether data flowed: check the packet counts in the lines “usage: … rp=, sp=”.'],
     };
   }
   return {
@@ -73,24 +73,24 @@ function describeRefusal(
 ): Pick<AnswerPart, 'verdict' | 'summary' | 'missing'> {
   if (code === 401) {
     return {
-      verdict: 'The relay refused the login.',
-      summary: `The relay did not accept the name or the password of ${clientName}.`,
+      verdict: 'TURN authentication failed.',
+      summary: `The TURN server rejected the username or the password of ${clientName}.`,
       missing: [
-        'Which of the two is wrong, or whether a password with an end date has run out: the configuration of the relay tells.',
+        'Which of the two is wrong, or whether a time-limited credential has expired: check the TURN server’s configuration.',
       ],
     };
   }
   if (code !== undefined) {
     return {
-      verdict: 'A relay request failed.',
-      summary: `The relay refused a request with ${code}: ${CODES[code] ?? 'a reason that the line does not name'}.`,
+      verdict: 'A TURN request failed.',
+      summary: `The TURN server rejected a request with error ${code}: ${CODES[code] ?? 'the log gives no reason'}.`,
       missing: [],
     };
   }
   return {
     ...{ verdict: null, summary: null },
     missing: [
-      'Whether the client got a place on the relay: the first request is always refused with 401, and the next lines of the session tell. Where none follow, the refusal did not reach the client, or it has no name and password.',
+      'Whether the client received an allocation: the first request is always rejected with 401, so check the session’s next lines. If there are none, the client did not receive the challenge or has no credentials.',
     ],
   };
 }
