@@ -21,7 +21,7 @@ async function openWithoutScripts(page: Page, path: string): Promise<() => void>
 for (const [path, text, answer] of [
   ['/embed/lsm/waits/', lsm!, 'level 0'],
   ['/embed/raft/your-cluster/', raft!, '192.0.2.4'],
-  ['/embed/nat/home-and-phone/', nat!, 'hard router'],
+  ['/embed/nat/home-and-phone/', nat!, 'symmetric'],
   ['/yours/', raft!, '192.0.2.4'],
 ] as const) {
   test(`a text that is typed into ${path} before it runs is answered`, async ({ page }) => {

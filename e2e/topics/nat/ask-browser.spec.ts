@@ -24,8 +24,8 @@ async function stunServer(port: number): Promise<Socket> {
 }
 
 for (const { second, verdict } of [
-  { second: 50_001, verdict: 'An easy router' },
-  { second: 50_002, verdict: 'A hard router' },
+  { second: 50_001, verdict: 'An easy NAT' },
+  { second: 50_002, verdict: 'A hard (symmetric) NAT' },
 ]) {
   test(`two servers that see the ports 50001 and ${second}: ${verdict}`, async ({ page }) => {
     const servers = await Promise.all([stunServer(50_001), stunServer(second)]);

@@ -259,7 +259,7 @@ test('a pasted test is read, and what would fix the connection is played', async
   await expect(figure.caption).toContainText('hole punching');
   const field = figure.root.getByLabel('What a test of the connection printed').last();
   await field.fill('* UDP: true\n* MappingVariesByDestIP: true\n* PortMapping: \nmy cat');
-  await expect(figure.root.getByText('A hard router: it opens another port')).toBeVisible();
+  await expect(figure.root.getByText('A hard (symmetric) NAT uses')).toBeVisible();
   await expect(figure.root.getByText('Not understood, and left out.')).toBeVisible();
   await expect(figure.caption).toContainText('through the relay');
   await figure.press('Find a fix');
