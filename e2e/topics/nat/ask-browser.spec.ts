@@ -31,11 +31,11 @@ for (const { second, verdict } of [
     const servers = await Promise.all([stunServer(50_001), stunServer(second)]);
     const [one, two] = servers.map((server) => server.address().port);
     const figure = await FigureView.open(page, '/embed/nat/home-and-phone/');
-    await figure.root.getByText('or ask this browser').click();
+    await figure.root.getByText('or test this browser').click();
     await figure.root
       .getByLabel('STUN servers')
       .fill(`stun:127.0.0.1:${one} stun:localhost:${two}`);
-    await figure.press('Ask them');
+    await figure.press('Run test');
     await expect(figure.root.locator('.answer')).toContainText(verdict, { timeout: 15_000 });
     for (const server of servers) server.close();
   });

@@ -1,5 +1,7 @@
 import type { Page } from '@playwright/test';
+import { REMEDIES, type RemedyId } from '#topics/nat/engine/remedies/remedies.ts';
 import { RESPONSE_IPV6 } from '#topics/nat/engine/stun/testing/vectors.ts';
+import { expectShown, including, mentions } from '../../support/facts.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 import { expectNoLongTask } from '../../support/tasks.ts';
 import { getShareLink, goToEnd, pressControl } from '../paxos/support.ts';
@@ -8,6 +10,9 @@ import { getShareLink, goToEnd, pressControl } from '../paxos/support.ts';
 
 const locateNatMenu = (figure: FigureView, side: string) =>
   figure.root.locator(`[data-name=type-${side.toLowerCase()}]`);
+
+const getInstruction = (remedy: RemedyId): string =>
+  REMEDIES.find(({ id }) => id === remedy)!.instruction;
 
 async function openSimulatorRules(page: Page, scenario: string): Promise<FigureView> {
   const path = `/simulators/nat/?figure=simulator&scenario=${scenario}&f=0`;
@@ -41,10 +46,10 @@ test.describe('the network', () => {
     await expect(figure.tabs).toHaveText([
       'Main line',
       'B behind: symmetric',
-      'A behind: restricted cone; B behind: symmetric',
+      mentions('A', 'restricted cone', 'B', 'symmetric'),
     ]);
     await figure.press('Compare');
-    await expect(figure.root.locator('.opposite')).toContainText('Main line, at the same frame');
+    await expect(figure.root.locator('.opposite')).toContainText('Main line');
     await locateNatMenu(figure, 'A').selectOption('port-restricted-cone');
     await expect(figure.tabs).toHaveCount(3);
     await expect(figure.tabs.nth(1)).toHaveAttribute('aria-selected', 'true');
@@ -71,13 +76,13 @@ test.describe('the network', () => {
     await locateNatMenu(figure, 'B').selectOption('symmetric');
     await goToEnd(figure);
     await figure.press('Find a fix');
-    await figure.press('With the remedy');
+    await figure.press('With the fix');
     await expect(figure.caption).toContainText('A and B connect', { timeout: 15_000 });
-    await figure.press('As it is');
+    await figure.press('Unchanged');
     await expect(locateNatMenu(figure, 'B')).toHaveValue('symmetric');
     await expect(figure.caption).toContainText('cannot connect', { timeout: 15_000 });
     await locateNatMenu(figure, 'B').selectOption('full-cone');
-    await expect(figure.button('As it is')).toHaveCount(0);
+    await expect(figure.button('Unchanged')).toHaveCount(0);
   });
 
   test('a pressed packet is lost, and a pressed mapping expires', async ({ page }) => {
@@ -119,7 +124,7 @@ test.describe('the network', () => {
   test('a slider sets the first sender', async ({ page }) => {
     const figure = await openSimulatorRules(page, 'linux-first');
     await figure.root.getByRole('slider', { name: 'First probe' }).fill('2');
-    await expect(figure.root.locator('.lead')).toContainText('B sends 100 ms before A');
+    await expect(figure.root.locator('.lead')).toContainText(/B\b.*100.ms.*\bA/);
     await goToEnd(figure);
     await expect(figure.caption).not.toContainText('hole punching');
   });
@@ -128,7 +133,7 @@ test.describe('the network', () => {
 /** Opens a cell's packets in a new tab, at the last frame. */
 async function openPackets(figure: FigureView, address: RegExp): Promise<FigureView> {
   const tab = figure.page.context().waitForEvent('page');
-  await figure.press('See its packets');
+  await figure.press('Show its packets');
   const page = await tab;
   await page.waitForURL(address);
   const opened = new FigureView(page);
@@ -140,8 +145,8 @@ test('a cell is guessed, played, and opened packet by packet', async ({ page }) 
   const figure = await FigureView.open(page, '/embed/nat/matrix/');
   await pressControl(figure, 'cell-5-3');
   await figure.press('relayed');
-  await expect(figure.caption).toContainText('they punch through');
-  await expect(figure.caption).toContainText('You said relayed');
+  await expectShown(figure, { events: including({ kind: 'cell', right: false }) });
+  await expect(figure.caption).toContainText(mentions('hole punching', 'relayed'));
   const opened = await openPackets(figure, /two-cones/);
   await expect(locateNatMenu(opened, 'A')).toHaveValue('symmetric');
   await expect(locateNatMenu(opened, 'B')).toHaveValue('restricted-cone');
@@ -152,7 +157,7 @@ test('a cell that is left with the relay is opened with one, whatever the circum
 }) => {
   const figure = await FigureView.open(page, '/embed/nat/matrix/');
   await figure.openSettings();
-  await figure.root.getByRole('combobox', { name: 'Circumstances' }).selectOption('IPv6');
+  await figure.root.getByRole('combobox', { name: 'Network setup' }).selectOption('IPv6');
   await goToEnd(figure);
   await pressControl(figure, 'cell-1-9');
   const opened = await openPackets(figure, /ipv6/);
@@ -169,7 +174,7 @@ test('ports are guessed cell by cell, and the page answers meanwhile', async ({ 
   const cells = await figure.getFrame();
   await expectNoLongTask(page, async () => {
     await figure.press('Guess ports too');
-    await expect(figure.caption).toContainText('12 more cells need no relay', { timeout: 30_000 });
+    await expect(figure.caption).toContainText(mentions(256, '2,048', 12), { timeout: 30_000 });
   });
   expect(await figure.getFrame()).toBeGreaterThan(cells + 20);
   await expect(figure.button('Guess ports too')).toBeDisabled();
@@ -184,22 +189,22 @@ test('any field of a message can be looked at, and a flipped bit breaks its seal
   await figure.root.getByRole('button', { name: /^X-Address, byte 44/ }).click();
   await expect(figure.caption).toContainText('Bytes 44 to 47, X-Address');
   for (let byte = 0; byte < 4; byte += 1) await figure.press('Step');
-  await expect(figure.caption).toContainText('All of it is 192.0.2.1');
+  await expect(figure.caption).toContainText('192.0.2.1');
 });
 
 test('a message of the reader’s own is read byte by byte', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/answer/');
   await figure.openSettings();
-  const field = figure.root.getByLabel('A message of your own');
+  const field = figure.root.getByLabel('in hexadecimal');
   await field.fill('my cat');
   await field.press('Enter');
-  await expect(figure.root.getByRole('alert')).toContainText('not the bytes of a message');
+  await expect(figure.root.getByRole('alert')).toContainText('20 bytes');
   // The answer of RFC 5769, section 2.3, as its text prints it.
   await field.fill(RESPONSE_IPV6.replaceAll(/(..)/g, '$1 '));
   await field.press('Enter');
-  await expect(figure.caption).toContainText('A STUN message of 92 bytes');
+  await expect(figure.caption).toContainText('92 bytes');
   await goToEnd(figure);
-  await expect(figure.root).toContainText('Fingerprint holds');
+  await expect(figure.root).toContainText('✓ Fingerprint');
   await figure.root
     .getByRole('button', { name: /^X-Address/ })
     .first()
@@ -221,7 +226,7 @@ test('more sockets are met sooner', async ({ page }) => {
 
 test('without UDP the talk goes back to the relay', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/upgrade/directly/');
-  await figure.press('Stop UDP at A');
+  await figure.press('Block UDP at A');
   await expect(figure.tabs).toHaveCount(2);
   await goToEnd(figure);
   await expect(figure.picture).toContainText('A: no UDP');
@@ -239,7 +244,7 @@ test('ICE without a TURN server is a run beside the one with it', async ({ page 
   await figure.press('TURN server');
   await expect(figure.tabs).toHaveText(['Main line', 'Without a TURN server']);
   await goToEnd(figure);
-  await expect(figure.caption).toContainText('its checklist has failed');
+  await expect(figure.caption).toContainText(mentions('ICE', 'failed'));
 });
 
 test('what stands in front of a host is found out, whatever it is', async ({ page }) => {
@@ -255,34 +260,36 @@ test('what stands in front of a host is found out, whatever it is', async ({ pag
 
 test('a pasted test is read, and what would fix the connection is played', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/home-and-phone/');
-  await figure.root.getByLabel(/^B is/).selectOption('behind a usual home router');
+  await figure.root.getByLabel(/^B is/).selectOption('home');
   await expect(figure.caption).toContainText('hole punching');
-  const field = figure.root.getByLabel('What a test of the connection printed').last();
+  const field = figure.root.getByLabel('NAT test').last();
   await field.fill('* UDP: true\n* MappingVariesByDestIP: true\n* PortMapping: \nmy cat');
-  await expect(figure.root.getByText('A hard (symmetric) NAT uses')).toBeVisible();
-  await expect(figure.root.getByText('Not understood, and left out.')).toBeVisible();
+  await expect(figure.root.locator('.answer')).toContainText(mentions('hard', 'symmetric'));
+  await expect(figure.root.getByText('Not understood')).toBeVisible();
   await expect(figure.caption).toContainText('through the relay');
   await figure.press('Find a fix');
-  await figure.root.getByRole('button', { name: 'Keep the port of outgoing packets' }).click();
+  await figure.root.getByRole('button', { name: getInstruction('static-port') }).click();
   await expect(figure.caption).toContainText('hole punching', { timeout: 15_000 });
   await expect(figure.root.getByText('Firewall › NAT › Outbound').first()).toBeVisible();
   // The others can still be tried.
-  await expect(figure.root.getByText('Gets through')).toBeVisible();
-  await figure.press('As it is');
+  await expect(
+    figure.root.getByRole('button', { name: getInstruction('forward') }).first(),
+  ).toBeVisible();
+  await figure.press('Unchanged');
   await expect(figure.caption).toContainText('through the relay', { timeout: 15_000 });
-  await expect(figure.root.getByRole('button', { name: 'With the remedy' })).toBeVisible();
+  await expect(figure.root.getByRole('button', { name: 'With the fix' })).toBeVisible();
 });
 
 test('a text without facts about the router removes the previous one from the picture', async ({
   page,
 }) => {
   const figure = await FigureView.open(page, '/embed/nat/home-and-phone/');
-  const field = figure.root.getByLabel('What a test of the connection printed').last();
+  const field = figure.root.getByLabel('NAT test').last();
   await field.fill('* UDP: false');
   await expect(figure.caption).toContainText('blocks UDP');
   await field.fill('* UDP: true');
-  await expect(figure.root.getByText('This text does not show')).toBeVisible();
-  await expect(figure.caption).toContainText('B’s phone company');
+  await expect(figure.root.locator('.answer')).toContainText('does not show');
+  await expect(figure.caption).toContainText('B’s mobile carrier');
 });
 
 test.describe('a line of devices between two peers', () => {
@@ -292,20 +299,20 @@ test.describe('a line of devices between two peers', () => {
   test('each switch changes the answer, and a link holds them', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/nat/home-and-phone/');
     await goToEnd(figure);
-    await expect(figure.caption).toContainText(/B’s phone company .*symmetric/);
-    await device(figure, 'phone company').click();
-    await figure.press('one for all');
+    await expect(figure.caption).toContainText(/B’s mobile carrier .*symmetric/);
+    await device(figure, 'mobile carrier').click();
+    await figure.press('fixed (easy)');
     await expect(figure.caption).toContainText('hole punching');
     await figure.press('Embed');
     const link = await figure.root.getByLabel(/^A link to frame/).inputValue();
     const again = await FigureView.open(page, new URL(link).href.replace(/^https?:..[^/]+/, ''));
     await expect(again.caption).toContainText('hole punching');
     await expect(again.tabs).toHaveCount(0);
-    await device(again, 'phone company').click();
+    await device(again, 'mobile carrier').click();
     await again.press('30 s');
     await expect(again.caption).toContainText(/expires.*45 s/);
     await again.press('Find a fix');
-    await expect(again.root.getByText('Send a small packet every 15 seconds.')).toBeVisible();
+    await expect(again.root.getByText(getInstruction('keepalive'))).toBeVisible();
   });
 
   test('one is dragged there, and taken away', async ({ page }) => {
@@ -317,13 +324,13 @@ test.describe('a line of devices between two peers', () => {
     const { x, y, height } = (await figure.picture.boundingBox())!;
     await page.mouse.move(x + 90, y + height / 2, { steps: 8 });
     await page.mouse.up();
-    await expect(figure.caption).toContainText('A’s office firewall blocks UDP');
+    await expect(figure.caption).toContainText(mentions('A’s office firewall', 'UDP'));
     await expect(figure.picture.locator('.device:not(.low) .name')).toHaveText([
       'A’s office firewall',
       'A’s home router',
-      'B’s phone company',
+      'B’s mobile carrier',
     ]);
-    await figure.press('Take it away');
+    await figure.press('Remove device');
     await expect(device(figure, 'office firewall')).toHaveCount(0);
   });
 
@@ -331,9 +338,7 @@ test.describe('a line of devices between two peers', () => {
     const figure = await FigureView.open(page, '/embed/nat/home-and-phone/');
     await figure.root.getByRole('button', { name: 'same Wi-Fi' }).focus();
     await page.keyboard.press('Enter');
-    await expect(
-      figure.root.getByRole('button', { name: 'Insert in front of both hosts' }),
-    ).toBeFocused();
+    await expect(figure.root.getByRole('button', { name: /^Insert .* both/ })).toBeFocused();
     await page.keyboard.press('Enter');
     await expect(figure.caption).toContainText('directly');
     await expect(device(figure, 'Wi-Fi router')).toBeFocused();

@@ -153,26 +153,26 @@ describe('whatever can be set of a device in the figure is an option', () => {
   const OPTIONS_BY_SETTING: Readonly<
     Record<string, Readonly<Record<string, Record<string, string | true>>>>
   > = {
-    'Port outside': {
-      'one for all': { mapping: 'endpoint-independent', ports: 'kept' },
-      'one for each peer': { ...PORT, ports: 'random' },
-      kept: { ...PORT, ports: 'linux' },
+    'Public port': {
+      'fixed (easy)': { mapping: 'endpoint-independent', ports: 'kept' },
+      'per peer (hard)': { ...PORT, ports: 'random' },
+      preserved: { ...PORT, ports: 'linux' },
     },
-    'Lets in': {
-      anybody: { filtering: 'endpoint-independent' },
-      'that address': { filtering: 'address-dependent' },
-      'that port': { filtering: 'address-and-port-dependent' },
+    Accepts: {
+      'any source': { filtering: 'endpoint-independent' },
+      'known address': { filtering: 'address-dependent' },
+      'known port': { filtering: 'address-and-port-dependent' },
     },
-    'Shuts after silence of': {
+    'Idle timeout': {
       '30 s': { timeout: '30' },
       '2 min': { timeout: '120' },
       '5 min': { timeout: '300' },
     },
-    'Lets UDP out': { yes: { udp: 'allowed' }, no: { udp: 'blocked' } },
-    'Two of its own customers can meet': { yes: { hairpin: true }, no: {} },
-    'Gives out ports when asked': { yes: { portmap: true }, no: {} },
-    'A port forwarded to A': { yes: { forward: true }, no: {} },
-    'A port forwarded to B': { yes: { forward: true }, no: {} },
+    'Allows UDP': { yes: { udp: 'allowed' }, no: { udp: 'blocked' } },
+    Hairpinning: { yes: { hairpin: true }, no: {} },
+    'Port mapping (UPnP, PCP)': { yes: { portmap: true }, no: {} },
+    'Port forwarding to A': { yes: { forward: true }, no: {} },
+    'Port forwarding to B': { yes: { forward: true }, no: {} },
   };
   const place = (id: string) => HOST_LOCATIONS.find((each) => each.id === id)!.applyTo;
   const homes = place('home')(place('home')(TYPICAL_PAIR, 'a'), 'b');

@@ -15,20 +15,20 @@ async function gatherCandidates() {
   try {
     const lines = await gatherBrowserCandidates(urls);
     if (lines.some((line) => line.includes('srflx'))) oncandidates(lines.join('\n'));
-    else failure = `This browser named ${lines.length} addresses, and none that a server saw.`;
+    else failure = `The browser found no srflx candidate. Check the addresses of the STUN servers.`;
   } catch (error) {
-    failure = `The browser says: ${(error as Error).message}`;
+    failure = `The browser reports: ${(error as Error).message}`;
   }
   busy = false;
 }
 </script>
 
 <details>
-  <summary>or ask this browser</summary>
+  <summary>or test this browser</summary>
   <p>
-    Name two STUN servers of different providers, as <code>stun:host:port</code>; one alone does not
-    tell an easy router from a hard one. They see your address, as any server does that you visit.
-    This page has none of its own, and asks nobody before you press.
+    Enter two STUN servers of different providers, as <code>stun:host:port</code>. Two results are
+    needed to distinguish an easy NAT from a symmetric one. Both servers will see your public
+    address. This page sends nothing until you start the test.
   </p>
   <form
     onsubmit={(event) => {
@@ -43,7 +43,7 @@ async function gatherCandidates() {
       placeholder="stun:one.example:3478 stun:two.example:3478"
     />
     <button type="submit" disabled={busy || servers.trim() === ''}>
-      {busy ? 'Asking …' : 'Ask them'}
+      {busy ? 'Testing …' : 'Run test'}
     </button>
   </form>
   {#if failure}<p class="failure" role="alert">{failure}</p>{/if}

@@ -3,7 +3,7 @@ import { birthdayScenarios } from '../scenarios/birthday.ts';
 import BirthdayStage from './BirthdayStage.svelte';
 
 export default {
-  title: 'Guessing a port',
+  title: 'Guessing a symmetric NAT’s port',
   stage: BirthdayStage,
   scenarios: birthdayScenarios,
 } satisfies FigureSpec;

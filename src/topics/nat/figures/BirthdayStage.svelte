@@ -13,7 +13,9 @@ const { frame, frames, controller }: StageProps<typeof birthdayEngine> = $props(
 const ROWS = 4;
 const view = $derived(createBirthdayView(frames, frame.index, ROWS));
 /** The end of the run has the tallest bars: a scale for all its frames. */
-const tallest = $derived(createBirthdayView(frames, frames.length - 1, ROWS).maxBarCount);
+const tallest = $derived(
+  Math.max(view.maxBarCount, createBirthdayView(frames, frames.length - 1, ROWS).maxBarCount),
+);
 const config = $derived(frames[frame.index]!.state.config);
 const flows = $derived(countFlows(frames[frame.index]!.state));
 
@@ -85,17 +87,15 @@ const curve = $derived(
           {from}
         </text>{/if}
     {/each}
-    {#if view.runs > 0}
-      <svg
-        y={CHART.top}
-        width="100%"
-        height={CHART.height}
-        viewBox="0 0 1 1"
-        preserveAspectRatio="none"
-      >
-        <path class="curve" d="M{curve}" />
-      </svg>
-    {/if}
+    <svg
+      y={CHART.top}
+      width="100%"
+      height={CHART.height}
+      viewBox="0 0 1 1"
+      preserveAspectRatio="none"
+    >
+      <path class="curve" d="M{curve}" />
+    </svg>
     <rect
       class="bar never"
       x="95%"
@@ -103,7 +103,7 @@ const curve = $derived(
       y={CHART.top + CHART.height - getBarHeight(view.failedRuns)}
       height={getBarHeight(view.failedRuns)}
     />
-    <text class="small" x="100%" y={CHART.top + CHART.height + 16} text-anchor="end">never</text>
+    <text class="small" x="100%" y={CHART.top + CHART.height + 16} text-anchor="end">no hit</text>
     <text class="small" x="50%" y={CHART.top + CHART.height + 34} text-anchor="middle">
       guesses until the first hit
     </text>
@@ -111,9 +111,9 @@ const curve = $derived(
   {#snippet panel()}
     <table>
       <tbody>
-        <tr><th scope="row">Rows in A’s router</th><td>{flows.a}</td></tr>
-        <tr><th scope="row">Rows in B’s router</th><td>{flows.b}</td></tr>
-        <tr><th scope="row">Runs with a hit, by the formula</th><td>{view.expectedHitRate}</td></tr>
+        <tr><th scope="row">Entries in A’s NAT</th><td>{flows.a}</td></tr>
+        <tr><th scope="row">Entries in B’s NAT</th><td>{flows.b}</td></tr>
+        <tr><th scope="row">Runs with a hit, predicted</th><td>{view.expectedHitRate}</td></tr>
         <tr>
           <th scope="row">Runs with a hit, measured</th><td>{view.measuredHitRate || '–'}</td>
         </tr>
@@ -135,7 +135,9 @@ const curve = $derived(
   {/snippet}
   {#snippet legend()}
     <Legend colours={[['calm', 'runs']]}>
-      <LegendItem meaning="formula"><path class="curve" d="M-8 0H8" /></LegendItem>
+      <LegendItem meaning="predicted for {config.runs + 1} runs">
+        <path class="curve" d="M-8 0H8" />
+      </LegendItem>
       <LegendItem meaning="port open to A" width={8}><path class="open" d="M0 -7V7" /></LegendItem>
       <LegendItem meaning="guessed port" width={8}><path class="missed" d="M0 -7V7" /></LegendItem>
       <LegendItem meaning="hit"><circle class="hit" r="6" /></LegendItem>

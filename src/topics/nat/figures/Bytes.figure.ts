@@ -3,7 +3,7 @@ import { inspectorScenarios } from '../scenarios/inspector.ts';
 import BytesStage from './BytesStage.svelte';
 
 export default {
-  title: 'What a STUN message says',
+  title: 'A STUN message, byte by byte',
   stage: BytesStage,
   scenarios: inspectorScenarios,
 } satisfies FigureSpec;

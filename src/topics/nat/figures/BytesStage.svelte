@@ -30,7 +30,7 @@ function openHexMessage(text: string) {
   const hex = text.replaceAll(/0x|[\s,:-]/gi, '').toLowerCase();
   failure = /^([0-9a-f]{2}){20,}$/.test(hex)
     ? ''
-    : 'Those are not the bytes of a message: it has at least 20, with two digits 0 to f for each.';
+    : 'A STUN message has at least 20 bytes. Enter each byte as two hexadecimal digits.';
   if (!failure) controller?.open(createPastedMessageScenario(hex));
 }
 </script>
@@ -74,7 +74,7 @@ function openHexMessage(text: string) {
   {/snippet}
   {#snippet panel()}
     {#if view.fault}
-      <p><strong>It cannot be read.</strong> {view.fault.message}</p>
+      <p><strong>The message cannot be decoded.</strong> {view.fault.message}</p>
     {:else if activeField}
       <p>
         {group?.name}, {activeField.to - activeField.from === 1
@@ -98,7 +98,7 @@ function openHexMessage(text: string) {
       >
         {isValid ? '✓' : '✕'}
         {name}
-        {isValid ? 'holds' : 'does not hold'}
+        {isValid ? 'is valid' : 'is invalid'}
       </p>{/each}
   {/snippet}
   {#snippet legend()}
@@ -113,7 +113,7 @@ function openHexMessage(text: string) {
 
 {#snippet settings()}
   <label>
-    A message of your own, in hexadecimal
+    Your STUN message, in hexadecimal
     <input
       type="text"
       placeholder="01 01 00 3c 21 12 a4 42 …"

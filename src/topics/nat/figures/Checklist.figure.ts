@@ -3,7 +3,7 @@ import { checklistScenarios } from '../scenarios/checklist.ts';
 import ChecklistStage from './ChecklistStage.svelte';
 
 export default {
-  title: 'ICE: every pair of addresses',
+  title: 'ICE connectivity checks',
   extraHeight: 60,
   stage: ChecklistStage,
   scenarios: checklistScenarios,

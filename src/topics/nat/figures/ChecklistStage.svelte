@@ -101,7 +101,7 @@ function restartWith(config: IcePairConfig) {
   {/snippet}
   {#snippet legend()}
     <Legend>
-      <li><b>host</b> own address</li>
+      <li><b>host</b> local address</li>
       <li><b>srflx</b> server-reflexive (STUN)</li>
       <li><b>prflx</b> peer-reflexive</li>
       <li><b>relay</b> TURN address</li>
@@ -115,7 +115,7 @@ function restartWith(config: IcePairConfig) {
       <label>
         {side.toUpperCase()} is behind
         <select
-          aria-label="In front of {side.toUpperCase()}"
+          aria-label="{side.toUpperCase()} is behind"
           value={config[side]}
           onchange={(e) =>
             restartWith(

@@ -3,7 +3,7 @@ import { discoveryScenarios } from '../scenarios/discovery.ts';
 import DiscoveryStage from './DiscoveryStage.svelte';
 
 export default {
-  title: 'Finding out about a NAT',
+  title: 'Testing the NAT type',
   extraHeight: 150,
   stage: DiscoveryStage,
   scenarios: discoveryScenarios,

@@ -129,7 +129,9 @@ function choose(kind: DeviceKindId) {
       <table class="tests">
         <thead>
           <tr>
-            <th scope="col">Request</th><th scope="col">Seen at</th><th scope="col">Conclusion</th>
+            <th scope="col">Request</th><th scope="col">STUN result</th><th scope="col">
+              Conclusion
+            </th>
           </tr>
         </thead>
         <tbody>

@@ -3,7 +3,7 @@ import { matrixScenarios } from '../scenarios/matrix.ts';
 import MatrixStage from './MatrixStage.svelte';
 
 export default {
-  title: 'Who reaches whom',
+  title: 'Which NAT types connect',
   extraHeight: 170,
   stage: MatrixStage,
   scenarios: matrixScenarios,

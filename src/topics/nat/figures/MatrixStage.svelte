@@ -28,7 +28,7 @@ const ROW_HEIGHT = 27;
 const cell = $derived(1 / kinds.length);
 
 const SHORT_TITLES: Readonly<Record<DeviceKindId, string>> = {
-  none: 'nothing',
+  none: 'no NAT',
   firewall: 'firewall',
   'full-cone': 'full cone',
   'restricted-cone': 'restricted',
@@ -117,7 +117,7 @@ const letter = ({ outcome: { path, learned } }: MatrixCell) =>
           </text>
         </LegendItem>
       {/each}
-      <li>* by answering to where a probe came from</li>
+      <li>* by replying to the source of a probe</li>
     </Legend>
   {/snippet}
   {#snippet panel()}
@@ -142,7 +142,7 @@ const letter = ({ outcome: { path, learned } }: MatrixCell) =>
           aria-pressed={isPicked(a, b)}
           aria-label="A {formatDeviceKind(getDeviceKind(a))}, B {formatDeviceKind(
             getDeviceKind(b),
-          )}{played ? `: ${formatPath(played.outcome)}` : ', not played'}"
+          )}{played ? `: ${formatPath(played.outcome)}` : ', not simulated'}"
           style="left: {toPercent(column * cell)}; top: {TOP +
             row * ROW_HEIGHT}px; width: {toPercent(cell)}; height: {ROW_HEIGHT}px"
           onclick={() => pick(a, b)}

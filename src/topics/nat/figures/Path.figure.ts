@@ -3,7 +3,7 @@ import { pathScenarios } from '../scenarios/path.ts';
 import PathStage from './PathStage.svelte';
 
 export default {
-  title: 'The relay first, then a way of one’s own',
+  title: 'From a relay to a shorter path',
   stage: PathStage,
   scenarios: pathScenarios,
 } satisfies FigureSpec;

@@ -20,7 +20,7 @@ const CHART = { top: 138, bottom: 206 };
 const ROW_HEIGHT = 28;
 const BANDS = CHART.bottom + 34;
 const SIDES = ['a', 'b'] as const;
-const ROUTE_LABELS = { direct: 'directly', 'peer-relay': 'through C', relay: 'relay' } as const;
+const ROUTE_LABELS = { direct: 'direct', 'peer-relay': 'through C', relay: 'relay' } as const;
 const end = $derived(Math.max(1000, ...frames.map(({ state }) => state.net.now)));
 const slowest = $derived(
   Math.max(100, ...createPathView(frames, frames.length - 1).dots.map(({ latency }) => latency)),
@@ -120,7 +120,7 @@ const y = $derived(scaleLinear([0, slowest], [CHART.bottom, CHART.top]).nice(2))
               controller.playToEnd('through');
             }}
           >
-            {allowed ? 'Stop UDP at' : 'Let UDP out at'}
+            {allowed ? 'Block UDP at' : 'Allow UDP at'}
             {side.toUpperCase()}
           </button>
         {/each}

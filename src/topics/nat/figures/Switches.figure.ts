@@ -2,7 +2,7 @@ import type { FigureSpec } from '#player/stage.ts';
 import SwitchesStage from './SwitchesStage.svelte';
 
 export default {
-  title: 'Two routers and their switches',
+  title: 'Mapping and filtering settings',
   stage: SwitchesStage,
   scenarios: [],
 } satisfies FigureSpec;

@@ -53,7 +53,7 @@ function onanswer(answer: Answer | null) {
 }
 </script>
 
-<div class="figure-controls" role="group" aria-label="Who is where">
+<div class="figure-controls" role="group" aria-label="Host locations">
   {#each SIDES as side (side)}
     {@const place = findHostLocation(config, side)}
     <label>
@@ -62,7 +62,7 @@ function onanswer(answer: Answer | null) {
         value={place?.id ?? ''}
         onchange={(event) => setLocation(side, event.currentTarget.value)}
       >
-        {#if !place}<option value="" disabled>where the picture shows it</option>{/if}
+        {#if !place}<option value="" disabled>in a custom network</option>{/if}
         {#each GROUPS as group (group)}
           <optgroup label={group}>
             {#each HOST_LOCATIONS.filter((place) => place.group === group) as { id, label } (id)}<option
@@ -78,7 +78,7 @@ function onanswer(answer: Answer | null) {
   <PasteField
     bind:this={paste}
     loadGrammar={async () => (await import('../paste/grammar.ts')).reading}
-    label="What a test of the connection printed"
+    label="Output of a NAT test"
     placeholder="* MappingVariesByDestIP: true"
     hint="tailscale netcheck or status, stunclient, a browser’s candidates, a console’s NAT type."
     {onanswer}

@@ -71,8 +71,8 @@ function listAffectedRows(event: ChecklistEvent): readonly string[] {
 }
 
 function describeEmptyList(side: PeerId, { phase }: IceState): string {
-  if (phase === 'gathered') return `waits for ${side === 'a' ? 'B' : 'A'}’s addresses`;
-  return phase === 'gathering' ? 'collects its addresses' : 'has not begun';
+  if (phase === 'gathered') return `waits for ${side === 'a' ? 'B' : 'A'}’s candidates`;
+  return phase === 'gathering' ? 'gathers candidates' : 'not started';
 }
 
 function createRow(

@@ -68,13 +68,13 @@ export interface TestRow {
   readonly conclusion: string;
 }
 
-/** Plain-language form of each test's request. */
+/** Short form of each test's request. */
 const REQUEST_LABELS: Readonly<Record<TestId, string>> = {
-  'mapping-1': `Where do you see me? (${STUN_PRIMARY.ip})`,
-  'mapping-2': `And you? (${STUN_ALTERNATE.ip})`,
-  'mapping-3': 'And at your other port?',
-  'filtering-2': 'Answer from your other address.',
-  'filtering-3': 'Answer from your other port.',
+  'mapping-1': `To server 1 (${STUN_PRIMARY.ip})`,
+  'mapping-2': `To server 2 (${STUN_ALTERNATE.ip})`,
+  'mapping-3': 'To server 2, other port',
+  'filtering-2': 'Respond from other address',
+  'filtering-3': 'Respond from other port',
 };
 
 export function createTestRows({ state: { net } }: DiscoveryFrame): readonly TestRow[] {

@@ -54,20 +54,21 @@ export const birthdayScenarios: readonly AnyScenario[] = [
     id: 'birthday',
     phases: { 'one run': 'start', '500 runs': 'hit' },
     title: 'Port guessing: 256 sockets, 2,048 guesses',
-    summary: 'One side opens many ports, the other guesses: half the time fewer than 175 do.',
+    summary:
+      'B opens 256 ports in its symmetric NAT. In half of all runs, A finds one within 174 guesses.',
     config: DEFAULT_CONFIG,
     opening: {
       from: 'open',
       prompt:
-        'B has opened 256 ports to A, and A knows none of them. How long does it have to guess?',
-      buttonLabel: 'Guess',
+        'B’s symmetric NAT has 256 random ports open to A. How many guesses does A need to find one?',
+      buttonLabel: 'Guess ports',
     },
   }),
   defineScenario(birthdayEngine, {
     ...scenarioDefaults,
     id: 'few-guesses',
     title: 'Port guessing: 256 sockets, 174 guesses',
-    summary: 'As many guesses as hit half the time.',
+    summary: 'With 174 guesses, A finds one of B’s 256 open ports in half of all runs.',
     isVariant: true,
     config: { ...DEFAULT_CONFIG, probes: 174 },
   }),

@@ -76,18 +76,18 @@ const bothHaveFrozen: Label = ({ state }) =>
 export const checklistScenarios: readonly AnyScenario[] = [
   createIceScenario({
     id: 'ice',
-    title: 'ICE: every pair of addresses',
+    title: 'ICE: checking candidate pairs',
     summary:
-      'Two port-restricted cones: the pair of what STUN saw wins, and the relay stays unused.',
+      'Behind two port-restricted cones, ICE selects the server-reflexive candidates and does not need the relay.',
     config: {},
     phases: { 'connectivity checks': 'first-check', nomination: 'nominated' },
     poster: 'nominated',
   }),
   createIceScenario({
     id: 'ice-learned',
-    title: 'ICE: a candidate that nobody offered',
+    title: 'ICE: a peer-reflexive candidate',
     summary:
-      'Behind a symmetric NAT a check comes from a port that nobody has told of, and that is the one that works.',
+      'A check leaves a symmetric NAT from a port that was never signalled, which becomes the working candidate.',
     config: { a: 'restricted-cone', b: 'symmetric' },
     labels: {
       learned: hasEventKind('learned'),
@@ -98,26 +98,27 @@ export const checklistScenarios: readonly AnyScenario[] = [
   }),
   createIceScenario({
     id: 'ice-relay',
-    title: 'TURN: only the relay is left',
+    title: 'ICE: falling back to TURN',
     summary:
-      'A port-restricted cone and a symmetric NAT: no direct pair succeeds, and after some patience a relayed one is taken.',
+      'No direct pair works between a port-restricted cone and a symmetric NAT, so ICE selects a relayed pair.',
     config: { b: 'symmetric' },
     labels: { again: hasEvent((e) => e.kind === 'check' && e.again > 0) },
     poster: 'nominated',
   }),
   createIceScenario({
     id: 'ice-conflict',
-    title: 'ICE: both want to decide',
-    summary: 'Both begin as controlling. Two tiebreakers say who stays so.',
+    title: 'ICE: a role conflict',
+    summary:
+      'Both hosts start as controlling. The host with the larger tiebreaker value keeps that role.',
     config: { roles: { a: 'controlling', b: 'controlling' } },
     labels: { yields: hasEventKind('role'), refused: hasEventKind('refuses') },
     poster: 'yields',
   }),
   createIceScenario({
     id: 'ice-frozen',
-    title: 'ICE: pairs frozen, and thawed',
+    title: 'ICE: frozen candidate pairs',
     summary:
-      'RTP and RTCP need a pair each. A pair for RTCP stays frozen until the one like it has worked for RTP.',
+      'RTP and RTCP each need a pair. An RTCP pair stays frozen until the matching RTP pair succeeds.',
     config: { components: 2, turn: false },
     labels: {
       frozen: bothHaveFrozen,
@@ -129,7 +130,7 @@ export const checklistScenarios: readonly AnyScenario[] = [
     id: 'ice-lost-nomination',
     title: 'ICE: a nomination is lost',
     summary:
-      'The check with USE-CANDIDATE is lost. Nobody selects anything until it has been sent again.',
+      'The check with USE-CANDIDATE is lost. Neither host selects a pair until that check is retransmitted.',
     config: { turn: false },
     injectLoss: dropFirstNomination,
     labels: {

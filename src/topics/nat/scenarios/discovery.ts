@@ -48,9 +48,7 @@ const createScenarioBase = (config: DiscoveryConfig) =>
       v.object({ kind: v.picklist(DEVICE_KIND_IDS) }),
       v.transform((changed) => withKind(config, changed)),
     ),
-    describeSettings: ({ kind }) => [
-      `In front of the host: ${formatDeviceKind(getDeviceKind(kind))}`,
-    ],
+    describeSettings: ({ kind }) => [`Router: ${formatDeviceKind(getDeviceKind(kind))}`],
     seed: 7,
     course: (state) =>
       discoveryEngine.refusalReason(state, { type: 'next' }) === null ? { type: 'next' } : null,
@@ -58,8 +56,9 @@ const createScenarioBase = (config: DiscoveryConfig) =>
     figures: ['Discovery'],
     opening: {
       from: 0,
-      prompt: 'Two servers can each tell this machine where they see it. Will they say the same?',
-      buttonLabel: 'Ask them',
+      prompt:
+        'The host asks two STUN servers for its public address. Will both report the same port?',
+      buttonLabel: 'Run the tests',
     },
     poster: 'verdict',
   }) satisfies Partial<DiscoveryScenario>;
@@ -69,7 +68,8 @@ export const discoveryScenarios: readonly AnyScenario[] = [
     ...createScenarioBase({ ...DEFAULT_DISCOVERY, kind: 'port-restricted-cone' }),
     id: 'discover-cone',
     title: 'STUN tests of a port-restricted cone',
-    summary: 'The same port toward every server, and answers only from where one has asked.',
+    summary:
+      'The NAT keeps one public port for all servers, and accepts responses only from where the host has sent to.',
     labels: { ...LABELS, ...DROP_LABELS },
   }),
   defineScenario(discoveryEngine, {
@@ -77,7 +77,7 @@ export const discoveryScenarios: readonly AnyScenario[] = [
     id: 'discover-symmetric',
     isVariant: true,
     title: 'STUN tests of a symmetric NAT',
-    summary: 'Every server sees another port.',
+    summary: 'Each STUN server reports a different public port.',
     phases: { 'mapping tests': 'start', 'filtering tests': 25 },
     labels: { ...LABELS, ...DROP_LABELS },
   }),
@@ -86,7 +86,8 @@ export const discoveryScenarios: readonly AnyScenario[] = [
     id: 'discover-linux',
     isVariant: true,
     title: 'STUN tests of Linux',
-    summary: 'It keeps its port for three questions, and so looks endpoint-independent.',
+    summary:
+      'Linux keeps the source port for every request, so its mapping appears endpoint-independent.',
     labels: { ...LABELS, ...DROP_LABELS },
   }),
   defineScenario(discoveryEngine, {
@@ -94,7 +95,7 @@ export const discoveryScenarios: readonly AnyScenario[] = [
     id: 'discover-full-cone',
     isVariant: true,
     title: 'STUN tests of a full cone',
-    summary: 'An answer comes in from an address that nobody has written to.',
+    summary: 'The NAT accepts a response from an address that the host has never sent to.',
     labels: { ...LABELS, ...PASS_LABELS },
   }),
   defineScenario(discoveryEngine, {
@@ -102,7 +103,8 @@ export const discoveryScenarios: readonly AnyScenario[] = [
     id: 'discover-used-port',
     isVariant: true,
     title: 'STUN tests from a used port',
-    summary: 'Asked from the port of the mapping tests, a restricted cone passes for a full one.',
+    summary:
+      'If the filtering tests reuse the socket of the mapping tests, a restricted cone is misreported as a full cone.',
     labels: { ...LABELS, ...PASS_LABELS },
   }),
 ];

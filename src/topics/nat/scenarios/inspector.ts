@@ -44,7 +44,7 @@ export const createPastedMessageScenario = (message: string): AnyScenario =>
     ...scenarioDefaults,
     id: 'own-message',
     title: 'Your message',
-    summary: 'Bytes that somebody has pasted.',
+    summary: 'A pasted STUN message, decoded field by field.',
     config: { message, password: null },
     labels: {},
     poster: 0,
@@ -54,8 +54,9 @@ export const inspectorScenarios: readonly AnyScenario[] = [
   defineScenario(inspectorEngine, {
     ...scenarioDefaults,
     id: 'answer',
-    title: 'STUN: a server’s answer',
-    summary: 'Eighty bytes that say: from here you look like 192.0.2.1, port 32853.',
+    title: 'STUN: a server’s response',
+    summary:
+      'An 80-byte response tells the client that its public address is 192.0.2.1, port 32853.',
     config: { message: RESPONSE_IPV4, password: PASSWORD },
     labels: { ...startLabels, address: isAddressUnmasked, end },
     poster: 'address',
@@ -63,8 +64,8 @@ export const inspectorScenarios: readonly AnyScenario[] = [
   defineScenario(inspectorEngine, {
     ...scenarioDefaults,
     id: 'answer-ipv6',
-    title: 'STUN: an answer in IPv6',
-    summary: 'A longer address, covered with the cookie and the transaction’s own number.',
+    title: 'STUN: an IPv6 response',
+    summary: 'An IPv6 address is XORed with the magic cookie and the transaction ID.',
     isVariant: true,
     config: { message: RESPONSE_IPV6, password: PASSWORD },
     labels: { ...startLabels, address: isAddressUnmasked, end },
@@ -75,7 +76,7 @@ export const inspectorScenarios: readonly AnyScenario[] = [
     id: 'request',
     title: 'ICE: a check, byte by byte',
     summary:
-      'What one peer sends another to try a way: who asks, how good the way is, and two seals.',
+      'A connectivity check is a STUN request with a username, a priority, an HMAC and a checksum.',
     config: { message: REQUEST, password: PASSWORD },
     labels: { ...startLabels, end },
     poster: 'end',

@@ -26,13 +26,13 @@ export const matrixScenarios: readonly AnyScenario[] = [
     config: { kinds: DEVICE_KIND_IDS, variant: 'plain' },
     id: 'matrix',
     phases: { 'no NAT': 'start', cones: 3, Linux: 7 },
-    title: 'NAT types, every kind against every kind',
-    summary: 'A hundred pairs, each of them played packet by packet.',
+    title: 'NAT types: which pairs connect',
+    summary: 'All 100 pairs of ten kinds of device, each simulated packet by packet.',
     opening: {
       from: 0,
       prompt:
-        'Ten things that can stand in front of A, and in front of B. Which pairs find a way of their own?',
-      buttonLabel: 'Play all hundred',
+        'Each host can be behind one of ten kinds of device. Which pairs connect without a relay?',
+      buttonLabel: 'Simulate all pairs',
     },
   }),
   defineScenario(matrixEngine, {
@@ -40,15 +40,15 @@ export const matrixScenarios: readonly AnyScenario[] = [
     config: { kinds: DEVICE_KIND_IDS, variant: 'carrier' },
     id: 'matrix-carrier',
     title: 'NAT types behind one carrier',
-    summary: 'The same hundred pairs behind one carrier’s NAT, which turns no packet round.',
+    summary: 'All 100 pairs of devices behind one carrier-grade NAT without hairpinning.',
     isVariant: true,
   }),
   defineScenario(matrixEngine, {
     ...scenarioDefaults,
     config: { kinds: DEVICE_KIND_IDS, variant: 'asked' },
     id: 'matrix-asked',
-    title: 'NAT types where A asks for a port',
-    summary: 'The same hundred pairs, where A asks its own NAT for a port.',
+    title: 'NAT types with a port mapping',
+    summary: 'All 100 pairs of devices, when A requests a port mapping from its router.',
     isVariant: true,
   }),
 ];

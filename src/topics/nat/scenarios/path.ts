@@ -45,17 +45,17 @@ export const pathScenarios: readonly AnyScenario[] = [
   defineScenario(pathEngine, {
     ...scenarioDefaults,
     id: 'upgrade',
-    title: 'The relay first, then directly',
-    summary: 'The first words take the long way. Meanwhile both look for a shorter one.',
+    title: 'From a relay to a direct path',
+    summary: 'The first messages go through the relay, while both hosts probe for a direct path.',
     config: DEFAULT_CONFIG,
     labels: { ...startLabels, found: findsDirectPath, directly: hasDirectMessage, end },
   }),
   defineScenario(pathEngine, {
     ...scenarioDefaults,
     id: 'and-back',
-    title: 'Directly, and back to the relay',
+    title: 'Falling back to the relay',
     summary:
-      'A’s network stops letting UDP out. Some words are lost, and then the relay takes over.',
+      'A’s network blocks UDP. Messages are lost until the direct path times out and the hosts return to the relay.',
     config: { ...DEFAULT_CONFIG, messageCount: 44, outage: { from: 5000, to: 16_000 } },
     labels: {
       ...startLabels,
@@ -68,8 +68,8 @@ export const pathScenarios: readonly AnyScenario[] = [
   defineScenario(pathEngine, {
     ...scenarioDefaults,
     id: 'relay-for-good',
-    title: 'Two hard NATs stay with the relay',
-    summary: 'No way is found, and nothing is lost by having looked for one.',
+    title: 'Symmetric NATs stay on the relay',
+    summary: 'Both NATs drop every probe, but the relay keeps delivering the messages.',
     isVariant: true,
     config: { ...DEFAULT_CONFIG, a: 'symmetric', b: 'symmetric' },
     labels: {
@@ -81,8 +81,9 @@ export const pathScenarios: readonly AnyScenario[] = [
   defineScenario(pathEngine, {
     ...scenarioDefaults,
     id: 'peer-relay',
-    title: 'A peer relay: a relay of one’s own',
-    summary: 'Two hard NATs, and a third machine beside B with one open port.',
+    title: 'A peer relay on your own host',
+    summary:
+      'Both NATs are symmetric, so the hosts relay through C, a host near B with one open port.',
     config: { ...DEFAULT_CONFIG, a: 'symmetric', b: 'symmetric', hasPeerRelay: true },
     phases: { DERP: 'start', 'peer relay': 'through-c' },
     labels: {
@@ -94,8 +95,8 @@ export const pathScenarios: readonly AnyScenario[] = [
     opening: {
       from: 0,
       prompt:
-        'Two hard NATs, and a relay far away. Beside B stands a third machine, C, with one open port. How long do their messages take?',
-      buttonLabel: 'Let them talk',
+        'Both NATs are symmetric, and the relay is far away. Host C is near B. How long do messages take?',
+      buttonLabel: 'Send messages',
     },
   }),
 ];

@@ -106,7 +106,7 @@ describe('the run that a figure plays', () => {
     expect(state.hits).toEqual(at);
     const leap = birthdayEngine.step(open.state, { type: 'guess', count: 2048 });
     expect(leap.state.guessCount).toBe(state.guessCount);
-    expect(birthdayEngine.caption(leap.state, leap.events)).toContain(`Guess ${at[0]} is`);
+    expect(birthdayEngine.caption(leap.state, leap.events)).toContain(`guess ${at[0]} `);
   });
   // Lines of /proc/net/nf_conntrack in a masquerading Linux 7.3, at 100 probes a second.
   test.each([

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { type ActionOf, nonNegativeInteger } from '#core/action.ts';
 import type { Step } from '#core/engine.ts';
 import { createEngineTables } from '#core/engine-tables.ts';
-import { formatInteger } from '#core/format.ts';
+import { formatCount, formatInteger } from '#core/format.ts';
 import { computeHitProbability, PORT_COUNT } from './formula.ts';
 import { drawTrial, simulateTrials } from './trial.ts';
 import type { BirthdayConfig, BirthdayEvent, BirthdayState } from './types.ts';
@@ -67,27 +67,26 @@ function applyGuesses(state: BirthdayState, count: number): Step<BirthdayState, 
 }
 
 /**
- * Formats a share (0 to 1), with two decimals near 100 % so that it does not round to certainty.
+ * Formats a share (0 to 1), with two decimals near 100% so that it does not round to certainty.
  */
 export const formatPercent = (share: number): string =>
-  `${(100 * share).toFixed(share > 0.995 && share < 1 ? 2 : 1)} %`;
+  `${(100 * share).toFixed(share > 0.995 && share < 1 ? 2 : 1)}%`;
 
 function caption(state: BirthdayState, events: readonly BirthdayEvent[]): string {
   const { config, openedCount, guessCount, hits } = state;
   const [event] = events;
   if (!event || event.kind === 'set') {
-    return `B’s NAT gives every flow a port of its own, drawn from ${formatInteger(PORT_COUNT)}. A knows B’s address and none of them.`;
+    return `B’s symmetric NAT picks one of ${formatInteger(PORT_COUNT)} ports at random for each mapping. A knows only B’s public address.`;
   }
   switch (event.kind) {
     case 'open':
-      return `B has sent to A from ${openedCount} ${openedCount === 1 ? 'socket' : 'sockets'}: so many ports of B’s NAT now let A in. A does not know which.`;
+      return `B sends to A from ${formatCount(openedCount, 'socket', 'sockets')}. Each socket opens one random public port that accepts A’s packets.`;
     case 'miss': {
-      const guesses = event.count === 1 ? 'the guess' : `${event.count} guesses, the last`;
       const spent = events.some(({ kind }) => kind === 'spent') ? ' A has no guesses left.' : '';
-      return `${guessCount} tried: ${guesses} ${event.port}, and it is not open. By now it would have hit with ${formatPercent(computeHitProbability(openedCount, guessCount))}.${spent}`;
+      return `A’s guess ${guessCount}, port ${event.port}, misses. The probability of a hit by now was ${formatPercent(computeHitProbability(openedCount, guessCount))}.${spent}`;
     }
     case 'hit':
-      return `Guess ${event.at} is ${event.port}, and that is open: A’s packet is let in. It took ${formatSeconds(event.at / config.rate)}, and ${formatInteger(countFlows(state).a + openedCount)} rows in two routers.`;
+      return `A’s guess ${event.at} hits open port ${event.port} after ${formatSeconds(event.at / config.rate)}. The two NATs now hold ${formatInteger(countFlows(state).a + openedCount)} entries.`;
     case 'spent':
       return 'A has no guesses left.';
     case 'runs':
@@ -100,7 +99,7 @@ const formatSeconds = (s: number): string => `${s.toFixed(1)} seconds`;
 function describeTrials(hits: readonly number[], { sockets, probes }: BirthdayConfig): string {
   const within = hits.filter((n) => n > 0).length;
   const expected = formatPercent(computeHitProbability(sockets, probes));
-  return `${hits.length} runs: ${within} hit within ${probes} guesses, ${formatPercent(within / hits.length)}. The formula says ${expected}.`;
+  return `In ${within} of ${hits.length} runs (${formatPercent(within / hits.length)}), A finds an open port within ${formatInteger(probes)} guesses. The formula predicts ${expected}.`;
 }
 
 const count = v.pipe(nonNegativeInteger, v.minValue(1));
@@ -150,7 +149,7 @@ export const birthdayEngine = engine({
           const left = countRemainingTrials(state);
           return isInRange(count, left) ? null : `There are ${left} runs left.`;
         },
-        label: (_, { count }) => `Play ${count} more runs`,
+        label: (_, { count }) => `Simulate ${count} more runs`,
         apply(state, { count }) {
           const { sockets, probes } = state.config;
           const range = { from: state.hits.length, count };
@@ -175,13 +174,12 @@ export const birthdayEngine = engine({
           ].filter((other) => other.sockets !== sockets || other.probes !== probes),
         refusal(_, { sockets, probes }) {
           if (!isInRange(sockets, CONFIG_LIMITS.sockets))
-            return `It takes 1 to ${CONFIG_LIMITS.sockets} sockets.`;
+            return `Choose 1 to ${CONFIG_LIMITS.sockets} sockets.`;
           return isInRange(probes, CONFIG_LIMITS.probes)
             ? null
-            : `It takes 1 to ${CONFIG_LIMITS.probes} guesses.`;
+            : `Choose 1 to ${CONFIG_LIMITS.probes} guesses.`;
         },
-        label: (_, { sockets, probes }) =>
-          `From the beginning with ${sockets} sockets and ${probes} guesses`,
+        label: (_, { sockets, probes }) => `Restart with ${sockets} sockets and ${probes} guesses`,
         apply: ({ config, seed }, numbers) => ({
           state: createInitialState(
             { ...config, sockets: numbers.sockets, probes: numbers.probes },

@@ -1,4 +1,4 @@
-import { capitalize, formatCount } from '#core/format.ts';
+import { formatCount } from '#core/format.ts';
 import type { IcePairConfig } from '../ice/pair.ts';
 import { getIceAgents } from '../ice/run.ts';
 import type { CandidateType, IceCandidate, PairState } from '../ice/types.ts';
@@ -56,25 +56,24 @@ function describeCheckReason(side: PeerId, why: CheckReason): string {
   switch (why.is) {
     case 'highest': {
       const first = why.thawed
-        ? 'Another pair of its foundation has succeeded, and that has thawed it.'
-        : 'Of the pairs that wait it has the highest priority.';
-      const later = `${formatCount(why.behind, 'higher one has', 'higher ones have')} to wait until the TURN server permits it.`;
+        ? 'A pair with the same foundation has succeeded, which unfroze this pair.'
+        : 'This pair has the highest priority of the waiting pairs.';
       return why.behind > 0
-        ? `Of those that may be sent it has the highest priority: ${later}`
+        ? `${formatCount(why.behind, 'pair', 'pairs')} of higher priority must wait for a TURN permission.`
         : first;
     }
     case 'idle':
-      return 'No pair was waiting and none of its foundation is in progress, so it is thawed.';
+      return 'No pair was waiting, so this pair is unfrozen.';
     case 'came-in':
-      return `It jumps the queue, since a check from ${formatOtherPeer(side)} came in for it.`;
+      return `This triggered check goes first, because ${formatOtherPeer(side)}’s check arrived on this pair.`;
     case 'role':
-      return 'It jumps the queue, since its last check claimed a role that is no longer so.';
+      return 'This check goes first, because the previous check claimed the old role.';
     case 'confirm':
-      return `After the change of roles it asks once more whether ${formatOtherPeer(side)} is controlled.`;
+      return `After the role change, the check confirms that ${formatOtherPeer(side)} is controlled.`;
     case 'nomination':
-      return 'This time with USE-CANDIDATE, which nominates the pair.';
+      return 'This check carries USE-CANDIDATE, which nominates the pair.';
     case 'silence':
-      return `For ${why.ms} ms there was no answer.`;
+      return `The previous check got no response in ${why.ms} ms.`;
   }
 }
 
@@ -84,28 +83,28 @@ function describeStateChange(event: EventOfKind<'state'>, formatPair: PairFormat
   if (to === 'Succeeded') {
     const after = took === null ? '' : ` after ${took} ms`;
     const seen = seenAs ? ` ${peer} saw ${agentName} as ${formatCandidate(seenAs)}.` : '';
-    return `${agentName}’s check of ${pairText} is answered${after}: the pair has succeeded.${seen}`;
+    return `${agentName}’s check of ${pairText} succeeds${after}.${seen}`;
   }
   if (to === 'Failed')
-    return `${agentName} gives up on ${pairText}: ${FAILURE_TEXTS[cause] ?? 'it has failed'}.`;
+    return `${agentName}’s pair ${pairText} fails: ${FAILURE_TEXTS[cause] ?? 'its check did not succeed'}.`;
   if (cause === 'triggered') {
-    return `A check from ${peer} comes in at ${agentName} for ${pairText}. So ${agentName} queues its own check of that pair ahead of the ordinary ones.`;
+    return `${agentName} receives ${peer}’s check on ${pairText}, and queues a triggered check of that pair.`;
   }
   if (cause === 'role-conflict') {
     return `${agentName} has to check ${pairText} again, in its new role.`;
   }
-  return `${agentName}’s pair ${pairText} is thawed: another one of its foundation has succeeded.`;
+  return `${agentName}’s pair ${pairText} is unfrozen, because a pair with the same foundation has succeeded.`;
 }
 
 const FAILURE_TEXTS: Readonly<Record<string, string>> = {
-  timeout: 'it was asked seven times, and never answered',
-  error: 'the check was refused',
-  asymmetry: 'the answer came from another address than the check went to',
-  'no-permission': 'the TURN server does not permit sending there',
+  timeout: 'seven requests got no response',
+  error: 'the check was rejected',
+  asymmetry: 'the response came from a different address',
+  'no-permission': 'the TURN server has no permission for that address',
 };
 
 /** Definition of a foundation. RFC 8445 §5.1.1.3. */
-const FOUNDATION_TEXT = 'candidates of the same types, from the same machines and servers';
+const FOUNDATION_TEXT = 'same candidate types and addresses';
 
 /** A success unfreezes the pairs of its foundation. RFC 8445 §7.2.5.3.3. */
 function describeUnfreezing(
@@ -114,8 +113,8 @@ function describeUnfreezing(
 ): string {
   const [first] = thawed;
   return thawed.length === 1
-    ? `That thaws ${formatPair(first!.pair)}: it is of the same foundation, so it is likely to work too.`
-    : `That thaws ${thawed.length} pairs of the same foundation: they are likely to work too.`;
+    ? `This unfreezes ${formatPair(first!.pair)}, which has the same foundation.`
+    : `This unfreezes ${thawed.length} pairs with the same foundation.`;
 }
 
 function describeCheck(
@@ -125,7 +124,7 @@ function describeCheck(
   const more = again > 0 || why.is === 'nomination' || why.is === 'confirm' ? ' again' : '';
   const reason =
     why.is === 'silence' && cause === 'nomination'
-      ? `For ${why.ms} ms its nomination was not answered, so it goes out once more, with USE-CANDIDATE as before.`
+      ? `The nomination got no response in ${why.ms} ms, so this check repeats USE-CANDIDATE.`
       : describeCheckReason(side, why);
   return `${formatPeer(side)} checks ${formatPair(pair)}${more}. ${reason}`;
 }
@@ -135,10 +134,9 @@ function describeDrop(
   formatPair: PairFormatter,
 ): string {
   const check = `${formatPeer(side)}’s check of ${formatPair(pair)}`;
-  const fate =
-    words === null ? `${check} is lost, by hand.` : `${check} dies. ${capitalize(words)}.`;
+  const fate = words === null ? `${check} is lost in transit.` : `${check} is dropped by ${words}.`;
   if (carried === 'check') return fate;
-  return `${fate} It was the nomination: ${formatOtherPeer(side)} has not heard it and selects nothing yet, nor may ${formatPeer(side)} before it is answered.`;
+  return `${fate} It carried the nomination, so neither host selects a pair yet.`;
 }
 
 /** Lists the gathered candidates, merging those that differ only in the port. */
@@ -155,13 +153,13 @@ function describeCandidates({ side, candidates }: EventOfKind<'offers'>): string
 /** The lead event of a caption also explains foundations. */
 function describeChecklist({ side, waiting, of }: EventOfKind<'formed'>, isLead: boolean): string {
   const frozen = of - waiting;
-  const intro = `${formatPeer(side)} pairs its candidates with ${formatOtherPeer(side)}’s, which makes ${formatCount(of, 'pair', 'pairs')} to check`;
+  const intro = `${formatPeer(side)} forms ${formatCount(of, 'candidate pair', 'candidate pairs')}`;
   if (frozen === 0) {
-    return `${intro}, the highest priority first.`;
+    return `${intro}, sorted by priority.`;
   }
   if (!isLead)
     return `${intro}: ${formatCount(waiting, 'waits', 'wait')}, and ${formatCount(frozen, 'is', 'are')} frozen.`;
-  return `${intro}. Two are of one foundation if they have ${FOUNDATION_TEXT}: the first of each waits, and ${formatCount(frozen, 'other is', 'others are')} frozen until it has succeeded or nothing else waits.`;
+  return `${intro}. Only one per foundation (${FOUNDATION_TEXT}) starts, so ${formatCount(frozen, 'is', 'are')} frozen.`;
 }
 
 function describeSelection(
@@ -171,10 +169,10 @@ function describeSelection(
 ): string {
   const why =
     event.role === 'controlling'
-      ? `${formatOtherPeer(event.side)} has agreed to it`
+      ? `${formatOtherPeer(event.side)} has confirmed the nomination`
       : `${formatOtherPeer(event.side)} has nominated it`;
   const which = components === 1 ? '' : ` for ${COMPONENT_NAMES[event.local.component - 1]}`;
-  return `${formatPeer(event.side)} selects ${formatPair(event)}: ${why}. The other pairs${which} no longer matter.`;
+  return `${formatPeer(event.side)} selects ${formatPair(event)}, because ${why}. The other pairs${which} are discarded.`;
 }
 
 function describeRoleConflict(
@@ -183,10 +181,8 @@ function describeRoleConflict(
 ): string {
   const [agentName, peer] = [formatPeer(side), formatOtherPeer(side)];
   const pairText = pair ? ` of ${formatPair(pair)}` : '';
-  const follows = late
-    ? `${peer} sent it before it gave way, so nothing more follows.`
-    : `By the tiebreakers ${agentName} stays so, and ${peer} is to give way.`;
-  return `${agentName} answers ${peer}’s check${pairText} with 487, Role Conflict, since it claims to be ${role} too. ${follows}`;
+  const follows = late ? `${peer} has already switched roles.` : `${peer} has to switch roles.`;
+  return `${agentName} rejects ${peer}’s check${pairText} with 487 Role Conflict, because both claim to be ${role}. ${follows}`;
 }
 
 /** `isLead` is true for the first event of a caption. */
@@ -202,25 +198,25 @@ function describeEvent(event: ChecklistEvent, config: IcePairConfig, isLead: boo
     case 'state':
       return describeStateChange(event, formatPair);
     case 'learned':
-      return `A check comes in at ${formatPeer(event.side)} from ${formatEndpoint(event.pair.remote)}, which is not on its checklist. That makes a new pair, ${formatPair(event.pair)}, whose check goes ahead of the ordinary ones.`;
+      return `${formatPeer(event.side)} receives a check from ${formatEndpoint(event.pair.remote)}, which is not on its checklist, and adds the pair ${formatPair(event.pair)}.`;
     case 'refuses':
       return describeRoleConflict(event, formatPair);
     case 'role':
       return event.told
-        ? `${formatPeer(event.side)} was answered with 487, and is ${event.role} from now on.`
-        : `${formatOtherPeer(event.side)}’s check claims the role that ${formatPeer(event.side)} has. By the tiebreakers ${formatPeer(event.side)} gives way, and is ${event.role} from now on.`;
+        ? `${formatPeer(event.side)} receives 487 Role Conflict, and switches to the ${event.role} role.`
+        : `${formatOtherPeer(event.side)}’s check claims the same role as ${formatPeer(event.side)}. The tiebreaker values decide that ${formatPeer(event.side)} becomes ${event.role}.`;
     case 'nominates':
       return event.hoped === null
-        ? `${formatPeer(event.side)} nominates ${formatPair(event.pair)}: no better pair can come any more.`
-        : `${formatPeer(event.side)} nominates ${formatPair(event.pair)}. It has hoped for a better pair for ${event.hoped} ms, and hopes no longer.`;
+        ? `${formatPeer(event.side)} nominates ${formatPair(event.pair)}, because no better pair can still succeed.`
+        : `${formatPeer(event.side)} nominates ${formatPair(event.pair)} after waiting ${event.hoped} ms for a better pair.`;
     case 'accepts':
-      return `${formatPeer(event.side)} takes the nomination of ${formatPair(event.pair)}, and selects it once its own check succeeds.`;
+      return `${formatPeer(event.side)} accepts the nomination of ${formatPair(event.pair)}, and will select the pair once its own check succeeds.`;
     case 'selected':
       return describeSelection(event, config, formatPair);
     case 'died':
       return describeDrop(event, formatPair);
     case 'failed':
-      return `${formatPeer(event.side)} has no pair left to check: its checklist has failed.`;
+      return `${formatPeer(event.side)} has no pair left to check, so ICE has failed.`;
   }
 }
 
@@ -269,7 +265,7 @@ export function caption(state: ChecklistState, events: readonly ChecklistEvent[]
     sentences.push(describeUnfreezing(thawed, createPairFormatter(state.config)));
   } else if (first.kind === 'role' && queued.length > 0) {
     sentences.push(
-      `It sends ${formatCount(queued.length, 'check', 'checks')} again in its new role.`,
+      `${formatPeer(first.side)} repeats ${formatCount(queued.length, 'check', 'checks')}.`,
     );
   }
   return sentences.join(' ');
@@ -284,23 +280,16 @@ function describeIdleState({ config, net, checks }: ChecklistState): string {
       formatDeviceKind(getDeviceKind(config.b)),
     ];
     const roles =
-      agents.a.role === agents.b.role
-        ? `Both believe that they are ${agents.a.role}`
-        : `A is ${agents.a.role}, B is ${agents.b.role}`;
-    const needs =
-      config.components === 1
-        ? ''
-        : ' Two components need a pair each: RTP, and RTCP with a port of its own.';
-    const kinds = a === b ? `In front of both: ${a}` : `In front of A: ${a}; in front of B: ${b}`;
-    return `${kinds}; ${config.turn ? 'there is a TURN server' : 'there is no TURN server'}. ${roles}, and neither has a checklist yet.${needs}`;
+      agents.a.role === agents.b.role ? `Both start as ${agents.a.role}` : `A is ${agents.a.role}`;
+    const needs = config.components === 1 ? '' : ' RTP and RTCP each need a pair.';
+    return `A (${a}) and B (${b}) start ICE ${config.turn ? 'with' : 'without'} a TURN server. ${roles}.${needs}`;
   }
   const [done, lost] = [
     SIDES.filter((s) => agents[s].checklist === 'Completed'),
     SIDES.filter((s) => agents[s].checklist !== 'Completed'),
   ];
   const pair = config.components === 1 ? 'a pair' : 'a pair for RTP and one for RTCP';
-  if (lost.length === 0) return `Both have selected ${pair}, and ICE is completed.`;
-  if (done.length === 0)
-    return `Neither has selected ${pair}: there is no way from one to the other.`;
+  if (lost.length === 0) return `Both hosts have selected ${pair}, so ICE is complete.`;
+  if (done.length === 0) return `ICE has failed: neither host has selected ${pair}.`;
   return `${formatPeer(done[0]!)} has selected ${pair}, and ${formatPeer(lost[0]!)} has not.`;
 }

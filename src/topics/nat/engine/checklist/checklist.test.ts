@@ -100,11 +100,7 @@ test('with two components a success thaws the pair of the same foundation', () =
   const thawed = eventsOf(moments, 'state').filter((e) => e.cause === 'foundation-succeeded');
   expect(thawed.length).toBeGreaterThan(0);
   const captions = moments.map(({ state, events }) => checklistEngine.caption(state, events));
-  expect(
-    captions.some((caption) =>
-      /That thaws .* \(RTCP\): it is of the same foundation/.test(caption),
-    ),
-  ).toBe(true);
+  expect(captions.some((caption) => /unfreezes .* \(RTCP\).* foundation/.test(caption))).toBe(true);
 });
 
 /** Returns a scenario's frames and a lookup by label. */
@@ -129,7 +125,7 @@ describe('ice-frozen', () => {
         expect(alike.map(({ component }) => component)).toEqual([1, 2]);
       }
     }
-    expect(captionOf(at('frozen'))).toMatch(/of one foundation if .* 2 others are frozen until/);
+    expect(captionOf(at('frozen'))).toMatch(/foundation .* 2 are frozen/);
   });
   test('a success thaws the pair of its foundation, and the caption says which and why', () => {
     const { events } = at('thaws');
@@ -143,9 +139,7 @@ describe('ice-frozen', () => {
     expect(thawed!.pair.history.map(({ to }) => to)).toEqual(['Frozen', 'Waiting']);
     const { local, remote } = thawed!.pair;
     expect([local.type, remote.type]).toEqual(['host', 'server-reflexive']);
-    expect(captionOf(at('thaws'))).toContain(
-      'That thaws host → srflx (RTCP): it is of the same foundation',
-    );
+    expect(captionOf(at('thaws'))).toContain('unfreezes host → srflx (RTCP)');
   });
   test('each component selects a pair after its own nomination delay', () => {
     const selected = eventsOf(frames, 'selected');
@@ -168,7 +162,7 @@ describe('ice-lost-nomination', () => {
     expect(nominations(at('lost'))).toMatchObject([
       { side: 'a', retransmission: 0, result: 'died' },
     ]);
-    expect(captionOf(at('lost'))).toMatch(/B has not heard it and selects nothing yet/);
+    expect(captionOf(at('lost'))).toMatch(/lost.*nomination/);
     const before = frames.slice(0, at('again').index + 1);
     expect(eventsOf(before, 'selected')).toEqual([]);
     expect(eventsOf(before, 'accepts')).toEqual([]);
@@ -179,7 +173,7 @@ describe('ice-lost-nomination', () => {
       { retransmission: 1, result: 'answered' },
     ]);
     expect(at('again').state.net.now - at('lost').state.net.now).toBe(500);
-    expect(captionOf(at('again'))).toMatch(/its nomination was not answered/);
+    expect(captionOf(at('again'))).toMatch(/nomination.* 500 ms/);
     const { a, b } = getIceAgents(at('end').state.net);
     const [mine, yours] = [a, b].map(({ validList }) => validList.find((v) => v.nominated)!);
     expect([formatEndpoint(mine!.local), formatEndpoint(mine!.remote)]).toEqual([
@@ -201,7 +195,7 @@ describe('ice-lost-nomination', () => {
     const drop = checklistEngine.enabled(state).find(({ type }) => type === 'drop')!;
     const stepped = checklistEngine.step(state, drop);
     expect(stepped.events).toMatchObject([{ kind: 'died', words: null, carried: 'check' }]);
-    expect(captionOf(stepped)).toMatch(/is lost, by hand\.$/);
+    expect(captionOf(stepped)).toMatch(/lost in transit\.$/);
   });
 });
 
@@ -232,7 +226,7 @@ test('a check that is lost by hand is not answered', () => {
   let state = checklistEngine.init(DEFAULT_ICE_PAIR, 5);
   const drop = () => checklistEngine.enabled(state).find(({ type }) => type === 'drop');
   while (!drop()) state = checklistEngine.step(state, { type: 'next' }).state;
-  expect(checklistEngine.describe(state, drop()!)).toMatch(/^Lose B’s check of host → host$/);
+  expect(checklistEngine.describe(state, drop()!)).toMatch(/^Drop B’s check of host → host$/);
   const { events, state: after } = checklistEngine.step(state, drop()!);
   expect(events).toMatchObject([{ kind: 'died', side: 'b' }]);
   expect(after.checks[0]).toMatchObject({ result: 'died' });

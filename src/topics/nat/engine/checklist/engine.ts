@@ -75,8 +75,8 @@ export const checklistEngine = engine({
   actions: {
     /** Advances the network to the next checklist event. */
     next: {
-      refusal: (state) => (isFinished(state) ? 'Nothing more comes of it.' : null),
-      label: () => 'Let it go on',
+      refusal: (state) => (isFinished(state) ? 'ICE has finished.' : null),
+      label: () => 'Continue',
       apply(state) {
         let current = state;
         for (let step = 0; step < MAX_STEPS_PER_FRAME && !isFinished(current); step += 1) {
@@ -101,16 +101,16 @@ export const checklistEngine = engine({
           listInFlight(net).map(({ packet }) => ({ packet: getPacketKey(net, packet.id)! })),
         refusal({ net }, { packet }) {
           const flight = findInFlight(net, packet);
-          return flight && identifyCheck(flight.packet) ? null : 'No such check is under way.';
+          return flight && identifyCheck(flight.packet) ? null : 'No such check is in flight.';
         },
         label({ config, net, checks }, { packet }) {
           const flight = findInFlight(net, packet);
           const check = flight && identifyCheck(flight.packet);
-          if (!check) return 'Lose a check';
+          if (!check) return 'Drop a check';
           const { side, transaction } = check;
           const sent = checks.find((c) => c.side === side && c.transaction === transaction);
           const pair = sent && findPair(getIceAgents(net)[side], sent.pair);
-          return `Lose ${side.toUpperCase()}’s check${pair ? ` of ${createPairFormatter(config)(pair)}` : ''}`;
+          return `Drop ${side.toUpperCase()}’s check${pair ? ` of ${createPairFormatter(config)(pair)}` : ''}`;
         },
         apply(state, { packet }) {
           const { net, event } = dropPacket(state.net, packet);
@@ -125,14 +125,17 @@ export const checklistEngine = engine({
       { mark: ['a triggered check is sent', 'accent'], stepSize: 'check' },
       { when: ({ cause }) => cause === 'ordinary', mark: ['an ordinary check is sent', 'ink'] },
     ],
-    died: { mark: ['a check dies, or a pair fails', 'danger'] },
-    failed: { mark: ['a check dies, or a pair fails', 'danger'], stepSize: 'check' },
+    died: { mark: ['a check is dropped, or a pair fails', 'danger'] },
+    failed: { mark: ['a check is dropped, or a pair fails', 'danger'], stepSize: 'check' },
     state: [
-      { when: ({ to }) => to === 'Failed', mark: ['a check dies, or a pair fails', 'danger'] },
+      {
+        when: ({ to }) => to === 'Failed',
+        mark: ['a check is dropped, or a pair fails', 'danger'],
+      },
       { when: ({ to }) => to === 'Succeeded', mark: ['a pair succeeds', 'fresh'] },
     ],
-    refuses: { mark: ['the roles are settled', 'active'] },
-    role: { mark: ['the roles are settled', 'active'] },
+    refuses: { mark: ['a role conflict is resolved', 'active'] },
+    role: { mark: ['a role conflict is resolved', 'active'] },
     nominates: { mark: ['a pair is nominated, or selected', 'accent'] },
     selected: { mark: ['a pair is nominated, or selected', 'accent'], stepSize: 'check' },
   },

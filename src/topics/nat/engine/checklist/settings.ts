@@ -38,8 +38,8 @@ export const createConfigSchema = (
 
 export const describeSettings = (config: IcePairConfig): readonly string[] => [
   ...SIDES.map(
-    (side) => `In front of ${side.toUpperCase()}: ${formatDeviceKind(getDeviceKind(config[side]))}`,
+    (side) => `${side.toUpperCase()} behind: ${formatDeviceKind(getDeviceKind(config[side]))}`,
   ),
-  `${hasRoleConflict(config) ? 'Both begin' : 'Only A begins'} as controlling`,
+  `${hasRoleConflict(config) ? 'Both start' : 'Only A starts'} as controlling`,
   `${config.turn ? 'With' : 'Without'} a TURN server`,
 ];

@@ -140,26 +140,26 @@ describe('the switches of a device', () => {
     }
   });
 
-  test('a phone company that has one port for all is met, and one for each peer is not', () => {
+  test('hole punching passes an easy carrier NAT, but not a symmetric one', () => {
     const phone = place('mobile-hard')(HOMES, 'b');
     expect(path(phone)).toBe('relayed');
-    expect(path(set(phone, 'carrier-b', 'Port outside', 'one for all'))).toBe('punched');
-    expect(path(set(phone, 'nat-a', 'Lets in', 'that address'))).toBe('punched');
-    expect(path(set(phone, 'nat-a', 'Gives out ports when asked', 'yes'))).toBe('direct');
-    expect(path(set(phone, 'nat-a', 'A port forwarded to A', 'yes'))).toBe('direct');
+    expect(path(set(phone, 'carrier-b', 'Public port', 'fixed (easy)'))).toBe('punched');
+    expect(path(set(phone, 'nat-a', 'Accepts', 'known address'))).toBe('punched');
+    expect(path(set(phone, 'nat-a', 'Port mapping (UPnP, PCP)', 'yes'))).toBe('direct');
+    expect(path(set(phone, 'nat-a', 'Port forwarding to A', 'yes'))).toBe('direct');
   });
 
   test('a 30 s mapping timeout does not survive the idle phase', () => {
     const later = (config: PairConfig) => simulateConnection(config, 7).afterPause;
     expect(later(HOMES)).toBe('heard');
-    expect(later(set(HOMES, 'nat-b', 'Shuts after silence of', '30 s'))).toBe('lost');
+    expect(later(set(HOMES, 'nat-b', 'Idle timeout', '30 s'))).toBe('lost');
   });
 
   test('two customers of one CGN connect if it hairpins', () => {
     const phone = pieceOf('phone-company');
     const one = insertDevice(HOMES, phone, { slot: 'carrier', displaces: false });
-    const easy = set(one, 'carrier', 'Port outside', 'one for all');
+    const easy = set(one, 'carrier', 'Public port', 'fixed (easy)');
     expect(path(easy)).toBe('relayed');
-    expect(path(set(easy, 'carrier', 'Two of its own customers can meet', 'yes'))).toBe('punched');
+    expect(path(set(easy, 'carrier', 'Hairpinning', 'yes'))).toBe('punched');
   });
 });

@@ -84,7 +84,7 @@ export const DEVICE_OPTIONS: readonly DeviceOption[] = [
     kind: 'udp-blocked',
     name: 'office firewall',
   }),
-  defineOption('phone-company', 'phone company', 'beyond', toDeviceSpec(getPreset('mobile-hard'))),
+  defineOption('phone-company', 'mobile carrier', 'beyond', toDeviceSpec(getPreset('mobile-hard'))),
   defineOption('hotspot', 'phone’s hotspot', 'side'),
   defineOption('cloud-gateway', 'cloud gateway', 'beyond', {
     ...toDeviceSpec(getPreset('aws-nat-gateway')),

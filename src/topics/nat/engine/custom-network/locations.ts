@@ -33,7 +33,7 @@ const placeBehind =
 
 const GROUPS = {
   router: 'Behind a router',
-  beyond: 'Behind somebody else’s NAT',
+  beyond: 'Behind a provider’s NAT',
   container: 'Elsewhere',
 };
 
@@ -41,11 +41,11 @@ const GROUPS = {
 const PRESET_LABELS: Partial<Record<PresetId, string>> = {
   docker: 'in a Docker container on a server',
   'aws-nat-gateway': 'in a cloud, behind an AWS NAT gateway',
-  'mobile-easy': 'on a phone, with an easy carrier',
-  'mobile-hard': 'on a phone, with a hard carrier',
-  'console-open': 'a console that says “open”',
-  'console-moderate': 'a console that says “moderate”',
-  'console-strict': 'a console that says “strict”',
+  'mobile-easy': 'on a phone, behind an easy NAT',
+  'mobile-hard': 'on a phone, behind a symmetric NAT',
+  'console-open': 'a console with NAT type “open”',
+  'console-moderate': 'a console with NAT type “moderate”',
+  'console-strict': 'a console with NAT type “strict”',
 };
 
 /** Generic locations and product presets, in menu order. */
@@ -53,7 +53,7 @@ export const HOST_LOCATIONS: readonly HostLocation[] = [
   {
     id: 'home',
     group: GROUPS.router,
-    label: 'behind a usual home router',
+    label: 'behind a typical home router',
     applyTo: placeBehind('linux', 'home router'),
   },
   ...PRESETS.map(
@@ -67,13 +67,13 @@ export const HOST_LOCATIONS: readonly HostLocation[] = [
   {
     id: 'server',
     group: GROUPS.container,
-    label: 'a server with its own address',
+    label: 'a server with a public address',
     applyTo: clearSide,
   },
   {
     id: 'office',
     group: GROUPS.container,
-    label: 'in an office that lets no UDP out',
+    label: 'in an office that blocks UDP',
     applyTo: placeBehind('udp-blocked', 'office firewall'),
   },
 ];

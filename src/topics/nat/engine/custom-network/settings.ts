@@ -42,23 +42,23 @@ type Choice = readonly [
 const isEndpointIndependent = ({ mapping }: DeviceBehavior) => mapping === 'endpoint-independent';
 const preservesPort = ({ ports }: DeviceBehavior) => ports === 'linux' || ports === 'static';
 const MAPPING_CHOICES: readonly Choice[] = [
-  ['one for all', { mapping: 'endpoint-independent', ports: 'preserve' }, isEndpointIndependent],
+  ['fixed (easy)', { mapping: 'endpoint-independent', ports: 'preserve' }, isEndpointIndependent],
   [
-    'one for each peer',
+    'per peer (hard)',
     { mapping: 'address-and-port-dependent', ports: 'random' },
     (rules) => !isEndpointIndependent(rules) && !preservesPort(rules),
   ],
   [
-    'kept',
+    'preserved',
     { mapping: 'address-and-port-dependent', ports: 'linux' },
     (rules) => !isEndpointIndependent(rules) && preservesPort(rules),
   ],
 ];
 const FILTERING_CHOICES: readonly Choice[] = (
   [
-    ['anybody', 'endpoint-independent'],
-    ['that address', 'address-dependent'],
-    ['that port', 'address-and-port-dependent'],
+    ['any source', 'endpoint-independent'],
+    ['known address', 'address-dependent'],
+    ['known port', 'address-and-port-dependent'],
   ] as const
 ).map(([label, filtering]) => [label, { filtering }, (rules) => rules.filtering === filtering]);
 
@@ -96,13 +96,13 @@ export function listDeviceSettings(config: PairConfig, slot: DeviceSlot): readon
     })),
   });
   return [
-    ...(rules.translation === 'firewall' ? [] : [setting('Port outside', MAPPING_CHOICES)]),
-    setting('Lets in', FILTERING_CHOICES),
-    setting('Shuts after silence of', listTimeoutChoices(rules)),
+    ...(rules.translation === 'firewall' ? [] : [setting('Public port', MAPPING_CHOICES)]),
+    setting('Accepts', FILTERING_CHOICES),
+    setting('Idle timeout', listTimeoutChoices(rules)),
     // Peers on one Wi-Fi need no hairpinning.
     slot === 'carrier' && !config.carriers.shared!.own
-      ? setting('Two of its own customers can meet', yesOrNo('hairpin', 'external', 'none'))
-      : setting('Lets UDP out', yesOrNo('udp', 'allowed', 'blocked')),
+      ? setting('Hairpinning', yesOrNo('hairpin', 'external', 'none'))
+      : setting('Allows UDP', yesOrNo('udp', 'allowed', 'blocked')),
     ...(slot.startsWith('nat') ? listOwnRouterSettings(config, slot) : []),
   ];
 }
@@ -122,7 +122,7 @@ function listOwnRouterSettings(config: PairConfig, slot: DeviceSlot): readonly D
     };
   };
   return [
-    createToggle('Gives out ports when asked', 'portMapping'),
-    createToggle(`A port forwarded to ${side.toUpperCase()}`, 'forwards'),
+    createToggle('Port mapping (UPnP, PCP)', 'portMapping'),
+    createToggle(`Port forwarding to ${side.toUpperCase()}`, 'forwards'),
   ];
 }

@@ -25,7 +25,7 @@ export function caption(state: DiscoveryState, events: readonly DiscoveryEvent[]
 
 function describeInitialState({ config }: DiscoveryState): string {
   const front = formatDeviceKind(getDeviceKind(config.kind));
-  return `In front of a host: ${front}. It will ask a STUN server, which has two addresses and two ports, five questions at most.`;
+  return `A host tests its router (${front}) against a STUN server with two addresses and two ports.`;
 }
 
 function describeEvent(state: DiscoveryState, event: DiscoveryEvent): string | null {
@@ -39,8 +39,8 @@ function describeEvent(state: DiscoveryState, event: DiscoveryEvent): string | n
       return describeMapping(net, event);
     case 'rewrite':
       return event.way === 'out'
-        ? `The question leaves as ${formatEndpoint(event.packet.from)}, no longer ${formatEndpoint(event.was.from)}.`
-        : `The answer goes on to ${formatEndpoint(event.packet.to)}, no longer ${formatEndpoint(event.was.to)}.`;
+        ? `The NAT rewrites the request’s source from ${formatEndpoint(event.was.from)} to ${formatEndpoint(event.packet.from)}.`
+        : `The NAT rewrites the response’s destination from ${formatEndpoint(event.was.to)} to ${formatEndpoint(event.packet.to)}.`;
     case 'pass':
       return describePass(net, event);
     case 'drop':
@@ -48,7 +48,7 @@ function describeEvent(state: DiscoveryState, event: DiscoveryEvent): string | n
     case 'receive':
       return describeReceipt(state, event);
     case 'expire':
-      return 'A row of the table is over.';
+      return 'An idle entry expires.';
     case 'answered':
     case 'silence':
       return describeTestResult(getDiscoveryClient(net).tests, event.test, state.config.patience);
@@ -68,25 +68,25 @@ function describeRequest(net: NetState, { to }: Packet): string {
   const { id, from, change, expectedSource, sentAt } = getLatestTest(net);
   const name = TEST_NAMES[id];
   if (sentAt.length > 1) {
-    return `No answer yet: the host sends ${name.charAt(0).toLowerCase()}${name.slice(1)} a ${ORDINALS[sentAt.length - 1]} time.`;
+    return `${name}: no response has arrived, so the host sends the request a ${ORDINALS[sentAt.length - 1]} time.`;
   }
   if (!change) {
-    return `${name}: from port ${from.port} the host asks ${formatEndpoint(to)} how it looks from there.`;
+    return `${name}: the host sends a STUN request from port ${from.port} to ${formatEndpoint(to)}.`;
   }
-  const what = change.ip ? 'other address and other port' : 'other port';
-  return `${name}: from port ${from.port} the host asks ${formatEndpoint(to)} to answer from its ${what}, ${formatEndpoint(expectedSource)}.`;
+  const what = change.ip ? 'other address and port' : 'other port';
+  return `${name}: the host asks ${formatEndpoint(to)} to respond from its ${what}, ${formatEndpoint(expectedSource)}.`;
 }
 
 function describeResponse(net: NetState, { from, by }: Packet): string {
   const { change, from: own } = getLatestTest(net);
   if (!change || by !== 'stun')
-    return `The server answers from ${formatEndpoint(from)}, where it was asked.`;
+    return `The server responds from ${formatEndpoint(from)}, where it received the request.`;
   const written = listDestinations(net, own.port);
   const known = written.some(({ ip }) => ip === from.ip);
   const which = known
-    ? 'an address that this port has written to, at another port'
-    : 'an address that this port has never written to';
-  return `The server answers from ${formatEndpoint(from)}: ${which}.`;
+    ? 'a different port of an address that this socket has sent to'
+    : 'an address that this socket has never sent to';
+  return `The server responds from ${formatEndpoint(from)}, ${which}.`;
 }
 
 const listDestinations = (net: NetState, port: number) =>
@@ -98,14 +98,14 @@ function describeMapping(net: NetState, event: Extract<NetEvent, { kind: 'map' }
   const mapping = net.tables[event.device]!.mappings.find(({ id }) => id === event.mapping)!;
   const { remote } = mapping.filterRules.find(({ id }) => id === event.permission)!;
   const device = capitalize(formatDevice(net));
-  const lets = remote === '*' ? 'anybody' : remote;
-  const filter = event.opened ? `lets in ${lets} from now on` : `goes on letting in ${lets}`;
+  const source = remote === '*' ? 'any source' : remote;
+  const filter = `${event.opened ? 'now' : 'still'} accepts packets from ${source}`;
   const firewall = net.topology.devices[event.device]!.rules.translation === 'firewall';
   if (firewall) return `${device} ${filter}.`;
   if (event.made) {
-    return `${device} makes a mapping from port ${mapping.inside.port} to ${formatEndpoint(mapping.outside)}, and ${filter}.`;
+    return `${device} creates a mapping from port ${mapping.inside.port} to ${formatEndpoint(mapping.outside)}, and ${filter}.`;
   }
-  return `${device} has a mapping for this, to ${formatEndpoint(mapping.outside)}, and ${filter}.`;
+  return `${device} reuses the mapping to ${formatEndpoint(mapping.outside)}, and ${filter}.`;
 }
 
 function describePass(net: NetState, event: Extract<NetEvent, { kind: 'pass' }>): string {
@@ -113,57 +113,56 @@ function describePass(net: NetState, event: Extract<NetEvent, { kind: 'pass' }>)
   const permission = mapping?.filterRules.find(({ id }) => id === event.permission);
   const device = capitalize(formatDevice(net));
   if (!permission || permission.remote === '*') {
-    return `${device} lets the answer in: it lets anybody in at port ${event.packet.to.port}.`;
+    return `${device} accepts the response, because port ${event.packet.to.port} accepts any source.`;
   }
-  return `${device} lets the answer in: its own side has written to ${permission.remote}.`;
+  return `${device} accepts the response, because it has an entry for ${permission.remote}.`;
 }
 
 function describeDrop(net: NetState, event: Extract<NetEvent, { kind: 'drop' }>): string {
-  const what = event.packet.by === 'host' ? 'question' : 'answer';
+  const what = event.packet.by === 'host' ? 'request' : 'response';
   const { code } = event.reason;
   if (code === 'lost' || code === 'by-hand') {
-    return `The ${what} is ${formatDropReason(event.reason)}. The host cannot tell that from a filter.`;
+    return `The ${what} is lost in transit. The host cannot distinguish packet loss from filtering.`;
   }
-  return `The ${what} dies at ${formatDevice(net)}: ${formatDropReason(event.reason)}.`;
+  return `${capitalize(formatDevice(net))} drops the ${what}, because ${formatDropReason(event.reason)}.`;
 }
 
 function describeReceipt(
   { net }: DiscoveryState,
   { host, packet }: Extract<NetEvent, { kind: 'receive' }>,
 ): string | null {
-  if (host === 'stun') return `The server sees ${formatEndpoint(packet.from)}, and answers there.`;
+  if (host === 'stun')
+    return `The server receives the request from ${formatEndpoint(packet.from)}, and responds to that address.`;
   const { payload } = packet;
   const { response } = getLatestTest(net);
   // The `answered` event describes this response.
   if (response?.at === net.now && payload.is === 'stun-answer') return null;
-  return 'This answer is no longer waited for.';
+  return 'The host ignores a response that it no longer expects.';
 }
 
 function describeTestResult(tests: readonly TestRun[], id: TestId, patience: number): string {
   const run = tests.find((test) => test.id === id)!;
   const name = TEST_NAMES[id];
   const { conclusion } = getFinding(tests, id)!;
-  if (!run.response) return `${name}: no answer in ${patience / 1000} s. ${conclusion}.`;
-  const seen = run.change ? '' : `, and the host looks like ${formatEndpoint(run.response.mapped)}`;
-  const { other, mapped } = run.response;
+  if (!run.response) return `${name}: no response in ${patience / 1000} s. ${conclusion}.`;
+  const { mapped } = run.response;
   const first = tests.find((test) => test.id === 'mapping-1')!.response;
   if (id === 'mapping-2' && first && mapped.ip !== run.from.ip) {
     const [before, now] = [formatEndpoint(first.mapped), formatEndpoint(mapped)];
     return before === now
-      ? `Both servers see ${now}. The port stays, so this NAT is easy.`
-      : `The first server saw ${before}, the second sees ${now}. Another port for each: this NAT is hard.`;
+      ? `Both servers report ${now}, so the mapping is endpoint-independent (an easy NAT).`
+      : `The servers report ${before} and ${now}, so the mapping is endpoint-dependent (a hard, or symmetric, NAT).`;
   }
-  const more =
-    id === 'mapping-1'
-      ? ` The answer names the server’s other address, too: ${formatEndpoint(other)}.`
-      : '';
-  return `${name}: an answer from ${formatEndpoint(run.expectedSource)}${seen}. ${conclusion}.${more}`;
+  const result = run.change
+    ? `a response arrives from ${formatEndpoint(run.expectedSource)}`
+    : `the server reports ${formatEndpoint(mapped)}`;
+  return `${name}: ${result}. ${conclusion}.`;
 }
 
 function describeVerdict(state: DiscoveryState): string {
   const verdict = inferBehavior(getDiscoveryClient(state.net).tests);
   if (verdict.mapping === 'unknown' && verdict.filtering === 'unknown') {
-    return 'So neither mapping nor filtering can be told.';
+    return 'Without responses, the tests cannot determine the mapping or the filtering.';
   }
   const [mapping, filtering] = formatVerdict(verdict);
   const map = verdict.mapping === 'none' ? 'no NAT' : `${mapping} mapping`;

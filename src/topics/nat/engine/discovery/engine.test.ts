@@ -46,17 +46,11 @@ describe('captions', () => {
   });
   test('name the test, its destination and its conclusion', () => {
     const frames = behind('port-restricted-cone');
-    expect(
-      hasCaption(frames, /^Mapping test I: from port 40001 the host asks 192\.0\.2\.1:3478/),
-    ).toBe(true);
-    expect(
-      hasCaption(frames, /^Both servers see 203\.0\.113\.10:\d+\. .* this NAT is easy\.$/),
-    ).toBe(true);
-    expect(hasCaption(frames, /to answer from its other port, 192\.0\.2\.1:3479\.$/)).toBe(true);
-    expect(
-      hasCaption(frames, /^The answer dies at the NAT: the address-and-port-dependent filter/),
-    ).toBe(true);
-    expect(hasCaption(frames, /^Filtering test II: no answer in 2 s\./)).toBe(true);
+    expect(hasCaption(frames, /^Mapping test I: .*40001 .*192\.0\.2\.1:3478/)).toBe(true);
+    expect(hasCaption(frames, /203\.0\.113\.10:\d+, .*endpoint-independent/)).toBe(true);
+    expect(hasCaption(frames, /other port, 192\.0\.2\.1:3479\.$/)).toBe(true);
+    expect(hasCaption(frames, /NAT drops .*address-and-port-dependent filter/)).toBe(true);
+    expect(hasCaption(frames, /^Filtering test II: .* 2 s\./)).toBe(true);
     expect(frames.at(-1)!.caption).toContain(
       'Verdict: endpoint-independent mapping, address-and-port-dependent filtering.',
     );
@@ -90,12 +84,12 @@ test('the figure finds what the command finds, in as many frames', () => {
 test('an answer that is lost by hand is asked for again', () => {
   const frames = behind('full-cone');
   const flying = frames.find(({ caption }) =>
-    caption.startsWith('The server answers from 192.0.2.2:3479'),
+    caption.startsWith('The server responds from 192.0.2.2:3479'),
   );
   let { state } = discoveryEngine.step(flying!.state, { type: 'drop', packet: 'stun stun-answer' });
   expect(
     discoveryEngine.refusalReason(state, { type: 'drop', packet: 'stun stun-answer' }),
-  ).toContain('not under way');
+  ).toContain('not in flight');
   while (discoveryEngine.refusalReason(state, { type: 'next' }) === null) {
     state = discoveryEngine.step(state, { type: 'next' }).state;
   }

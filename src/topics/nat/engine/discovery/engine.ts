@@ -56,7 +56,7 @@ export const discoveryEngine = engine({
     next: {
       refusal: ({ net }) =>
         getDiscoveryClient(net).phase === 'done' ? 'The tests are over.' : null,
-      label: () => 'Let it go on',
+      label: () => 'Continue',
       apply(state) {
         const { state: net, events } = advance(state.net);
         return {
@@ -74,10 +74,10 @@ export const discoveryEngine = engine({
             task === 'cross' ? [{ packet: getPacketKey(net, packet.id)! }] : [],
           ),
         refusal: ({ net }, { packet }) =>
-          findInFlight(net, packet) ? null : 'That packet is not under way.',
+          findInFlight(net, packet) ? null : 'That packet is not in flight.',
         label({ net }, { packet }) {
           const flight = findInFlight(net, packet);
-          return `Lose ${flight ? formatPacketName(net, flight.packet) : packet}`;
+          return `Drop ${flight ? formatPacketName(net, flight.packet) : packet}`;
         },
         apply(state, { packet }) {
           const { net, event } = dropPacket(state.net, packet);
@@ -89,24 +89,24 @@ export const discoveryEngine = engine({
   events: {
     emit: { mark: ['a packet is sent', 'ink'], stepSize: 'packet' },
     receive: { stepSize: 'packet' },
-    map: { mark: ['a row is added', 'accent'], when: ({ opened }) => opened },
+    map: { mark: ['an entry is added', 'accent'], when: ({ opened }) => opened },
     drop: { mark: ['a packet is dropped', 'danger'], stepSize: 'packet' },
-    silence: { mark: ['a test has no answer', 'danger'], stepSize: 'test' },
-    answered: { mark: ['a test is answered', 'fresh'], stepSize: 'test' },
+    silence: { mark: ['a test times out', 'danger'], stepSize: 'test' },
+    answered: { mark: ['a test gets a response', 'fresh'], stepSize: 'test' },
   },
   stepSizes: { hop: 'Hop', packet: 'Packet', test: 'Test' },
   invariants: {
-    'only the last test is under way': ({ net }) => {
+    'only the last test is in progress': ({ net }) => {
       const early = getDiscoveryClient(net)
         .tests.slice(0, -1)
         .find(({ finished }) => !finished);
-      return early ? `${early.id} is not over, and another was begun.` : null;
+      return early ? `${early.id} was still running when the next test started.` : null;
     },
-    'every answer names an outside address': ({ net }) => {
+    'every response reports the public address': ({ net }) => {
       const odd = getDiscoveryClient(net).tests.find(
         ({ response }) => response && response.mapped.ip !== HOME_ADDRESSES.outside,
       );
-      return odd ? `${odd.id} was answered with ${formatEndpoint(odd.response!.mapped)}.` : null;
+      return odd ? `${odd.id} reported ${formatEndpoint(odd.response!.mapped)}.` : null;
     },
   },
 });

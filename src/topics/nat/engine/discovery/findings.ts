@@ -11,7 +11,7 @@ import {
 import { getDeviceBehavior } from './topology.ts';
 import type { DiscoveryState } from './types.ts';
 
-/** Display texts of a test: the mapped endpoint or “no answer”, and what follows from it. */
+/** Display texts of a test: the mapped endpoint or “no response”, and what follows from it. */
 export interface TestFinding {
   readonly response: string;
   readonly conclusion: string;
@@ -21,7 +21,7 @@ export interface TestFinding {
 export function getFinding(tests: readonly TestRun[], id: TestId): TestFinding | null {
   const run = tests.find((test) => test.id === id && test.finished);
   if (!run) return null;
-  const response = run.response ? formatEndpoint(run.response.mapped) : 'no answer';
+  const response = run.response ? formatEndpoint(run.response.mapped) : 'no response';
   return { response, conclusion: CONCLUSIONS[id](run, tests) };
 }
 
@@ -34,45 +34,45 @@ const hasSameMapping = (run: TestRun, tests: readonly TestRun[], id: TestId): bo
 };
 
 type ConclusionRule = (run: TestRun, tests: readonly TestRun[]) => string;
-const NO_MAPPING = 'Nothing can be said about the mapping';
+const NO_MAPPING = 'The mapping is unknown';
 
 /** RFC 5780 §4.3 and §4.4, one branch each. */
 const CONCLUSIONS: Readonly<Record<TestId, ConclusionRule>> = {
   'mapping-1': (run) => {
-    if (!run.response) return 'UDP is blocked, or the server is away';
+    if (!run.response) return 'UDP is blocked, or the server is down';
     return isSameEndpoint(run.response.mapped, run.from)
-      ? 'That is its own address: no NAT'
-      : 'Not its own address: there is a NAT';
+      ? 'Same as the local address: no NAT'
+      : 'Not the local address: behind a NAT';
   },
   'mapping-2': (run, tests) => {
     if (!run.response) return NO_MAPPING;
     return hasSameMapping(run, tests, 'mapping-1')
-      ? 'Same as in I: endpoint-independent'
-      : 'Not as in I: it depends on the address';
+      ? 'Same port: endpoint-independent'
+      : 'Different port: endpoint-dependent';
   },
   'mapping-3': (run, tests) => {
     if (!run.response) return NO_MAPPING;
     return hasSameMapping(run, tests, 'mapping-2')
-      ? 'Same as in II: on the address alone'
-      : 'Not as in II: on the port as well';
+      ? 'Same port: address-dependent'
+      : 'New port: address-and-port-dependent';
   },
   'filtering-2': ({ response }) =>
-    response ? 'Anyone is let in: endpoint-independent' : 'Another address is not let in',
+    response ? 'The filter accepts any source' : 'The filter checks the address',
   'filtering-3': ({ response }) =>
-    response ? 'Only the address counts' : 'Another port is not let in either',
+    response ? 'The filter ignores the port' : 'The filter also checks the port',
 };
 
 /** Returns `null` if the test ran or may still run. */
 export function getSkipReason(tests: readonly TestRun[], id: TestId): string | null {
   const first = tests.find((test) => test.id === 'mapping-1' && test.finished);
   if (!first || tests.some((test) => test.id === id)) return null;
-  if (!first.response) return 'not asked: nothing comes back';
+  if (!first.response) return 'skipped: no first response';
   const mapping = inferMapping(tests);
-  if (mapping === 'none' && id.startsWith('mapping')) return 'not needed: there is no NAT';
+  if (mapping === 'none' && id.startsWith('mapping')) return 'skipped: there is no NAT';
   const settled =
     id === 'mapping-3' ? mapping : id === 'filtering-3' ? inferFiltering(tests) : null;
   if (settled === null) return null;
-  return settled === 'unknown' ? 'not asked: II had no answer' : 'not needed: II has settled it';
+  return settled === 'unknown' ? 'skipped: previous test failed' : 'skipped: result already known';
 }
 
 /** Returns the texts for mapping and for filtering. */
@@ -97,15 +97,15 @@ export function explainWrongVerdict(state: DiscoveryState): string | null {
   if (filtering !== truth.filtering) {
     return config.fresh
       ? `The filter is ${truth.filtering}: a packet was lost.`
-      : `But the filter is ${truth.filtering}: this port had written to 192.0.2.2 before.`;
+      : `But the filter is ${truth.filtering}: this socket had sent to 192.0.2.2 before.`;
   }
   if (mapping === truth.mapping) return null;
   switch (rules?.ports) {
     case 'linux':
-      return 'But Linux only keeps a port while no other flow has its tuple.';
+      return 'But Linux keeps a port only while no other flow conflicts with it.';
     case 'preserve':
     case 'static':
-      return 'But there is a mapping for each destination: it keeps the port for all of them.';
+      return 'But the NAT has one mapping per destination, each with the same port.';
     default:
       return `The mapping is ${truth.mapping}: a packet was lost.`;
   }

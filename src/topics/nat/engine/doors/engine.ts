@@ -161,19 +161,19 @@ export const doorsEngine = defineEngine<DoorsConfig, DoorsState, DoorsAction, Do
   describe: (_state, move) =>
     move.type === 'wait' ? `Wait ${WAIT_MS / 1000} s` : `${formatSide(move.by)} sends`,
   invariants: {
-    'nobody gets in through a shut door': (state) => {
+    'a firewall accepts only packets that match an entry': (state) => {
       const { lastPacket } = state;
       return lastPacket &&
         lastPacket.fate !== 'dead' &&
         !findFilterRule(state, getOtherSide(lastPacket.by))
-        ? `${formatSide(lastPacket.by)}’s packet came in uninvited.`
+        ? `${formatSide(lastPacket.by)}’s packet was accepted without an entry.`
         : null;
     },
   },
   markKinds: [
-    { id: 'in', label: 'A packet gets in', tone: 'fresh' },
-    { id: 'dead', label: 'A packet is lost', tone: 'danger' },
-    { id: 'shut', label: 'A door falls shut', tone: 'soft' },
+    { id: 'in', label: 'A packet is accepted', tone: 'fresh' },
+    { id: 'dead', label: 'A packet is dropped or lost', tone: 'danger' },
+    { id: 'shut', label: 'An entry expires', tone: 'soft' },
   ],
   markKind: ([event]) => {
     if (event?.kind === 'sent') return event.fate === 'arrived' ? 'in' : 'dead';

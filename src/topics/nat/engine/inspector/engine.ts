@@ -56,14 +56,15 @@ function caption(state: InspectorState, events: readonly InspectorEvent[]): stri
   const [event] = events;
   if (event?.kind === 'flip') return describeBitFlip(state, decoding);
   const field = decoding.fields[state.field];
-  if (!field) return `A STUN message of ${bytes} bytes, as they came: nothing has been read yet.`;
+  if (!field) return `This STUN message has ${bytes} bytes. Each step decodes one field.`;
   const where =
     field.to - field.from === 1 ? `Byte ${field.from}` : `Bytes ${field.from} to ${field.to - 1}`;
   if (event?.kind === 'uncover' && field.xor) {
     const i = event.byte - 1;
     const { raw, mask, result } = field.xor;
-    const all = event.byte === raw.length ? ` All of it is ${describeUnmaskedValue(field)}` : '';
-    return `${hex(raw[i]!)} xor ${hex(mask[i]!)} is ${hex(result[i]!)}.${all}`;
+    const all =
+      event.byte === raw.length ? ` The decoded value is ${describeUnmaskedValue(field)}` : '';
+    return `${hex(raw[i]!)} XOR ${hex(mask[i]!)} is ${hex(result[i]!)}.${all}`;
   }
   const last = state.field === decoding.fields.length - 1 && !field.xor;
   const seals = last ? describeVerification(state) : '';
@@ -79,26 +80,26 @@ const withFullStop = (text: string): string => (/[.”]$/.test(text) ? text : `$
 /** RFC 8489 §14.2, §14.7. */
 function explainMask({ name }: Field): string {
   return /address|port/i.test(name)
-    ? 'covered with a mask, so that a NAT that looks for addresses to rewrite finds none.'
-    : 'a checksum, covered with “STUN” so that it is not taken for another protocol’s.';
+    ? 'XORed with a mask, so that NATs do not recognize and rewrite it.'
+    : 'a checksum, XORed with “STUN” to distinguish it from the checksums of other protocols.';
 }
 
 function describeVerification(state: InspectorState): string {
   const { integrity, fingerprint } = verifyMessage(state);
   if (integrity === null && fingerprint === null) return '';
-  const formatResult = (holds: boolean) => (holds ? 'holds' : 'does not hold');
+  const formatResult = (isValid: boolean) => (isValid ? 'is valid' : 'is invalid');
   const parts = [
-    ...(integrity === null ? [] : [`its integrity ${formatResult(integrity)}`]),
-    ...(fingerprint === null ? [] : [`its fingerprint ${formatResult(fingerprint)}`]),
+    ...(integrity === null ? [] : [`MESSAGE-INTEGRITY ${formatResult(integrity)}`]),
+    ...(fingerprint === null ? [] : [`FINGERPRINT ${formatResult(fingerprint)}`]),
   ];
-  return ` Over the whole message, ${parts.join(', and ')}.`;
+  return ` ${parts.join(', and ')}.`;
 }
 
 function describeBitFlip(state: InspectorState, decoding: DecodedMessage | DecodeFailure): string {
   const bit = state.flippedBit!;
   const place = `Bit ${bit % 8} of byte ${Math.floor(bit / 8)} is flipped.`;
   if (!decoding.ok) return `${place} ${decoding.reason}`;
-  return `${place} It can still be read.${describeVerification(state)}`;
+  return `${place} The message still decodes.${describeVerification(state)}`;
 }
 
 export const inspectorEngine = engine({
@@ -116,7 +117,7 @@ export const inspectorEngine = engine({
         hasMaskedBytesLeft(state) || state.field + 1 < listFields(state).length
           ? null
           : 'That was the last field.',
-      label: () => 'Read on',
+      label: () => 'Continue decoding',
       apply(state) {
         const { field } = state;
         if (!hasMaskedBytesLeft(state)) return showField(state, field + 1);
@@ -136,7 +137,7 @@ export const inspectorEngine = engine({
           const { length } = listFields(state);
           return field < length ? null : `There are ${length} fields.`;
         },
-        label: (state, { field }) => `Look at ${listFields(state)[field]?.name ?? 'a field'}`,
+        label: (state, { field }) => `Inspect ${listFields(state)[field]?.name ?? 'a field'}`,
         apply: (state, { field }) => showField(state, field),
       },
     ),
@@ -149,7 +150,7 @@ export const inspectorEngine = engine({
         refusal({ message, flippedBit }, { bit }) {
           const bits = message.length * 4;
           if (bit >= bits) return `The message has ${bits} bits.`;
-          return flippedBit === null ? null : 'One bit is flipped already.';
+          return flippedBit === null ? null : 'One bit has already been flipped.';
         },
         label(state, { bit }) {
           const byte = Math.floor(bit / 8);
@@ -170,7 +171,7 @@ export const inspectorEngine = engine({
     ),
   },
   events: {
-    uncover: { mark: ['a byte is uncovered', 'active'] },
+    uncover: { mark: ['a byte is unmasked', 'active'] },
     field: { mark: ['a field', 'ink'], stepSize: 'field' },
     flip: { mark: ['a bit is flipped', 'danger'], stepSize: 'field' },
   },

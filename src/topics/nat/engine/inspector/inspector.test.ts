@@ -24,11 +24,11 @@ function stepToEnd(from: InspectorState): {
 describe('reading a message', () => {
   test('ends with the unmasked address, and valid integrity and fingerprint', () => {
     const { captions, state } = stepToEnd(begin(RESPONSE_IPV4));
-    expect(captions.join('\n')).toContain('All of it is 192.0.2.1.');
+    expect(captions.join('\n')).toContain('is 192.0.2.1.');
     expect(captions.join('\n')).toContain('port 32853');
     expect(verifyMessage(state)).toEqual({ integrity: true, fingerprint: true });
     expect(stepToEnd(begin(RESPONSE_IPV6)).captions.join('\n')).toContain(
-      'All of it is 2001:db8:1234:5678:11:2233:4455:6677.',
+      'is 2001:db8:1234:5678:11:2233:4455:6677.',
     );
     expect(stepToEnd(begin(REQUEST)).captions.join('\n')).toContain('evtj:h6vY');
   });

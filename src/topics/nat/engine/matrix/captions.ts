@@ -1,4 +1,4 @@
-import { formatInteger } from '#core/format.ts';
+import { formatCount, formatInteger } from '#core/format.ts';
 import type { ConnectionOutcome } from '../connect.ts';
 import { formatDeviceKind, getDeviceKind } from '../kinds.ts';
 import {
@@ -20,17 +20,19 @@ export function formatPath({ path, learned }: ConnectionOutcome): string {
 export function describeCell({ a, b, outcome, prediction }: MatrixCell): string {
   const [one, other] = [formatDeviceKind(getDeviceKind(a)), formatDeviceKind(getDeviceKind(b))];
   const { path, learned, firstDataAtMs, reason } = outcome;
-  const seen = learned ? ', at an address that was seen on a packet, not offered' : '';
-  const after = firstDataAtMs === null ? '' : ` after ${formatInteger(firstDataAtMs)} ms`;
+  const where = learned ? ' at a peer-reflexive address' : '';
+  const after = firstDataAtMs === null ? '' : ` in ${formatInteger(firstDataAtMs)} ms`;
   const phrases = {
-    direct: `they talk directly${seen}`,
-    punched: `they punch through${seen}`,
-    birthday: 'a guessed port meets an open one',
-    relayed: 'only the relay is left',
+    direct: `connect directly${where}${after}`,
+    punched: `connect by hole punching${where}${after}`,
+    birthday: `connect by guessing a port${after}`,
+    relayed: 'need the relay',
   };
-  const how = path === null ? 'they find no way' : phrases[path];
-  const text = prediction === null ? '' : ` You said ${prediction}.`;
-  return `In front of A ${one}, in front of B ${other}: ${how}${after}; ${reason}.${text}`;
+  const how = path === null ? 'cannot connect' : phrases[path];
+  const hasFailed = path === null || path === 'relayed';
+  const drop = hasFailed && reason ? ` Packets are dropped by ${reason}.` : '';
+  const text = prediction === null ? '' : ` You predicted “${prediction}”.`;
+  return `A (${one}) and B (${other}) ${how}.${drop}${text}`;
 }
 
 /** Describes the cells simulated in a frame, and their outcomes. */
@@ -38,16 +40,16 @@ export function caption(state: MatrixState, events: readonly MatrixEvent[]): str
   const { id, title, description } = getMatrixVariant(state.config.variant);
   const [event] = events;
   if (event?.kind === 'circumstances') {
-    return `From the beginning${description ? `. ${description}` : ', as it is.'} Nothing is played yet.`;
+    return description || OPENING;
   }
   const text = event ? describeEvent(state, event) : OPENING;
   if (id === 'plain') return text;
   // In full at the beginning of a run, and then as a reminder.
-  return `${event ? `${title}.` : description} ${text}`;
+  return event ? `${title}. ${text}` : description;
 }
 
 const OPENING =
-  'Ten things that can stand in front of A, ten in front of B. Nothing is played yet.';
+  'Each host can be behind one of ten kinds of device. No pair has been simulated yet.';
 
 function describeEvent(
   state: MatrixState,
@@ -59,32 +61,27 @@ function describeEvent(
     case 'cell':
       return describeCell(state.cells[event.key]!);
     case 'row': {
+      if (isFull(state)) return summarizeCells('Of all', Object.values(state.cells));
       const row = state.config.kinds.map((b) => state.cells[cellKey(event.a, b)]!);
-      const left = row.filter(isRelayed).length;
-      const found = `${row.length - left} of ${row.length} find a way of their own`;
-      const rest = `${left} ${left === 1 ? 'is' : 'are'} left with the relay`;
-      const text = `In the row “${getDeviceKind(event.a).title}”, ${found}, and ${rest}.`;
-      return isFull(state)
-        ? `${text} ${summarizeMatrix(state)}`
-        : `${text}${describeCommonReason(row)}`;
+      return summarizeCells(`Row “${getDeviceKind(event.a).title}”: of`, row);
     }
   }
 }
 
 function describeGuessing(state: MatrixState, key: string): string {
   if (findNextCellToGuess(state) !== null)
-    return `Guessing ports. ${describeCell(state.cells[key]!)}`;
+    return `With port guessing, ${describeCell(state.cells[key]!)}`;
   const met = Object.values(state.cells).filter(({ outcome }) => outcome.path === 'birthday');
-  return `Every cell has been played again. With 256 sockets on the hard side and 2,048 guesses on the easy one, ${met.length} more cells need no relay.`;
+  return `With 256 sockets behind the symmetric NAT and 2,048 guesses, ${met.length} more pairs connect without a relay.`;
 }
 
 const isRelayed = ({ outcome }: MatrixCell): boolean => outcome.path === 'relayed';
 
-function summarizeMatrix({ cells }: MatrixState): string {
-  const all = Object.values(cells);
-  const found = all.length - all.filter(isRelayed).length;
-  const [subject, possessive] = found === 0 ? ['none finds', 'its'] : [`${found} find`, 'their'];
-  return `Of all ${all.length} pairs ${subject} a way of ${possessive} own.${describeCommonReason(all)}`;
+function summarizeCells(opening: string, cells: readonly MatrixCell[]): string {
+  const relayed = cells.filter(isRelayed).length;
+  const connected = formatCount(cells.length - relayed, 'connects', 'connect');
+  const rest = formatCount(relayed, 'needs', 'need');
+  return `${opening} ${cells.length} pairs, ${connected} without a relay and ${rest} one.${describeCommonReason(cells)}`;
 }
 
 /** Names the drop reason that at least three in four relayed cells share; otherwise empty. */
@@ -96,7 +93,7 @@ function describeCommonReason(cells: readonly MatrixCell[]): string {
   }
   for (const [reason, count] of counts) {
     if (count > 1 && count >= left.length * 0.75) {
-      return ` The last word in ${count} of them: ${reason}.`;
+      return ` ${count} fail at ${reason}.`;
     }
   }
   return '';

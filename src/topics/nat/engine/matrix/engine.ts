@@ -66,8 +66,8 @@ function withCell(
 function getGuessingRefusal(state: MatrixState): string | null {
   if (findNextCellToGuess(state) !== null) return null;
   return state.lastGuessedKey
-    ? 'Ports are guessed already.'
-    : 'No guess would save a cell the relay.';
+    ? 'Port guessing has already been simulated.'
+    : 'Port guessing cannot help any relayed pair.';
 }
 
 /** Retries one cell with port guessing; each takes thousands of packets. */
@@ -95,7 +95,8 @@ function checkSymmetry(state: MatrixState): string | null {
     const other = cells[cellKey(b, a)];
     // Send order matters behind an open INPUT chain, and A always sends first.
     if (!other || [a, b].includes('linux-open')) continue;
-    if (meets(cell) !== meets(other)) return `${a} and ${b} meet one way round and not the other.`;
+    if (meets(cell) !== meets(other))
+      return `${a} and ${b} connect in one order but not in the other.`;
   }
   return null;
 }
@@ -110,9 +111,9 @@ export const matrixEngine = engine({
         candidates: ({ config }) => config.kinds.map((a) => ({ a })),
         refusal(state, { a }) {
           if (!state.config.kinds.includes(a)) return 'There is no such row.';
-          return isRowDone(state, a) ? 'That row is played.' : null;
+          return isRowDone(state, a) ? 'That row has already been simulated.' : null;
         },
-        label: (_, { a }) => `Play the row of ${formatDeviceKind(getDeviceKind(a))}`,
+        label: (_, { a }) => `Simulate the row “${getDeviceKind(a).title}”`,
         apply: (state, { a }) => ({
           state: state.config.kinds.reduce((now, b) => withCell(now, a, b, null), state),
           events: [{ kind: 'row', a }],
@@ -127,10 +128,10 @@ export const matrixEngine = engine({
           kinds.flatMap((a) => kinds.map((b) => ({ a, b, guess: null }))),
         refusal({ config: { kinds }, cells }, { a, b }) {
           if (!kinds.includes(a) || !kinds.includes(b)) return 'There is no such cell.';
-          return cells[cellKey(a, b)] ? 'That cell is played.' : null;
+          return cells[cellKey(a, b)] ? 'That pair has already been simulated.' : null;
         },
         label: (_, { a, b }) =>
-          `Play ${formatDeviceKind(getDeviceKind(a))} against ${formatDeviceKind(getDeviceKind(b))}`,
+          `Simulate ${formatDeviceKind(getDeviceKind(a))} with ${formatDeviceKind(getDeviceKind(b))}`,
         apply(before, { a, b, guess }) {
           const state = withCell(before, a, b, guess);
           const key = cellKey(a, b);
@@ -142,10 +143,10 @@ export const matrixEngine = engine({
     /** Retries the next relayed cell with port guessing. */
     guessing: {
       refusal(state) {
-        if (!isFull(state)) return 'Not every cell is played.';
+        if (!isFull(state)) return 'Simulate all pairs first.';
         return getMatrixVariant(state.config.variant).guessingRefusal ?? getGuessingRefusal(state);
       },
-      label: () => 'Guess ports where one side is hard',
+      label: () => 'Guess the ports of symmetric NATs',
       apply: guessNextCell,
     },
     /** Restarts with another variant. */
@@ -154,8 +155,8 @@ export const matrixEngine = engine({
       {
         candidates: () => MATRIX_VARIANT_IDS.map((id) => ({ id })),
         refusal: ({ config }, { id }) =>
-          id === config.variant ? 'It is played under these already.' : null,
-        label: (_, { id }) => `From the beginning: ${getMatrixVariant(id).title}`,
+          id === config.variant ? 'The table already uses this network setup.' : null,
+        label: (_, { id }) => `Restart: ${getMatrixVariant(id).title}`,
         apply: ({ config, seed }, { id }) => ({
           state: createInitialState({ ...config, variant: id }, seed),
           events: [{ kind: 'circumstances', id }],
@@ -164,14 +165,14 @@ export const matrixEngine = engine({
     ),
   },
   events: {
-    circumstances: { mark: ['the table is begun anew', 'soft'] },
-    row: { mark: ['a row is played', 'ink'] },
-    cell: { mark: ['a cell is played', 'accent'] },
+    circumstances: { mark: ['the table is reset', 'soft'] },
+    row: { mark: ['a row is simulated', 'ink'] },
+    cell: { mark: ['a pair is simulated', 'accent'] },
     guessing: { mark: ['ports are guessed', 'active'] },
   },
   stepSizes: { row: 'Row' },
   caption,
   invariants: {
-    'a cell and its mirror come to the same, but for who was first': checkSymmetry,
+    'swapping A and B keeps the outcome, unless the send order matters': checkSymmetry,
   },
 });

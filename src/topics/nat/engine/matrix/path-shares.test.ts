@@ -44,12 +44,12 @@ describe('a mix of peers', () => {
     expect(mix.relayed).toBeCloseTo(0.09, 12);
     expect(mix.direct).toBe(0);
     expect(describePathShares(mix)).toBe(
-      '91 % of pairs find a way of their own, 42 % by guessing ports; 9 % are relayed',
+      '91% of pairs connect without a relay, 42% by guessing ports; 9% are relayed',
     );
   });
   test('before ports are guessed only two easy ones meet', () => {
     expect(describePathShares(computePathShares(PLAYED, 0.3)!)).toBe(
-      '49 % of pairs find a way of their own; 51 % are relayed',
+      '49% of pairs connect without a relay; 51% are relayed',
     );
     expect(getUnrelayedShare(computePathShares(PLAYED, 0.16)!)).toBeCloseTo(0.84 * 0.84, 12);
   });
@@ -69,17 +69,17 @@ describe('a mix of peers', () => {
   });
   test('nearly all is not all, and nearly none not none', () => {
     expect([1, 0.9999, 0.5, 0.0001, 0].map(formatPercent)).toEqual([
-      '100 %',
-      'over 99 %',
-      '50 %',
-      'under 1 %',
-      '0 %',
+      '100%',
+      'over 99%',
+      '50%',
+      'under 1%',
+      '0%',
     ]);
     expect(describePathShares(computePathShares(GUESSED, 0.01)!)).toBe(
-      'over 99 % of pairs find a way of their own, 2 % by guessing ports; under 1 % are relayed',
+      'over 99% of pairs connect without a relay, 2% by guessing ports; under 1% are relayed',
     );
     expect(describePathShares(computePathShares(GUESSED, 0)!)).toBe(
-      '100 % of pairs find a way of their own; 0 % are relayed',
+      '100% of pairs connect without a relay; 0% are relayed',
     );
   });
 });

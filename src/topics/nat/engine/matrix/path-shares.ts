@@ -52,18 +52,18 @@ export const getUnrelayedShare = ({ direct, punched, birthday }: PathShares): nu
 export function formatPercent(share: number): string {
   const rounded = Math.round(share * 100);
   // Sums of products are seldom exact.
-  if (rounded === 100 && share < 1 - 1e-9) return 'over 99 %';
-  if (rounded === 0 && share > 1e-9) return 'under 1 %';
-  return `${rounded} %`;
+  if (rounded === 100 && share < 1 - 1e-9) return 'over 99%';
+  if (rounded === 0 && share > 1e-9) return 'under 1%';
+  return `${rounded}%`;
 }
 
-/** “91 % find a way of their own, 9 % are relayed”. */
+/** “91% connect without a relay, 9% are relayed”. */
 export function describePathShares(mix: PathShares): string {
   const guessed = mix.birthday > 0 ? `, ${formatPercent(mix.birthday)} by guessing ports` : '';
-  const own = `${formatPercent(getUnrelayedShare(mix))} of pairs find a way of their own${guessed}`;
+  const own = `${formatPercent(getUnrelayedShare(mix))} of pairs connect without a relay${guessed}`;
   const rounded = Math.round(getUnrelayedShare(mix) * 100);
   const exact = rounded > 0 && rounded < 100;
   // Rounded each by itself, the two could miss a hundred by one.
-  const relayed = exact ? `${100 - rounded} %` : formatPercent(mix.relayed);
+  const relayed = exact ? `${100 - rounded}%` : formatPercent(mix.relayed);
   return `${own}; ${relayed} are relayed`;
 }

@@ -45,11 +45,11 @@ const defineVariant = (
 });
 
 export const MATRIX_VARIANTS: readonly MatrixVariant[] = [
-  defineVariant('plain', 'As it is', '', {}),
+  defineVariant('plain', 'Default', '', {}),
   defineVariant(
     'asked',
-    'A asks its NAT for a port',
-    'A asks its own NAT for a port, where it has one.',
+    'Port mapping at A',
+    'A requests a port mapping from its router, if it is behind one.',
     {
       portMappingPeers: ['a'],
       isSymmetric: false,
@@ -57,48 +57,49 @@ export const MATRIX_VARIANTS: readonly MatrixVariant[] = [
   ),
   defineVariant(
     'carrier-a',
-    'A carrier’s NAT in front of A',
-    'A carrier’s NAT stands in front of whatever A has.',
+    'Carrier-grade NAT at A',
+    'A’s packets pass a carrier-grade NAT after A’s own device.',
     { overrides: { carriers: { a: CARRIER } }, isSymmetric: false },
   ),
   defineVariant(
     'carrier',
     'One carrier, no hairpin',
-    'Both are behind one carrier’s NAT without hairpin. An own address is of use to the other only where it is one of the carrier’s network.',
+    'Both hosts share a carrier-grade NAT without hairpinning, so only addresses inside the carrier’s network are reachable.',
     {
       overrides: { carriers: { shared: CARRIER } },
-      // A packet for the carrier's own address dies there, whatever its port.
-      guessingRefusal: 'No port of the carrier’s NAT can be reached from inside it.',
+      // A packet for the carrier's own address is dropped there, whatever its port.
+      guessingRefusal:
+        'Without hairpinning, the carrier’s public ports are unreachable from inside.',
     },
   ),
   defineVariant(
     'carrier-hairpin',
     'One carrier, with hairpin',
-    'Both are behind one carrier’s NAT, which turns packets round.',
+    'Both hosts share a carrier-grade NAT that loops back packets for its own public address.',
     { overrides: { carriers: { shared: CARRIER_HAIRPIN } } },
   ),
   defineVariant(
     'carrier-asked',
-    'One carrier, both ask for ports',
-    'Both are behind one carrier’s NAT without hairpin, and each offers a port that its own router gives out, of an address in 100.64.0.0/10.',
+    'One carrier, port mappings',
+    'Both hosts share a carrier-grade NAT without hairpinning. Each requests a port mapping, whose address is in 100.64.0.0/10.',
     { overrides: { carriers: { shared: CARRIER } }, portMappingPeers: ['a', 'b'] },
   ),
   defineVariant(
     'ipv6',
     'IPv6',
-    'Both have IPv6: what stands in front filters, and translates nothing.',
+    'Both hosts use IPv6, so their routers filter packets without translating them.',
     {
       overrides: { family: 'ipv6' },
-      guessingRefusal: 'In IPv6 no port is changed, so there is none to guess.',
+      guessingRefusal: 'IPv6 routers do not change ports, so there is no port to guess.',
     },
   ),
   defineVariant(
     'tcp',
     'TCP instead of UDP',
-    'They talk over TCP, which a network that blocks UDP lets through.',
+    'Both hosts connect over TCP, which also passes a network that blocks UDP.',
     {
       overrides: { protocol: 'tcp' },
-      guessingRefusal: 'Here ports are guessed with UDP only.',
+      guessingRefusal: 'The simulation guesses ports only for UDP.',
     },
   ),
 ];

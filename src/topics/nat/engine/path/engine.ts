@@ -1,7 +1,6 @@
 import * as v from 'valibot';
 import type { ActionOf } from '#core/action.ts';
 import { createEngineTables } from '#core/engine-tables.ts';
-import { capitalize } from '#core/format.ts';
 import { formatDeviceKind, getDeviceKind } from '../kinds.ts';
 import { formatEndpoint } from '../net/address.ts';
 import { formatDrop } from '../net/reasons.ts';
@@ -59,7 +58,7 @@ function createInitialState(config: PathConfig, seed: number): PathState {
 export function getPeerStates({ net }: PathState): Readonly<Record<PeerId, MigratingPeerState>> {
   const [a, b] = SIDES.map((side) => net.agents[side]);
   if (a?.is !== 'migrating-peer' || b?.is !== 'migrating-peer')
-    throw new Error('Nobody talks here.');
+    throw new Error('The hosts are not migrating peers.');
   return { a, b };
 }
 
@@ -132,27 +131,27 @@ const formatPeer = (side: PeerId): string => side.toUpperCase();
 const ROUTE_PHRASES: Readonly<Record<Route, string>> = {
   direct: 'directly',
   'peer-relay': 'through C',
-  relay: 'over the relay',
+  relay: 'through the relay',
 };
 
 function describeEvent(event: PathEvent): string {
   switch (event.kind) {
     case 'message':
-      return `${formatPeer(event.by)}’s message ${event.number} took ${event.latency} ms, ${ROUTE_PHRASES[event.route]}.`;
+      return `${formatPeer(event.by)}’s message ${event.number} arrives ${ROUTE_PHRASES[event.route]} in ${event.latency} ms.`;
     case 'way': {
       const peer = formatPeer(event.side);
       return {
-        direct: `${peer} has found a way: ${event.to} answers. From now on it talks directly.`,
-        'peer-relay': `${peer} hears ${formatPeer(OTHER[event.side])} through C, the peer relay. From now on it sends that way.`,
-        relay: `${peer} has heard nothing on its own way for too long, and talks over the relay again.`,
+        direct: `${peer} gets a reply from ${event.to}, and switches to the direct path.`,
+        'peer-relay': `${peer} reaches ${formatPeer(OTHER[event.side])} through the peer relay C, and switches to that path.`,
+        relay: `${peer}’s path times out, so ${peer} falls back to the relay.`,
       }[event.route];
     }
     case 'died':
-      return `${formatPeer(event.by)}’s probe dies. ${capitalize(event.words)}.`;
+      return `${formatPeer(event.by)}’s probe is dropped by ${event.words}.`;
     case 'udp':
       return event.allowed
-        ? `${formatPeer(event.side)}’s network lets UDP out again.`
-        : `${formatPeer(event.side)}’s network no longer lets UDP out.`;
+        ? `${formatPeer(event.side)}’s network allows UDP again.`
+        : `${formatPeer(event.side)}’s network starts to block UDP.`;
   }
 }
 
@@ -164,16 +163,16 @@ function caption(state: PathState, events: readonly PathEvent[]): string {
     const [first, last] = [other.receivedMessages[0], other.receivedMessages.at(-1)];
     const isLastMessage = isFinished(state) && events.some(({ kind }) => kind === 'message');
     if (!isLastMessage || !first || first.route === last?.route) return text;
-    return `${text} The first took ${first.receivedAt - first.sentAt} ms, ${ROUTE_PHRASES[first.route]}.`;
+    return `${text} The first message took ${first.receivedAt - first.sentAt} ms ${ROUTE_PHRASES[first.route]}.`;
   }
   if (one.sentCount > 0) {
-    return `Everything is said. Of A’s ${one.sentCount} messages ${other.receivedMessages.length} were heard, of B’s ${other.sentCount} ${one.receivedMessages.length}.`;
+    return `B has received ${other.receivedMessages.length} of A’s ${one.sentCount} messages, and A has received ${one.receivedMessages.length} of B’s ${other.sentCount}.`;
   }
   const [a, b] = [
     formatDeviceKind(getDeviceKind(config.a)),
     formatDeviceKind(getDeviceKind(config.b)),
   ];
-  return `In front of A: ${a}; in front of B: ${b}. Both have connected to a relay, and nothing has been said.${config.hasPeerRelay ? ' Beside B stands C, with one open port.' : ''}`;
+  return `A (${a}) and B (${b}) are connected to a relay.${config.hasPeerRelay ? ' Host C, near B, has one open port.' : ''}`;
 }
 
 export const pathEngine = engine({
@@ -181,8 +180,8 @@ export const pathEngine = engine({
   actions: {
     /** Advances the network to the next path event. */
     next: {
-      refusal: (state) => (isFinished(state) ? 'Everything is said.' : null),
-      label: () => 'Let them talk on',
+      refusal: (state) => (isFinished(state) ? 'All messages have been sent.' : null),
+      label: () => 'Continue',
       apply(state) {
         let here = state;
         for (let step = 0; step < MAX_STEPS_PER_FRAME && here.net.queue.length > 0; step += 1) {
@@ -203,11 +202,13 @@ export const pathEngine = engine({
           SIDES.flatMap((side) => [true, false].map((allowed) => ({ side, allowed }))),
         refusal(state, { side, allowed }) {
           if (!state.net.topology.devices[`nat-${side}`])
-            return 'Nothing stands in front of that side.';
-          return isUdpAllowed(state, side) === allowed ? 'So it is already.' : null;
+            return 'That host has no NAT or firewall.';
+          return isUdpAllowed(state, side) === allowed
+            ? `UDP is already ${allowed ? 'allowed' : 'blocked'}.`
+            : null;
         },
         label: (_, { side, allowed }) =>
-          `${formatPeer(side)}’s network ${allowed ? 'lets UDP out again' : 'stops letting UDP out'}`,
+          `${allowed ? 'Allow' : 'Block'} UDP at ${formatPeer(side)}`,
         apply: (state, { side, allowed }) => ({
           state: { ...state, net: withUdp(state.net, side, allowed) },
           events: [{ kind: 'udp', side, allowed }],
@@ -217,23 +218,23 @@ export const pathEngine = engine({
   },
   events: {
     message: [
-      { when: ({ relayed }) => relayed, mark: ['a message over the relay', 'soft'] },
-      { when: ({ relayed }) => !relayed, mark: ['a message directly', 'fresh'] },
+      { when: ({ relayed }) => relayed, mark: ['a relayed message', 'soft'] },
+      { when: ({ relayed }) => !relayed, mark: ['a direct message', 'fresh'] },
     ],
-    died: { mark: ['a probe dies', 'danger'] },
-    way: { mark: ['a way is found, or given up', 'accent'] },
-    udp: { mark: ['a way is found, or given up', 'accent'] },
+    died: { mark: ['a probe is dropped', 'danger'] },
+    way: { mark: ['the path changes', 'accent'] },
+    udp: { mark: ['the path changes', 'accent'] },
   },
   stepSizes: { message: 'Message' },
   caption,
   invariants: {
-    'no message is heard before it was said': (state) => {
+    'no message arrives before it was sent': (state) => {
       const { a, b } = getPeerStates(state);
       const early = [...a.receivedMessages, ...b.receivedMessages].find(
         ({ sentAt, receivedAt }) => receivedAt < sentAt,
       );
       return early
-        ? `A message was heard at ${early.receivedAt} ms and said at ${early.sentAt}.`
+        ? `A message arrived at ${early.receivedAt} ms but was sent at ${early.sentAt} ms.`
         : null;
     },
   },

@@ -24,7 +24,7 @@ export const PRODUCT_MENUS: Partial<Record<RemedyId, readonly ProductMenuPath[]>
   ask: [
     {
       product: 'OpenWrt',
-      path: 'Services › UPnP, of luci-app-upnp',
+      path: 'Services › UPnP (package luci-app-upnp)',
       source: `${LUCI}/luci-app-upnp/root/usr/share/luci/menu.d/luci-app-upnp.json`,
     },
     {
@@ -34,7 +34,7 @@ export const PRODUCT_MENUS: Partial<Record<RemedyId, readonly ProductMenuPath[]>
     },
     {
       product: 'OPNsense',
-      path: 'Services › UPnP IGD & PCP, of os-upnp',
+      path: 'Services › UPnP IGD & PCP (plugin os-upnp)',
       source:
         'https://github.com/opnsense/plugins/blob/master/net/upnp/src/opnsense/mvc/app/models/OPNsense/UPnP/Menu/Menu.xml',
     },

@@ -58,7 +58,7 @@ export const REMEDIES: readonly Remedy[] = [
     id: 'keepalive',
     scope: 'pair',
     where: 'program',
-    instruction: 'Send a small packet every 15 seconds.',
+    instruction: 'Send a keepalive every 15 seconds.',
     apply: (config) =>
       config.pause > 0 && config.keepalive !== KEEPALIVE_MS
         ? { ...config, keepalive: KEEPALIVE_MS }
@@ -68,7 +68,7 @@ export const REMEDIES: readonly Remedy[] = [
     id: 'other-port',
     scope: 'side',
     where: 'program',
-    instruction: 'Let each machine at home listen at a port of its own.',
+    instruction: 'Give each host behind the router a different local port.',
     apply: (config, side) =>
       side === 'a' && config.neighbour && !config.ports?.a
         ? { ...config, ports: { ...config.ports, a: OTHER_PORT } }
@@ -78,8 +78,7 @@ export const REMEDIES: readonly Remedy[] = [
     id: 'low-ttl',
     scope: 'pair',
     where: 'program',
-    instruction:
-      'Send the first packet with a time to live so low that it does not reach the other.',
+    instruction: 'Send the first probe with a low TTL, so that it expires before the peer’s NAT.',
     apply: (config) => (config.shortFirst ? null : { ...config, shortFirst: true }),
   },
   {
@@ -96,7 +95,7 @@ export const REMEDIES: readonly Remedy[] = [
     id: 'ask',
     scope: 'side',
     where: 'router',
-    instruction: 'Switch on UPnP, NAT-PMP or PCP, and ask for a port.',
+    instruction: 'Enable UPnP, NAT-PMP or PCP, and request a port mapping.',
     apply: (config, side) =>
       config.portMapping.includes(side)
         ? null
@@ -108,8 +107,7 @@ export const REMEDIES: readonly Remedy[] = [
     id: 'drop-early',
     scope: 'side',
     where: 'router',
-    instruction:
-      'Let the router drop packets from outside that nobody waits for (on Linux: INPUT).',
+    instruction: 'Drop unsolicited inbound packets at the router (on Linux: in the INPUT chain).',
     apply: (config, side) =>
       overrideIf(config, side, ({ input }) => input !== 'drop', { input: 'drop' }),
   },
@@ -117,15 +115,14 @@ export const REMEDIES: readonly Remedy[] = [
     id: 'static-port',
     scope: 'side',
     where: 'router',
-    instruction: 'Keep the port of outgoing packets (pfSense and OPNsense: “static port”).',
+    instruction: 'Keep the source port of outbound packets (pfSense and OPNsense: “static port”).',
     apply: (config, side) => overrideIf(config, side, changesPorts, { ports: 'static' }),
   },
   {
     id: 'endpoint-independent',
     scope: 'side',
     where: 'router',
-    instruction:
-      'Give a socket one port for all destinations (“endpoint-independent” or “cone” NAT).',
+    instruction: 'Switch the NAT to endpoint-independent mapping (“cone” NAT).',
     apply: (config, side) =>
       overrideIf(config, side, changesPorts, { mapping: 'endpoint-independent' }),
   },
@@ -133,7 +130,7 @@ export const REMEDIES: readonly Remedy[] = [
     id: 'let-udp-out',
     scope: 'side',
     where: 'router',
-    instruction: 'Let UDP out of the network.',
+    instruction: 'Allow outbound UDP.',
     apply: (config, side) =>
       overrideIf(config, side, ({ udp }) => udp === 'blocked', { udp: 'allowed' }),
   },
@@ -141,7 +138,7 @@ export const REMEDIES: readonly Remedy[] = [
     id: 'forward',
     scope: 'side',
     where: 'router',
-    instruction: 'Forward one UDP port to the machine.',
+    instruction: 'Forward one UDP port to the host.',
     apply: (config, side) =>
       config.forwards.includes(side)
         ? null
@@ -158,7 +155,7 @@ export const REMEDIES: readonly Remedy[] = [
     id: 'turn-tcp',
     scope: 'pair',
     where: 'servers',
-    instruction: 'Have a TURN server that answers over TCP at port 443.',
+    instruction: 'Provide a TURN server on TCP port 443.',
     apply: (config) =>
       config.relay && config.relayOver === 'tcp'
         ? null

@@ -199,8 +199,8 @@ function getPaddedLength(length: number): number {
 function describeAttributeType(type: number): string {
   const known = findAttributeEntry(type);
   const comprehension = isComprehensionRequired(type)
-    ? 'Who does not know it must not process the message.'
-    : 'Who does not know it may ignore it.';
+    ? 'A receiver that does not know it must not process the message.'
+    : 'A receiver that does not know it may ignore it.';
   const name = known ? `${known.name}: ${known.purpose}.` : `No attribute that is known here.`;
   return `${formatHexNumber(type, 4)}, ${name} ${comprehension}`;
 }

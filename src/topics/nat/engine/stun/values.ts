@@ -88,7 +88,7 @@ function expectLength({ type, from, to }: ValueSpan, length: number): void {
   );
 }
 
-const IGNORED = 'Sent as zero, and ignored by who receives it.';
+const IGNORED = 'Sent as zero, and ignored by the receiver.';
 
 function createReservedField(from: number, to: number, name = 'Reserved'): ValueField {
   return { from, to, name, meaning: IGNORED };

@@ -36,14 +36,14 @@ const { row, engine } = createEngineTables<PairConfig, SwitchesState, SwitchesEv
 export const SETTING_LABELS: Readonly<Record<Axis, Readonly<Record<EndpointDependence, string>>>> =
   {
     mapping: {
-      'endpoint-independent': 'has one port for everybody',
-      'address-dependent': 'has a port for each address',
-      'address-and-port-dependent': 'has another port for each',
+      'endpoint-independent': 'uses one public port',
+      'address-dependent': 'uses a port per address',
+      'address-and-port-dependent': 'uses a port per destination',
     },
     filtering: {
-      'endpoint-independent': 'lets in anybody',
-      'address-dependent': 'lets in known addresses',
-      'address-and-port-dependent': 'lets in known addresses and ports',
+      'endpoint-independent': 'accepts any source',
+      'address-dependent': 'accepts known addresses',
+      'address-and-port-dependent': 'accepts known addresses and ports',
     },
   };
 
@@ -80,13 +80,13 @@ export const switchesEngine = engine({
       },
     }),
   },
-  events: { set: { mark: ['A switch is set', 'ink'] } },
-  stepSizes: { set: 'Switch' },
+  events: { set: { mark: ['A setting changes', 'ink'] } },
+  stepSizes: { set: 'Setting' },
   caption({ path }, [event]) {
     const set = event
       ? `Now ${formatRouter(event.side)} ${SETTING_LABELS[event.axis][event.to]}. `
       : '';
-    return `${set}${path === null || path === 'relayed' ? 'A and B do not get through to each other.' : 'A and B get through.'}`;
+    return `${set}${path === null || path === 'relayed' ? 'A and B cannot connect directly.' : 'A and B connect directly.'}`;
   },
 });
 

@@ -31,7 +31,7 @@ test('before anything is sent, each device is named', () => {
     const { state, events } = computeFrames(scenario, createMainRun(scenario))[0]!;
     return scenario.engine.caption(state, events);
   };
-  expect(first(between('home', 'mobile-hard'))).toMatch(/^A .*home router\. B .*phone company/);
+  expect(first(between('home', 'mobile-hard'))).toMatch(/^A .*home router\. B .*mobile carrier/);
   const twice = { ...between('home', 'server'), carriers: { a: { kind: 'symmetric' } } } as const;
   expect(first(twice)).toMatch(/^A .*home router.*carrier’s NAT\. B .*public address/);
 });

@@ -17,7 +17,7 @@ export interface HistogramBin {
   readonly from: number;
   readonly to: number;
   readonly count: number;
-  /** Count that the formula predicts. */
+  /** Count that the formula predicts once all trials have run. */
   readonly expected: number;
 }
 
@@ -62,7 +62,7 @@ export function createBirthdayView(
     const count = hits.filter((n) => n > from && n <= to).length;
     const share =
       computeHitProbability(config.sockets, to) - computeHitProbability(config.sockets, from);
-    return { from, to, count, expected: share * hits.length };
+    return { from, to, count, expected: share * (config.runs + 1) };
   });
   const within = hits.filter((n) => n > 0).length;
   return {

@@ -15,7 +15,7 @@ const { name, settings, change, remove }: Props = $props();
 <section aria-label={name}>
   <header>
     <h3>{name}</h3>
-    <button type="button" onclick={remove}>Take it away</button>
+    <button type="button" onclick={remove}>Remove device</button>
   </header>
   {#each settings as { title, choices } (title)}
     <div class="setting" role="group" aria-label={title}>
@@ -34,8 +34,8 @@ const { name, settings, change, remove }: Props = $props();
     </div>
   {:else}
     <p>
-      It gives the container an address of its own, and lets in only what the container has asked
-      for.
+      The bridge is a NAT: it gives the container a private address, and drops unsolicited inbound
+      packets.
     </p>
   {/each}
 </section>

@@ -38,7 +38,7 @@ function startDrag(event: PointerEvent, piece: DeviceOption) {
 }
 </script>
 
-<div class="tray by-hand" role="group" aria-label="Put a device between A and B">
+<div class="tray by-hand" role="group" aria-label="Add a device between A and B">
   <span>{held ? 'Where?' : 'Add'}</span>
   {#each options as { piece, fits } (piece.id)}
     <button

@@ -50,7 +50,7 @@ async function openPackets(cell: MatrixCell) {
         value={picked?.[side] ?? ''}
         onchange={(e) => choose(side, e.currentTarget.value as DeviceKindId)}
       >
-        {#if !picked}<option value="">a kind …</option>{/if}
+        {#if !picked}<option value="">NAT type …</option>{/if}
         {#each kinds as kind (kind)}<option value={kind}>{getDeviceKind(kind).title}</option>{/each}
       </select>
     </label>
@@ -66,11 +66,11 @@ async function openPackets(cell: MatrixCell) {
     </p>
   {:else if chosen}
     <button type="button" onclick={() => openPackets(chosen)}>
-      {chosen.outcome.path === 'birthday' ? 'See how ports are guessed' : 'See its packets'}
+      {chosen.outcome.path === 'birthday' ? 'Show port guessing' : 'Show its packets'}
     </button>
     {#if !caption.includes(describeCell(chosen))}<p>{describeCell(chosen)}</p>{/if}
   {:else}
-    <p>Press a cell: guess what becomes of it, or see why. In each, A sends first.</p>
+    <p>Select a cell to predict or inspect its outcome. A always sends first.</p>
   {/if}
 </div>
 

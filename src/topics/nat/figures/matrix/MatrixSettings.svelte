@@ -32,9 +32,9 @@ async function guessPorts() {
 }
 </script>
 
-<div class="row" role="group" aria-label="Circumstances">
+<div class="row" role="group" aria-label="Network setup">
   <label>
-    Circumstances
+    Network setup
     <select value={variant} onchange={(e) => restartWith(e.currentTarget.value as typeof variant)}>
       {#each MATRIX_VARIANTS as { id, title } (id)}<option value={id}>{title}</option>{/each}
     </select>

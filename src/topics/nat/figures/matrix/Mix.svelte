@@ -19,7 +19,7 @@ const { table, isInteractive }: Props = $props();
 let hardPercent = $state(20);
 const mix = $derived(computePathShares(table.cells, hardPercent / 100));
 const summary = $derived(
-  mix ? `${describePathShares(mix)}.` : 'Not known until both rows are played.',
+  mix ? `${describePathShares(mix)}.` : 'Simulate both rows to see the shares.',
 );
 const PATH_LABELS = { direct: 'direct', punched: 'punched', birthday: 'guessed', relayed: 'relay' };
 </script>
@@ -32,13 +32,13 @@ const PATH_LABELS = { direct: 'direct', punched: 'punched', birthday: 'guessed',
         min={0}
         max={100}
         value={hardPercent}
-        format={(percent) => `${percent} %`}
+        format={(percent) => `${percent}%`}
         describe={(percent) => `${percent} of 100 peers. ${summary}`}
         isLive
         onchange={(percent) => (hardPercent = percent)}
       />
     {:else}
-      Peers behind symmetric NATs: {hardPercent} %
+      Peers behind symmetric NATs: {hardPercent}%
     {/if}
   </div>
   <div class="bar" aria-hidden="true">

@@ -73,27 +73,28 @@ const formatConnectTime = ({ outcome }: RemedyResult): string =>
 
 <div class="fixes">
   {#if last}
-    <p class="choices" role="group" aria-label="What the picture plays">
+    <p class="choices" role="group" aria-label="Simulated configuration">
       <button type="button" aria-pressed={!selected} onclick={() => onselect(null)}>
-        As it is
+        Unchanged
       </button>
       <button type="button" aria-pressed={selected !== null} onclick={() => onselect(last)}>
-        With the remedy
+        With the fix
       </button>
     </p>
   {/if}
   {#if advice.works.length > 0}
     <h3>
-      {advice.works[0]!.and
-        ? 'Nothing helps alone. Only both together get through:'
-        : 'Gets through'}
+      {advice.works[0]!.and ? 'No single change works, but two together do:' : 'Fixes that work'}
     </h3>
     {@render lines(advice.works, true)}
   {:else}
-    <p><strong>None of these gets them through.</strong> They keep the relay.</p>
+    <p><strong>None of these changes helps.</strong> The hosts need the relay.</p>
   {/if}
   {#if advice.fails.length > 0}
-    <h3>{advice.fails.length} that {advice.fails.length === 1 ? 'does' : 'do'} not help</h3>
+    <h3>
+      {advice.fails.length}
+      {advice.fails.length === 1 ? 'change does' : 'changes do'} not help
+    </h3>
     {@render lines(advice.fails, false)}
   {/if}
 </div>
