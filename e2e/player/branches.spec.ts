@@ -10,7 +10,7 @@ test('a what-if forks the run, keeps the old future as a tab, and marks where it
   const words = await figure.takeFirstChoice();
   await figure.expectFrame(fork + 1);
   await expect(figure.tabs).toHaveCount(2);
-  await expect(figure.tabs.nth(0)).toHaveText('Main line');
+  await expect(figure.tabs.nth(0)).toHaveText('Original run');
   await expect(figure.tabs.nth(1)).toContainText(words);
   await expect(figure.tabs.nth(1)).toContainText(`from ${fork}`);
   await expect(figure.tabs.nth(1)).toHaveAttribute('aria-selected', 'true');
@@ -61,7 +61,7 @@ test('Compare shows the other branch at the same frame', async ({ page }) => {
   await expect(compare).toHaveAttribute('aria-pressed', 'true');
   const opposite = figure.root.locator('.opposite');
   await expect(opposite.locator('svg.picture').filter({ visible: true }).first()).toBeVisible();
-  await expect(opposite).toContainText('Main line');
+  await expect(opposite).toContainText('Original run');
   await expect(opposite.locator('.compared-caption')).toHaveText(run.captionAt(fork + 1));
   await figure.press('Step');
   await expect(opposite.locator('.compared-caption')).toHaveText(run.captionAt(fork + 2));

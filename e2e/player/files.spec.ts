@@ -80,7 +80,7 @@ test('what is printed is a page for each moment, with its words as text', async 
   for (const [i, frame] of [first, last].entries()) {
     const text = pages[i]!.replaceAll(/\s+/g, ' ');
     expect(text).toContain(run.captionAt(frame));
-    expect(text).toContain('ms');
+    expect(text).toContain('203.0.113.10');
     expect(text).toContain(`f=${['dies', 'enters'][i]}`);
   }
   await page.evaluate(() => dispatchEvent(new Event('afterprint')));

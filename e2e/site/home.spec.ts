@@ -136,12 +136,12 @@ sharedPageTest(
     await figure.press(LOSE);
     await figure.skipStory();
     await expect(figure.count).toHaveText('17 / 17');
-    await expect(picture(page)).toHaveAccessibleName(/R0 \w+ g\b.*R1 \w+ g\b/);
+    await expect(picture(page)).toHaveAccessibleName(/R0 [^.]*green.*R1 [^.]*green/);
     await figure.press('Turn the rule on');
     await figure.expectMode('playing');
     await figure.skipStory();
     await expect(figure.count).toHaveText('18 / 18');
-    await expect(picture(page)).toHaveAccessibleName(/R0 \w+ b\b.*R1 \w+ b\b/);
+    await expect(picture(page)).toHaveAccessibleName(/R0 [^.]*blue.*R1 [^.]*blue/);
     await expect(figure.storyButton).toHaveAttribute('href', /\/start\/$/);
   },
 );
@@ -158,7 +158,7 @@ test.describe('without JavaScript', () => {
   test('the home page shows the saved value, and no inactive control', async ({ page }) => {
     await page.goto('/');
     await expect(homeGame(page).locator('.words')).toBeVisible();
-    await expect(picture(page)).toHaveAccessibleName(/R1 \w+ b\b.*R2 \w+ b\b/);
+    await expect(picture(page)).toHaveAccessibleName(/R1 [^.]*blue.*R2 [^.]*blue/);
     await expect(homeGame(page).getByRole('button')).toHaveCount(0);
     const topic = page.getByRole('link', { name: /^Paxos/ });
     await expect(topic).toHaveAttribute('href', /^\/articles\/paxos/);

@@ -52,17 +52,17 @@ test('the tour records a played figure, resumes after it, and ends in the next s
 test('a figure that only starts, or follows the text, does not count as played', async ({
   page,
 }) => {
-  await page.goto(getHref('paxos'));
-  const withoutStory = new FigureView(page, 'lead');
+  await page.goto(getHref('overload'));
+  const withoutStory = new FigureView(page, 'cures');
   await withoutStory.waitUntilReady();
   await page.evaluate(installReadingProbe);
-  const sentence = page.locator('a.points[data-points=board]').first();
+  const sentence = page.locator('a.points[data-points=page]').first();
   await sentence.evaluate((element: HTMLElement) => window.reading.read(element));
   await expect(sentence).toHaveAttribute('aria-current', 'true');
   await page.evaluate(() => window.reading.frames(2));
   expect(await loadStored(page)).toBeNull();
-  await new FigureView(page, 'board').press('Back');
-  await expect.poll(() => loadStored(page)).toBe('paxos=board');
+  await new FigureView(page, 'page').press('Back');
+  await expect.poll(() => loadStored(page)).toBe('overload=page');
 });
 
 test('a link carries the place to another browser, which can forget it', async ({ page }) => {

@@ -101,6 +101,7 @@ test.describe('by touch', () => {
       .all()) {
       expect((await target.boundingBox())!.height).toBeGreaterThanOrEqual(44);
     }
+    await figure.slider.scrollIntoViewIfNeeded();
     const box = (await figure.slider.boundingBox())!;
     await page.touchscreen.tap(box.x + box.width / 2, box.y + box.height / 2);
     const half = Number(await figure.slider.getAttribute('max')) / 2;

@@ -37,7 +37,7 @@ export interface Branch {
   readonly parent: number | null;
   /** Index of the last frame shared with the parent; 0 if there is no parent. */
   readonly forkAt: number;
-  /** Description of the forking action or the configuration; "Main line" for branch 0. */
+  /** Description of the forking action or the configuration; "Original run" for branch 0. */
   readonly title: string;
   readonly run: Run;
   readonly frames: readonly AnyFrame[];
@@ -131,7 +131,7 @@ export function* openTimelineSliced(
     id: 0,
     parent: null,
     forkAt: 0,
-    title: 'Main line',
+    title: 'Original run',
     run,
     frames: yield* computeFramesSliced(scenario, run),
   };

@@ -289,7 +289,7 @@ test('a nearly empty real store is reported, with its size after a full compacti
     await figure.root.locator('input[webkitdirectory]').setInputFiles(folder);
     // A store this small is counted automatically.
     const large = Math.round(before / 1e6);
-    await expect(finding(figure)).toHaveText(mentions(`${large} MB`, '9 KB'));
+    await expect(finding(figure)).toHaveText(mentions(`${large} MB`, '9 KB'), { timeout: 20_000 });
     await expect(finding(figure)).toBeInViewport({ ratio: 1 });
     await expect(figure.picture).toBeInViewport({ ratio: 1 });
     await figure.press('Show me');

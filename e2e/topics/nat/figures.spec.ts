@@ -44,12 +44,12 @@ test.describe('the network', () => {
     await expect(figure.caption).toContainText('peer-reflexive');
     // The runs before it stay, and can be set beside it.
     await expect(figure.tabs).toHaveText([
-      'Main line',
+      'Original run',
       'B behind: symmetric',
       mentions('A', 'restricted cone', 'B', 'symmetric'),
     ]);
     await figure.press('Compare');
-    await expect(figure.root.locator('.opposite')).toContainText('Main line');
+    await expect(figure.root.locator('.opposite')).toContainText('Original run');
     await locateNatMenu(figure, 'A').selectOption('port-restricted-cone');
     await expect(figure.tabs).toHaveCount(3);
     await expect(figure.tabs.nth(1)).toHaveAttribute('aria-selected', 'true');
@@ -66,7 +66,7 @@ test.describe('the network', () => {
     await expect(figure.caption).toContainText('through the relay');
     const link = new URL(await getShareLink(figure));
     const again = await FigureView.open(page, link.pathname + link.search);
-    await expect(again.tabs).toHaveText(['Main line', 'Add a relay']);
+    await expect(again.tabs).toHaveText(['Original run', 'Add a relay']);
     await expect(again.caption).toContainText('through the relay');
   });
 
@@ -242,7 +242,7 @@ test('ICE without a TURN server is a run beside the one with it', async ({ page 
   await expect(figure.caption).toContainText('A selects relay → prflx');
   await figure.openSettings();
   await figure.press('TURN server');
-  await expect(figure.tabs).toHaveText(['Main line', 'Without a TURN server']);
+  await expect(figure.tabs).toHaveText(['Original run', 'Without a TURN server']);
   await goToEnd(figure);
   await expect(figure.caption).toContainText(mentions('ICE', 'failed'));
 });

@@ -11,9 +11,7 @@ test('the story’s button leads through the runs of gossip', async ({ page }) =
     await expect(figure.storyButton).toHaveText(name);
     if (name === 'Do both') {
       // Exact values after eight rounds: a mean of 37.7, and 10.7 % and 68.3 % of complete runs.
-      await expect(figure.picture).toContainText(
-        /38\b.* 2 of 20 .*38\b.* 14 of 20 /s,
-      );
+      await expect(figure.picture).toContainText(/38\b.* 2 of 20 .*38\b.* 14 of 20 /s);
       await expect(figure.button('Ask')).toBeDisabled();
     }
     await figure.press(name);
