@@ -5,7 +5,7 @@ import CheckerControls from './checker/CheckerControls.svelte';
 
 export default {
   title: 'Model checking Paxos',
-  extraHeight: 200,
+  extraHeight: 137,
   stage: CheckerStage,
   scenarios: gameScenarios,
   controls: CheckerControls,

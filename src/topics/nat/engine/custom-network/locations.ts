@@ -84,7 +84,9 @@ export function findHostLocation(config: PairConfig, side: PeerId): HostLocation
     const line = DEVICE_SLOTS.filter((slot) => getSlotSide(slot) !== null).map((slot) =>
       getDevice(of, slot),
     );
-    return JSON.stringify([line, of.portMapping, of.forwards]);
+    const text = JSON.stringify([line, of.portMapping, of.forwards]);
+    // Released links store the carrier's former name.
+    return text.replaceAll('phone company', 'mobile carrier');
   };
   if (config.carriers.shared?.own) return undefined;
   return HOST_LOCATIONS.find(

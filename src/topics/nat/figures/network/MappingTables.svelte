@@ -78,7 +78,7 @@ const { tables, rowCount, onexpire }: Props = $props();
   container-type: inline-size;
   min-height: calc(2 * var(--head) + var(--rows) * var(--row));
   border-radius: 4px;
-  background: linear-gradient(transparent var(--head), var(--card) 0);
+  background: var(--card);
 }
 table {
   width: 100%;
