@@ -18,7 +18,10 @@ const pressAtRandom = (figure: Locator, seed: number): Promise<string[]> =>
         return items[state % items.length]!;
       };
       const names: string[] = [];
-      while (names.length < count) {
+      // A selection is not part of a run, so the last press has to be one that changes the frame.
+      let hasMoved = false;
+      while (names.length < (hasMoved ? count : 3 * count)) {
+        const frameBefore = root.dataset.frame;
         const controls = [
           ...root.querySelectorAll<HTMLElement>(
             '.step, :is(.stage, .side) :is(button, select, [type=checkbox])',
@@ -36,6 +39,7 @@ const pressAtRandom = (figure: Locator, seed: number): Promise<string[]> =>
         } else control.click();
         names.push(control.ariaLabel ?? control.textContent.trim().slice(0, 30));
         await new Promise((done) => setTimeout(done, 30));
+        hasMoved = root.dataset.frame !== frameBefore;
       }
       return names;
     },

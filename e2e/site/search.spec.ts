@@ -10,9 +10,10 @@ test('results are definition, article, piece, and at most four figures', async (
     .locator('.results a')
     .evaluateAll((all) => all.map((link) => link.getAttribute('href')));
   const kinds = links.map((href) => (href!.includes('#term-') ? 'term' : href!.split('/')[1]));
-  expect(kinds.join(' ')).toMatch(/^(term )+(articles )+(pieces )+embed( embed){0,3}$/);
+  // Articles that a piece outscores clearly follow it.
+  expect(kinds.join(' ')).toMatch(/^(term )+(articles )+(pieces )+(articles )*embed( embed){0,3}$/);
   await page.goto('/search/?q=tombstone');
-  await page.getByRole('link', { name: /^Tombstones/ }).click();
+  await page.locator('.places a[href*="causal-trees"]', { hasText: /^Tombstones/ }).click();
   await expect(page).toHaveURL(/causal-trees-vs-fugue\/#/);
 });
 

@@ -47,7 +47,7 @@ test('a mapping expires during a wait, and the next probe is dropped', async ({ 
   await expectConnection(figure, 'lost');
   await pressAll(figure, ['A sends', 'Probe']);
   await figure.root.press('End');
-  await expect(figure.picture.locator('.drop')).toContainText('no mapping');
+  await expect(figure.picture.locator('.drop:has(text)')).toContainText('no mapping');
 });
 
 test('a symmetric NAT’s probe has the wrong port, and the relay connects', async ({ page }) => {

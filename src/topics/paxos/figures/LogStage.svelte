@@ -103,7 +103,7 @@ function pickMember(member: number) {
 <Stage
   height={footerY + 38}
   hasLaneNames
-  panelHeight={{ narrow: 204 }}
+  panelHeight={{ narrow: 220 }}
   overlay={controller && presses}
 >
   {#snippet picture()}

@@ -95,16 +95,18 @@ const isFocusCentred = $derived(focus?.beside === 'nothing');
   {/each}
   {#if scene.drop}
     {@const { x, y, beside, side, summary, lines } = scene.drop}
-    <g class="drop" data-shared-id="drop {lines[0]}" data-motion-phase="2">
-      <svg x={toPercent(x)} y={toY(y)} overflow="visible">
+    <svg x={toPercent(x)} y={toY(y)} overflow="visible">
+      <g class="drop" data-shared-id="cross {lines[0]}" data-motion-phase="2">
         <path class="cross by-{beside}" style:--side={side} d="M-6 -6 6 6M6 -6 -6 6" />
-      </svg>
-      <svg x={toPercent(layout.middle)} y={toY(layout.dropNoteY)} overflow="visible">
+      </g>
+    </svg>
+    <svg x={toPercent(layout.middle)} y={toY(layout.dropNoteY)} overflow="visible">
+      <g class="drop" data-shared-id="drop {lines[0]}" data-motion-phase="2">
         <text class="full halo">{lines[0]}</text>
         <text class="full halo" y="16">{lines[1]}</text>
         <text class="compact halo" y="10">{summary}</text>
-      </svg>
-    </g>
+      </g>
+    </svg>
   {/if}
   {#each scene.packets as { id, x, y, beside, side, label, direction, isFocus, stackIndex } (id)}
     <svg x={toPercent(x)} y={toY(y)} overflow="visible">

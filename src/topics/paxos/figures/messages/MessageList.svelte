@@ -183,7 +183,7 @@ button:disabled {
 @media (pointer: coarse) {
   .message-list {
     --row-height: 47px;
-    --visible-rows: 2.3;
+    --visible-rows: 2.18;
   }
 }
 @container (max-width: 659px) {
@@ -192,7 +192,7 @@ button:disabled {
     --row-height: 47px;
   }
   ul {
-    --visible-rows: 2.3;
+    --visible-rows: 2.18;
   }
   li {
     grid-template-columns: auto minmax(0, 1fr) auto;
