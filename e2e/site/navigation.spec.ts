@@ -56,13 +56,13 @@ test('a figure that only starts, or follows the text, does not count as played',
   const withoutStory = new FigureView(page, 'cures');
   await withoutStory.waitUntilReady();
   await page.evaluate(installReadingProbe);
-  const sentence = page.locator('a.points[data-points=page]').first();
+  const sentence = page.locator('a.points[data-points=map]').first();
   await sentence.evaluate((element: HTMLElement) => window.reading.read(element));
   await expect(sentence).toHaveAttribute('aria-current', 'true');
   await page.evaluate(() => window.reading.frames(2));
   expect(await loadStored(page)).toBeNull();
-  await new FigureView(page, 'page').press('Back');
-  await expect.poll(() => loadStored(page)).toBe('overload=page');
+  await new FigureView(page, 'map').press('Back');
+  await expect.poll(() => loadStored(page)).toBe('overload=map');
 });
 
 test('a link carries the place to another browser, which can forget it', async ({ page }) => {
