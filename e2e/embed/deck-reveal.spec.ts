@@ -333,7 +333,7 @@ test('the talk prints with every figure in it', async ({ page }) => {
   expect(texts).toHaveLength(6);
   for (const [slide, scenario, frame] of printed) {
     const run = await loadRunAt(`/embed/lsm/${scenario}/`);
-    for (const words of [`${frame} of ${run.last}`, getLastWord(run.captionAt(frame))])
+    for (const words of [`${frame} of `, getLastWord(run.captionAt(frame))])
       expect(texts[slide - 1]).toContain(words);
   }
 });

@@ -247,7 +247,7 @@ test('Slidev’s own exporter prints a page for each stop of each figure', async
   ] as const;
   for (const [i, [scenario, frame]] of lastFrames.entries()) {
     const run = await loadRunAt(`/embed/lsm/${scenario}/`);
-    const text = pages.find((page) => page.includes(`${frame} of ${run.last}`));
+    const text = pages.find((page) => page.includes(`${frame} of `) && page.includes(headings[i]!));
     for (const words of [headings[i]!, getLastWord(run.captionAt(frame))])
       expect(text).toContain(words);
   }

@@ -8,7 +8,7 @@ export const simulator: Simulator = {
     'takeover',
     'unreliable-network',
     'three-proposers',
-    'livelock',
+    'duelling-proposers',
     'lost-state',
     'flexible-paxos',
     'disjoint-quorums',

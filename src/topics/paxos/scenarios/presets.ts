@@ -147,7 +147,7 @@ export const presetScenarios: readonly AnyScenario[] = [
     poster: 'chosen',
   }),
   definePreset({
-    id: 'livelock',
+    id: 'duelling-proposers',
     title: 'Duelling proposers: livelock',
     summary: 'Two proposers keep starting higher ballots, so neither gets a value chosen.',
     board: { acceptors: 3 },

@@ -65,7 +65,7 @@ function describeCheckReason(side: PeerId, why: CheckReason): string {
     case 'idle':
       return 'No pair was waiting, so this pair is unfrozen.';
     case 'came-in':
-      return `This triggered check goes first, because ${formatOtherPeer(side)}’s check arrived on this pair.`;
+      return `${formatOtherPeer(side)}’s check has just arrived on this pair, so it is checked out of turn.`;
     case 'role':
       return 'This check goes first, because the previous check claimed the old role.';
     case 'confirm':
@@ -82,7 +82,7 @@ function describeStateChange(event: EventOfKind<'state'>, formatPair: PairFormat
   const [agentName, peer, pairText] = [formatPeer(side), formatOtherPeer(side), formatPair(pair)];
   if (to === 'Succeeded') {
     const after = took === null ? '' : ` after ${took} ms`;
-    const seen = seenAs ? ` ${peer} saw ${agentName} as ${formatCandidate(seenAs)}.` : '';
+    const seen = seenAs ? ` ${peer} saw it come from ${formatCandidate(seenAs)}.` : '';
     return `${agentName}’s check of ${pairText} succeeds${after}.${seen}`;
   }
   if (to === 'Failed')

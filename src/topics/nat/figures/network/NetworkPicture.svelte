@@ -135,42 +135,43 @@ const isFocusCentred = $derived(focus?.beside === 'nothing');
 
 <style>
 /*
- * A part with the class `full` needs a wide middle. One with `compact` replaces it. Selectors start
- * at the stage, so that they also apply to the removed elements in its exit layer.
+ * A part with the class `full` needs a wide middle. One with `compact` replaces it. Selectors include
+ * the picture's siblings, among which is the exit layer. With `:has` on the stage instead, each
+ * change of the DOM would restyle the whole picture.
  */
-:global(.stage:has(.network) > *) {
+:global(.stage > :is(.network, .network ~ *)) {
   --full: inline;
   --compact: none;
   --compact-grid: none;
 }
-:global(.stage:has(.network) .full) {
+:global(.stage > :is(.network, .network ~ *) .full) {
   display: var(--full);
 }
-:global(.stage:has(.network) .compact) {
+:global(.stage > :is(.network, .network ~ *) .compact) {
   display: var(--compact);
 }
-:global(.stage:has(.network) .halo) {
+:global(.stage > :is(.network, .network ~ *) .halo) {
   paint-order: stroke;
   stroke: var(--board);
   stroke-width: 4px;
   stroke-linejoin: round;
 }
 /* Offsets of a packet, and of its button, from the shape beside it. */
-:global(.stage:has(.network) :is(.token, .cross)) {
+:global(.stage > :is(.network, .network ~ *) :is(.token, .cross)) {
   --gap: 0px;
   --lift: 0px;
   translate: calc(var(--side) * var(--gap)) calc(var(--lift) + var(--stack, 0) * 27px);
 }
-:global(.stage:has(.network) .by-host) {
+:global(.stage > :is(.network, .network ~ *) .by-host) {
   --gap: 80px;
 }
-:global(.stage:has(.network) .by-port) {
+:global(.stage > :is(.network, .network ~ *) .by-port) {
   --gap: 58px;
 }
-:global(.stage:has(.network) .by-server) {
+:global(.stage > :is(.network, .network ~ *) .by-server) {
   --gap: 112px;
 }
-:global(.stage:has(.network) .by-shared) {
+:global(.stage > :is(.network, .network ~ *) .by-shared) {
   --lift: 26px;
 }
 .drop .cross.by-port {
@@ -249,12 +250,12 @@ const isFocusCentred = $derived(focus?.beside === 'nothing');
   --min-slide-width: 720px;
 }
 @container (max-width: 859px) {
-  :global(.stage:has(.crowded) > *) {
+  :global(.stage > :is(.crowded, .crowded ~ *)) {
     --full: none;
     --compact: inline;
     --compact-grid: grid;
   }
-  :global(.stage:has(.network.crowded) .by-server) {
+  :global(.stage > :is(.network.crowded, .network.crowded ~ *) .by-server) {
     --gap: 52px;
   }
   .low-labels :global(.sheet) {
@@ -262,7 +263,7 @@ const isFocusCentred = $derived(focus?.beside === 'nothing');
   }
 }
 @container (max-width: 659px) {
-  :global(.stage:has(.network) > *) {
+  :global(.stage > :is(.network, .network ~ *)) {
     --full: none;
     --compact: inline;
     --compact-grid: grid;
@@ -270,18 +271,18 @@ const isFocusCentred = $derived(focus?.beside === 'nothing');
   .network :global(.sheet) {
     height: var(--narrow-picture) !important;
   }
-  :global(.stage:has(.network) .token:is(.by-host, .by-port)) {
+  :global(.stage > :is(.network, .network ~ *) .token:is(.by-host, .by-port)) {
     --gap: 34px;
     --lift: -21px;
     scale: 0.55;
   }
-  :global(.stage:has(.network) .token.by-host) {
+  :global(.stage > :is(.network, .network ~ *) .token.by-host) {
     --gap: 46px;
   }
-  :global(.stage:has(.network) .token.by-port.high) {
+  :global(.stage > :is(.network, .network ~ *) .token.by-port.high) {
     --lift: 21px;
   }
-  :global(.stage:has(.network) .by-server) {
+  :global(.stage > :is(.network, .network ~ *) .by-server) {
     --gap: 40px;
     scale: 0.55;
   }

@@ -119,7 +119,7 @@ function describePromise(state: GameState, { ballot, member }: GameEvent): strin
     return `${promised} It now stores that value under ballot ${ballot}.`;
   }
   if ((getPromiseSenders(state, ballot) >> member) & 1) {
-    return `Acceptor ${promised} ${describePhase1(state, ballot).replace(/^R\d/, 'Proposer $&')}`;
+    return `${promised} ${describePhase1(state, ballot).replace(/^R\d/, 'Proposer $&')}`;
   }
   return isCrashed(state, leader)
     ? `${promised} Its proposer, ${memberName(leader)}, has crashed.`
