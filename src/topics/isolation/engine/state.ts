@@ -23,9 +23,9 @@ export type AbortReason =
 
 /** MVCC version of a row. `value` is `null` for a deletion; `writer` is a transaction ID. */
 export interface RowVersion {
-  id: number;
-  value: Cells | null;
-  writer: number;
+  readonly id: number;
+  readonly value: Cells | null;
+  readonly writer: number;
 }
 
 /** Identity of a row. `key` is unique across all tables. */
@@ -107,8 +107,8 @@ export interface Transaction {
  * ID.
  */
 export interface SiReadLock {
-  txn: number;
-  target: number | `index ${string}` | `table ${string}`;
+  readonly txn: number;
+  readonly target: number | `index ${string}` | `table ${string}`;
 }
 
 /** Mutable copy of the database and its clients during one step. */
@@ -132,7 +132,7 @@ export interface StateDraft {
   locks: Lock[];
   siReadLocks: SiReadLock[];
   /** SSI anti-dependencies: `writer` overwrote data that `reader` read. */
-  rwConflicts: [reader: number, writer: number][];
+  rwConflicts: (readonly [reader: number, writer: number])[];
   /** Logical time: the number of commits so far. A snapshot is a value of this clock. */
   clock: number;
   /** Counter shared by version IDs, lock struct IDs and wait timestamps. */
@@ -207,26 +207,30 @@ export interface RowImage extends RowId {
   readonly times: number;
 }
 
-/** Copies the state deeply, sharing the parts that never change. */
-export function createDraft({ program, tables, lines, levels, ...rest }: State): StateDraft {
-  return { ...(deepCopy(rest) as object), program, tables, lines, levels, events: [] } as never;
-}
+/** Copies the parts of the state that a step may change, and shares the read-only ones. */
+export const createDraft = (state: State): StateDraft => ({
+  ...state,
+  sendOrder: [...state.sendOrder],
+  rows: state.rows.map((row) => ({ ...row, versions: [...row.versions] })),
+  txns: state.txns.map(copyTransaction),
+  locks: state.locks.map((lock) => ({ ...lock })),
+  siReadLocks: [...state.siReadLocks],
+  rwConflicts: [...state.rwConflicts],
+  events: [],
+});
 
-function deepCopy(value: object): unknown {
-  if (Array.isArray(value)) {
-    const copy = value.slice();
-    for (let i = 0; i < copy.length; i += 1) if (isObject(copy[i])) copy[i] = deepCopy(copy[i]);
-    return copy;
-  }
-  const copy: Record<string, unknown> = { ...value };
-  for (const key in copy) {
-    const field = copy[key];
-    if (isObject(field)) copy[key] = deepCopy(field);
-  }
-  return copy;
+function copyTransaction(txn: Immutable<Transaction>): Transaction {
+  const { variables, execution } = txn;
+  return {
+    ...txn,
+    variables: { ...variables },
+    execution: execution && {
+      ...execution,
+      resultRows: [...execution.resultRows],
+      results: [...execution.results],
+    },
+  };
 }
-
-const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
 export const isFinished = ({ status }: { readonly status: Transaction['status'] }): boolean =>
   status !== 'open' && status !== 'waiting';

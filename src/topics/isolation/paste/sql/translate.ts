@@ -13,10 +13,20 @@ export interface TranslatedQuery {
   readonly conflictColumns: readonly string[] | null;
 }
 
+const MAX_CACHED_STATEMENTS = 1000;
+/** Syntax trees by statement. Each candidate fix is a text that repeats most of the statements. */
+const syntaxTrees = new Map<string, Parsed | undefined>();
+
+function parseWithCache(sql: string): Parsed | undefined {
+  if (syntaxTrees.size >= MAX_CACHED_STATEMENTS) syntaxTrees.clear();
+  if (!syntaxTrees.has(sql)) syntaxTrees.set(sql, parse(sql)[0]);
+  return syntaxTrees.get(sql);
+}
+
 function parseSql(sql: string): { readonly statement: Parsed; readonly names: readonly string[] } {
   const { sql: normalized, parameterNames } = toPostgresql(sql);
   try {
-    const [statement] = parse(normalized);
+    const statement = parseWithCache(normalized);
     if (statement) return { statement, names: parameterNames };
   } catch {
     // The parser's message is about grammar rules, and would not help the user.
