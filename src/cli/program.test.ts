@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { topicListings } from '#catalog/listings.ts';
 import { runCaptured } from './testing/run-captured.ts';
 
 const SAMPLE = 'public/samples/leveldb';
@@ -106,6 +107,12 @@ describe('the headless lab', () => {
       expect(stdout).toMatch(/^Usage: lab/);
     },
   );
+
+  test('names the topics in its help, and suggests one for a misspelt name', async () => {
+    const { stdout } = await lab('--help');
+    for (const { id } of topicListings) expect(stdout).toMatch(new RegExp(`^  ${id} `, 'm'));
+    expect((await lab('paxso', 'explore')).stderr).toMatch(/\bpaxos\b/);
+  });
 });
 
 test('serve serves a built site, and reports a missing one', async () => {

@@ -84,7 +84,23 @@ async function addTopicCommands(
   for (const command of commands) addCommand(group, command, invocation);
 }
 
-async function createProgram(name: string, invocation: Invocation): Promise<Program> {
+const GENERAL_COMMANDS = [listCommand, runCommand, exploreCommand, openCommand, readCommand];
+
+/**
+ * Lists the topics whose commands must be loaded for a command line with this first argument. Only
+ * the help and the message for an unknown command need all of them.
+ */
+function listNeededTopics(firstArgument: string | undefined): readonly Topic[] {
+  if (GENERAL_COMMANDS.some(({ name }) => name === firstArgument)) return [];
+  const named = articleTopics.find(({ id }) => id === firstArgument);
+  return named ? [named] : articleTopics;
+}
+
+async function createProgram(
+  name: string,
+  topics: readonly Topic[],
+  invocation: Invocation,
+): Promise<Program> {
   const program = new Program(name)
     .description(
       'Run the simulations of Lockstep without a browser. Each command prints one JSON document. The exit status is 0 on success, 1 if a check fails, 2 for invalid input, and 3 for an unexpected error.',
@@ -98,10 +114,8 @@ async function createProgram(name: string, invocation: Invocation): Promise<Prog
       outputError: () => {},
     })
     .addHelpText('after', formatExamples(name));
-  for (const topic of articleTopics) await addTopicCommands(program, topic, invocation);
-  for (const command of [listCommand, runCommand, exploreCommand, openCommand, readCommand]) {
-    addCommand(program, command, invocation);
-  }
+  for (const topic of topics) await addTopicCommands(program, topic, invocation);
+  for (const command of GENERAL_COMMANDS) addCommand(program, command, invocation);
   addServe(program, invocation.out);
   return program;
 }
@@ -116,7 +130,7 @@ export async function runCli(
   environment = processEnvironment,
 ): Promise<number> {
   const invocation = { ...environment, status: EXIT_SUCCESS };
-  const program = await createProgram(name, invocation);
+  const program = await createProgram(name, listNeededTopics(args[0]), invocation);
   try {
     await program.parseAsync(args, { from: 'user' });
     return invocation.status;
