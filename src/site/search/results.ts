@@ -136,13 +136,13 @@ const isRelevant = ({ weights }: Candidate): boolean =>
 function selectPages(candidates: readonly Candidate[], idf: number[], query: string): Candidate[] {
   const typed = splitWords(query).join();
   const ranked = candidates
+    .filter(isRelevant)
     .map((candidate) => ({
       ...candidate,
       score:
         sumProducts(candidate.weights, idf) * (candidate.page.kind === 'tool' ? TOOL_WEIGHT : 1),
       isListed: candidate.page.words.some((phrase) => splitWords(phrase).join() === typed),
     }))
-    .filter(isRelevant)
     .sort((a, b) => Number(b.isListed) - Number(a.isListed) || b.score - a.score);
   const [best] = ranked;
   if (!best) return [];
