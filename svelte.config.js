@@ -1,3 +1,2 @@
-import { vitePreprocess } from '@astrojs/svelte';
-
-export default { preprocess: vitePreprocess() };
+// Svelte compiles TypeScript and plain CSS itself, so no preprocessor is needed.
+export default {};

@@ -104,7 +104,10 @@ export function optimizeHtml(): AstroIntegration {
       'astro:config:setup': ({ updateConfig }) => {
         const generateBundle = (_: unknown, bundle: Record<string, { type: string }>) => {
           for (const file of Object.values(bundle)) {
-            if (file.type === 'chunk') chunks.push(file as unknown as Chunk);
+            if (file.type !== 'chunk') continue;
+            // The bundler's objects have slow getters, and every page searches all chunks.
+            const { fileName, facadeModuleId, imports } = file as unknown as Chunk;
+            chunks.push({ fileName, facadeModuleId, imports });
           }
         };
         // Vite's preload lists would break offline pages. Astro overrides this option, so it is set
