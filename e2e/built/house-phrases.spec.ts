@@ -54,6 +54,17 @@ const HOUSE_PHRASES: Readonly<Record<string, string>> = {
 
 const pattern = new RegExp(`\\b(?:${Object.keys(HOUSE_PHRASES).join('|')})(?![a-z])`, 'gi');
 
+/** Creates a function that removes the style sheets that an earlier page had. They are most of a page. */
+function createStyleFilter(): (text: string) => string {
+  const seen = new Set<string>();
+  return (text) =>
+    text.replaceAll(/<style[^>]*>[^<]*<\/style>/g, (style) => {
+      if (seen.has(style)) return '';
+      seen.add(style);
+      return style;
+    });
+}
+
 // Scripts are included, because captions and answers are composed in the browser.
 test('no page, feed or script of the built site has a house phrase', () => {
   const files = readdirSync('dist', { recursive: true, encoding: 'utf8' }).filter(
@@ -61,8 +72,9 @@ test('no page, feed or script of the built site has a house phrase', () => {
   );
   expect(files.length).toBeGreaterThan(1_000);
   const found = new Map<string, string>();
+  const removeKnownStyles = createStyleFilter();
   for (const file of files) {
-    const text = readFileSync(`dist/${file}`, 'utf8');
+    const text = removeKnownStyles(readFileSync(`dist/${file}`, 'utf8'));
     for (const { 0: phrase, index } of text.matchAll(pattern)) {
       found.set(text.slice(index - 25, index + phrase.length + 25), file);
     }

@@ -1,6 +1,8 @@
+import { readFileSync } from 'node:fs';
 import { brotliCompressSync, constants } from 'node:zlib';
 import type { Page, Request } from '@playwright/test';
 import { pieces } from '#catalog/pieces.ts';
+import { getBuiltFile } from '../support/built-site.ts';
 import { findPiecesIn, measurePieceScripts } from '../support/piece-scripts.ts';
 import { articles, loadDefaultRun, sitePages } from '../support/runs.ts';
 import { expect, test } from '../support/site.ts';
@@ -20,12 +22,8 @@ function expectSmaller(text: string, limit: number, path: string): void {
   );
 }
 
-const fetchAll = async (page: Page, files: Iterable<string>): Promise<string> =>
-  (
-    await Promise.all(
-      Array.from(files, async (file) => (await page.request.get(file, { maxRetries: 1 })).text()),
-    )
-  ).join('\n');
+const readScripts = (paths: Iterable<string>): string =>
+  Array.from(paths, (path) => readFileSync(getBuiltFile(path), 'utf8')).join('\n');
 
 /** Opens a page, and returns its HTML and the source of all scripts that it loads. */
 async function loadPage(page: Page, path: string): Promise<{ html: string; scripts: string }> {
@@ -42,8 +40,7 @@ async function loadPage(page: Page, path: string): Promise<{ html: string; scrip
   // The network can be idle before the opening figure has asked for its scripts.
   if (articles.includes(path)) await expect.poll(() => [...files].join()).toContain('/libraries.');
   page.off('request', collect);
-  // The browser does not keep the scripts that it has run, so they are fetched again.
-  return { html, scripts: await fetchAll(page, files) };
+  return { html, scripts: readScripts(files) };
 }
 
 test('a page is light, and brings the scripts of its first figure alone before another is near', async ({
@@ -62,7 +59,7 @@ test('a page is light, and brings the scripts of its first figure alone before a
     if (![...articles, '/', embed].includes(path)) continue;
     const first = [...html.matchAll(FIRST_SCRIPT_URL)].map(([, file]) => file!);
     expect(first.length, path).toBeGreaterThan(0);
-    expectSmaller(await fetchAll(page, first), MAX_FIRST_SCRIPT_BYTES, path);
+    expectSmaller(readScripts(first), MAX_FIRST_SCRIPT_BYTES, path);
   }
 });
 

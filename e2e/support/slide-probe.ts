@@ -28,22 +28,30 @@ export interface Word extends Box {
  * Lists the visible words of a figure, in SVG and HTML. Without `id` it is the page's first figure,
  * which has to be within the viewport.
  */
-export function listWords(page: Page, id?: string): Promise<readonly Word[]> {
-  return page.evaluate((id) => {
+export async function listWords(page: Page, id?: string): Promise<readonly Word[]> {
+  const json = await page.evaluate((id) => {
     const canvas = new OffscreenCanvas(1, 1).getContext('2d', { willReadFrequently: true })!;
+    /** Scale, opacity and clips that an element and its ancestors apply, innermost clip first. */
+    type Effects = { scale: number; opacity: number; clips: readonly DOMRect[] };
+    const known = new Map<Element, Effects>([[document.body, { scale: 1, opacity: 1, clips: [] }]]);
+    const getEffects = (element: Element): Effects => {
+      if (known.has(element)) return known.get(element)!;
+      const { scale, opacity, clips } = getEffects(element.parentElement!);
+      const style = getComputedStyle(element);
+      const isClipping = element instanceof HTMLElement && style.overflow !== 'visible';
+      const effects = {
+        scale: scale * (Number.parseFloat(style.scale) || 1) * new DOMMatrix(style.transform).d,
+        // `checkVisibility` is true inside an SVG group that is not displayed.
+        opacity: style.display === 'none' ? 0 : opacity * Number(style.opacity),
+        clips: isClipping ? [element.getBoundingClientRect(), ...clips] : clips,
+      };
+      known.set(element, effects);
+      return effects;
+    };
     const inspect = (element: Element) => {
       const style = getComputedStyle(element);
       const matrix = element.closest('text')?.getScreenCTM();
-      let [scale, opacity] = [1, matrix ? Number(style.fillOpacity) : 1];
-      const clips: DOMRect[] = [];
-      for (let at: Element = element; at !== document.body; at = at.parentElement!) {
-        const ancestor = getComputedStyle(at);
-        // `checkVisibility` is true inside an SVG group that is not displayed.
-        opacity *= ancestor.display === 'none' ? 0 : Number(ancestor.opacity);
-        scale *= (Number.parseFloat(ancestor.scale) || 1) * new DOMMatrix(ancestor.transform).d;
-        if (at instanceof HTMLElement && ancestor.overflow !== 'visible')
-          clips.push(at.getBoundingClientRect());
-      }
+      const { scale, opacity, clips } = getEffects(element);
       canvas.clearRect(0, 0, 1, 1);
       canvas.fillStyle = matrix ? style.fill : style.color;
       canvas.fillRect(0, 0, 1, 1);
@@ -55,7 +63,7 @@ export function listWords(page: Page, id?: string): Promise<readonly Word[]> {
         clips,
         isRotated: Boolean(matrix?.b),
         colour: [red!, green!, blue!],
-        opacity: (opacity * alpha!) / 255,
+        opacity: (opacity * (matrix ? Number(style.fillOpacity) : 1) * alpha!) / 255,
       };
     };
     const words: Word[] = [];
@@ -91,8 +99,10 @@ export function listWords(page: Page, id?: string): Promise<readonly Word[]> {
         }
       }
     }
-    return words;
+    // Playwright transfers one string much faster than thousands of objects.
+    return JSON.stringify(words);
   }, id);
+  return JSON.parse(json);
 }
 
 /** Lists the pairs of words whose boxes intersect by more than a tenth of their font size. */
@@ -104,12 +114,14 @@ export function findOverlaps(words: readonly Word[]): readonly string[] {
       Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top),
     ) >
       Math.min(a.size, b.size) / 10;
-  return words.flatMap((a, i) =>
-    words
-      .slice(i + 1)
-      .filter((b) => intersects(a, b))
-      .map((b) => `${a.text} | ${b.text}`),
-  );
+  const downwards = words.toSorted((a, b) => a.top - b.top);
+  const overlaps: string[] = [];
+  for (const [i, word] of downwards.entries()) {
+    for (let j = i + 1; j < downwards.length && downwards[j]!.top < word.bottom; j += 1) {
+      if (intersects(word, downwards[j]!)) overlaps.push(`${word.text} | ${downwards[j]!.text}`);
+    }
+  }
+  return overlaps;
 }
 
 /** Screenshot with three bytes per pixel. */
