@@ -1,12 +1,15 @@
 import { defineConfig, devices } from '@playwright/test';
-import { pieces } from '#catalog/pieces.ts';
-import { topics } from '#catalog/topics.ts';
-import { isInFocus } from './e2e/support/focus.ts';
+// Playwright compiles every import of this file with Babel, so it imports no engines.
+import { pieceListings as pieces, topicListings as topics } from '#catalog/listings.ts';
 import { BROWSER_ARGS, findBrowser } from './scripts/browser.mjs';
+import { resolveFocus } from './scripts/focus.ts';
 
 const port = Number(process.env.E2E_PORT ?? 4399);
 const executablePath = findBrowser()?.path;
-const unfocusedIds = [...topics, ...pieces].filter((each) => !isInFocus(each)).map(({ id }) => id);
+const focusIds = resolveFocus(process.env.TOPICS ?? 'all', { topics, pieces });
+const unfocusedIds = [...topics, ...pieces]
+  .map(({ id }) => id)
+  .filter((id) => !focusIds.includes(id));
 
 export default defineConfig({
   testMatch: [`${import.meta.dirname}/{e2e,src/pieces}/**/*.spec.ts`],

@@ -1,13 +1,13 @@
 import { spawnSync } from 'node:child_process';
-import type { ListedPiece } from '#catalog/pieces.ts';
-import type { Topic } from '#core/topic.ts';
+import type { SubjectEntry } from '#catalog/listings.ts';
+import type { TopicListing } from '#core/topic.ts';
 
 /** Selection of the topics and pieces that get every browser test (decision 22). */
 
 /** Everything that can be in focus. */
 interface Candidates {
-  readonly topics: readonly Pick<Topic, 'id' | 'article'>[];
-  readonly pieces: readonly Pick<ListedPiece, 'id' | 'subject'>[];
+  readonly topics: readonly Pick<TopicListing, 'id' | 'article'>[];
+  readonly pieces: readonly Pick<SubjectEntry, 'id' | 'subject'>[];
 }
 
 /** Topic or piece, with the prefixes of its files' paths. */

@@ -124,7 +124,10 @@ export async function emitDeclarations(
   createPackageFolder(outDir);
   copySources(sources);
   writeFileSync(join(sources, 'tsconfig.json'), JSON.stringify(config));
-  execFileSync(process.execPath, [COMPILER, '-p', sources], { stdio: 'inherit' });
+  // Parallel checkers would each infer the shared types again.
+  execFileSync(process.execPath, [COMPILER, '-p', sources, '--checkers', '1'], {
+    stdio: 'inherit',
+  });
   writeFileSync(join(outDir, `${ENGINES_MODULE}.d.ts`), declareScenarioEngines(engines));
   return entries.map((path) => join(outDir, relative(root, path).replace(/\.ts$/, '.d.ts')));
 }

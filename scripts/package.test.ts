@@ -36,7 +36,11 @@ const run = (program: string, ...args: string[]): string =>
 function tsc(...args: string[]): string {
   const compiler = resolve('node_modules/@typescript/native/bin/tsc');
   const options = { cwd: project, encoding: 'utf8' } as const;
-  const { stdout, stderr } = spawnSync(process.execPath, [compiler, ...args], options);
+  const { stdout, stderr } = spawnSync(
+    process.execPath,
+    [compiler, '--checkers', '1', ...args],
+    options,
+  );
   return stdout + stderr;
 }
 

@@ -1,8 +1,7 @@
 import { spawn } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { pieces } from '#catalog/pieces.ts';
-import { topics } from '#catalog/topics.ts';
+import { pieceListings as pieces, topicListings as topics } from '#catalog/listings.ts';
 import { THOROUGH } from '#core/testing/thorough.ts';
 import { readCurrentGroup, resolveFocus } from './focus.ts';
 import {
@@ -44,6 +43,7 @@ const browsers: CheckStep = {
 };
 /** Generates the content types that the type checks read. */
 const sync: CheckStep = { name: 'types of the content', command: ['astro', 'sync'] };
+const lint: CheckStep = { name: 'lint and format', command: ['biome', 'ci', '.'] };
 /** Independent single-core checks, longest first. */
 const checks: readonly CheckStep[] = [
   { name: 'build', command: ['astro', 'build'] },
@@ -62,7 +62,6 @@ const checks: readonly CheckStep[] = [
       'warning',
     ],
   },
-  { name: 'lint and format', command: ['biome', 'ci', '.'] },
   {
     name: 'format of Svelte and Astro files',
     command: ['prettier', '--check', '--cache', '--cache-location', '.cache/prettier', 'src'],
@@ -107,10 +106,12 @@ function execute(
   return new Promise((resolve, reject) => {
     const child = spawn(join('node_modules', '.bin', command!), args, {
       stdio: isConcurrent ? ['ignore', 'pipe', 'pipe'] : 'inherit',
-      // The steps load the same modules many times.
       env: {
         ...process.env,
+        // The steps load the same modules many times.
         NODE_COMPILE_CACHE: join('.cache', 'node'),
+        // The TypeScript compiler is written in Go, and is faster with fewer garbage collections.
+        GOGC: '400',
         TOPICS: focus.join(','),
         GROUP: group,
       },
@@ -163,12 +164,14 @@ function recordReport({ name }: CheckStep, report: TestReport): void {
   if (report.failed > 0) failures.add(name);
 }
 
-const browsersReady = run(browsers, true).then((report) => recordReport(browsers, report));
-recordReport(sync, await run(sync));
+const runConcurrently = async (step: CheckStep): Promise<void> =>
+  recordReport(step, await run(step, true));
+
+const browsersReady = runConcurrently(browsers);
+await Promise.all([sync, lint].map(runConcurrently));
 const queue = [...checks];
 async function drainQueue(): Promise<void> {
-  for (let step = queue.shift(); step; step = queue.shift())
-    recordReport(step, await run(step, true));
+  for (let step = queue.shift(); step; step = queue.shift()) await runConcurrently(step);
 }
 await Promise.all([drainQueue(), drainQueue()]);
 async function runIfPossible(step: CheckStep, isConcurrent = false): Promise<void> {
