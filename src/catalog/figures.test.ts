@@ -3,9 +3,10 @@ import { findFigure } from './figures.ts';
 import { pieces } from './pieces.ts';
 import { topics } from './topics.ts';
 
-test.each(topics)('figures of $id can show all scenarios that name them', async (topic) => {
+// The build fails if a scenario's first figure cannot show it, because that figure is on its embed page.
+test.each(topics)('further figures of $id can show all scenarios that name them', async (topic) => {
   for (const { id, figures } of topic.scenarios) {
-    for (const figure of figures) {
+    for (const figure of figures.slice(1)) {
       expect((await findFigure(topic.id, figure, id)).scenario.id).toBe(id);
     }
   }
