@@ -3,6 +3,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pieceListings as pieces, topicListings as topics } from '#catalog/listings.ts';
 import { THOROUGH } from '#core/testing/thorough.ts';
+import { listOmittedFeatures } from './features.ts';
 import { readCurrentGroup, resolveFocus } from './focus.ts';
 import {
   formatSkippedTests,
@@ -31,8 +32,10 @@ interface StepResult {
 const MAX_LISTED_FAILURES = 30;
 
 // Resolved once, so that every worker of the browser tests lists the same tests.
-const focus = resolveFocus(process.env.TOPICS ?? (THOROUGH ? 'all' : 'recent'), { topics, pieces });
-const group = process.env.GROUP ?? String(readCurrentGroup());
+const focusSetting = process.env.TOPICS ?? (THOROUGH ? 'all' : 'recent');
+const focus = resolveFocus(focusSetting, { topics, pieces });
+const group = process.env.GROUP ?? (focusSetting === 'all' ? 'all' : String(readCurrentGroup()));
+const omittedFeatures = listOmittedFeatures(group).map(({ id }) => id);
 const reports = join('.cache', 'reports');
 const browserReport = join(reports, 'browser.json');
 
@@ -114,6 +117,7 @@ function execute(
         GOGC: '400',
         TOPICS: focus.join(','),
         GROUP: group,
+        OMITTED_FEATURES: omittedFeatures.join(','),
       },
     });
     const output: Buffer[] = [];
@@ -189,6 +193,8 @@ console.log(
   `\nTopics and pieces with every browser test: ${focus.join(', ')}. TOPICS=all selects all.`,
 );
 console.log(`Group of the other topics and pieces: ${group}. GROUP=all selects all groups.`);
+if (omittedFeatures.length > 0)
+  console.log(`Features whose browser tests are in other groups: ${omittedFeatures.join(', ')}.`);
 if (failures.size > 0) console.log(`\nFailed: ${[...failures].join(', ')}`);
 for (const name of failedTests.slice(0, MAX_LISTED_FAILURES)) console.log(`  ${name}`);
 console.log(`${passed} passed, ${failed} failed, ${skippedTests.length} skipped`);

@@ -230,7 +230,9 @@ for (const [name, start] of Object.entries(browserLaunchers)) {
     // The video test of files.spec.ts covers Chromium and the motion. Browsers differ in the encoder,
     // for which the last frame alone is enough.
     if (name !== 'Chromium') {
-      test('Film gives a file, or a refusal that names the GIF', async ({ baseURL }) => {
+      test('Film gives a file, or a refusal that names the GIF', { tag: '@downloads' }, async ({
+        baseURL,
+      }) => {
         // This figure ends with a short caption, and a film shows a caption until it is read.
         const { path, last } = await loadRunAt('/embed/pieces/ssa/');
         await browser.open(`${baseURL}${path}?f=${THOROUGH ? last - 1 : last}`);
