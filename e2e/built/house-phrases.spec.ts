@@ -54,7 +54,7 @@ const HOUSE_PHRASES: Readonly<Record<string, string>> = {
 
 const pattern = new RegExp(`\\b(?:${Object.keys(HOUSE_PHRASES).join('|')})(?![a-z])`, 'gi');
 
-/** Creates a function that removes the style sheets that an earlier page had. They are most of a page. */
+/** Creates a filter that removes style sheets already seen, since most of a page is repeated CSS. */
 function createStyleFilter(): (text: string) => string {
   const seen = new Set<string>();
   return (text) =>
