@@ -1,10 +1,23 @@
 import { articles } from '../support/runs.ts';
 import { expect, test as isolatedTest, sharedPageTest as test } from '../support/site.ts';
 
+/** A page's first search loads the index, and the text of every page that has one of the words. */
+const FIRST_SEARCH_TIMEOUT = { timeout: 15_000 };
+
 test('results are definition, article, piece, and at most four figures', async ({ page }) => {
+  const indexAllowed = Promise.withResolvers<void>();
+  await page.route('**/search-catalog.json', async (route) => {
+    await indexAllowed.promise;
+    await route.continue();
+  });
   await page.goto('/search/');
+  const pending = page.getByText('Searching');
+  await expect(pending).toBeHidden();
   await page.getByRole('searchbox').fill('two-phase commit');
-  await expect(page.getByRole('heading', { name: 'Figures' })).toBeVisible();
+  await expect(pending).toBeVisible();
+  indexAllowed.resolve();
+  await expect(page.getByRole('heading', { name: 'Figures' })).toBeVisible(FIRST_SEARCH_TIMEOUT);
+  await expect(pending).toBeHidden();
   await expect(page).toHaveURL(/\?q=two-phase%20commit$/);
   const links = await page
     .locator('.results a')
@@ -19,7 +32,7 @@ test('results are definition, article, piece, and at most four figures', async (
 
 test('a misspelt, a partly matched and an unknown query are told apart', async ({ page }) => {
   await page.goto('/search/?q=split+brian');
-  await expect(page.locator('.note b')).toHaveText('split brain');
+  await expect(page.locator('.note b')).toHaveText('split brain', FIRST_SEARCH_TIMEOUT);
   await expect(page.getByRole('link', { name: 'Leader election', exact: true })).toBeVisible();
   await page.getByRole('searchbox').fill('our zebra was charged twice');
   await expect(page.locator('.note')).toContainText('“zebra”');
@@ -42,7 +55,7 @@ isolatedTest('a sentence on /yours/ gets pages, and is in no request', async ({ 
     ['leader election', '/articles/raft/'],
   ] as const) {
     await field.fill(text);
-    await expect(matches).toBeVisible({ timeout: 15_000 });
+    await expect(matches).toBeVisible(FIRST_SEARCH_TIMEOUT);
     await expect(page.locator('[data-shown]')).toHaveCount(0);
     await expect(matches.getByRole('link').first()).toHaveAttribute('href', article);
   }

@@ -62,6 +62,8 @@ onMount(() => {
       You can <a href="/articles/">browse all topics</a>, look up a term in the
       <a href="/glossary/">glossary</a>, or <a href="/yours/">paste what your system printed</a>.
     </p>
+  {:else if query.trim() !== ''}
+    <p>Searching…</p>
   {/if}
 </div>
 
