@@ -59,6 +59,8 @@ const checks: readonly CheckStep[] = [
     command: [
       'astro',
       'check',
+      // The step `sync` has generated the types.
+      '--noSync',
       '--tsconfig',
       'tsconfig.astro.json',
       '--minimumSeverity',
