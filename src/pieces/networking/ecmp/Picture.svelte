@@ -80,10 +80,10 @@ function getTone(connection: number) {
     />
     <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
     <CompareBars
-      title="Connections that would move"
+      title="Connections moved by each method"
       bars={ALGORITHMS.map((algorithm) => ({
         name: NAMES[algorithm],
-        value: countMoved(algorithm, config.target),
+        value: isRouteRemoved ? countMoved(algorithm, config.target) : 0,
         isCurrent: algorithm === config.algorithm,
       }))}
       max={hops.length}
