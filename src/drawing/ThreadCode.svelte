@@ -1,7 +1,7 @@
 <script lang="ts">
 import Machine from './Machine.svelte';
 import { toPercent } from './percent.ts';
-import { type ExecutedLine, type Thread, traceThread } from './thread-code.ts';
+import { type ExecutedLine, type Thread, TWO_ROWS_PX, traceThread } from './thread-code.ts';
 
 /**
  * Code of several threads. A line that has run shows its step number and its result, which a phone
@@ -11,7 +11,6 @@ interface Props {
   threads: readonly Thread[];
   /** Steps of the schedule so far. A step that ran no line is `null`. */
   steps: readonly (ExecutedLine | null)[];
-  /** Below 32, a phone has no room for step numbers and results. */
   lineHeight?: number;
 }
 const { threads, steps, lineHeight = 33 }: Props = $props();
@@ -44,7 +43,7 @@ const HEADER_PX = 38;
     {@const run = trace[line]}
     <g
       class="code-line"
-      class:two-rows={lineHeight >= 32}
+      class:two-rows={lineHeight >= TWO_ROWS_PX}
       class:unrun={!run}
       class:active={run?.last === steps.length}
       class:failed={run?.isWrong}

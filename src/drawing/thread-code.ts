@@ -46,3 +46,6 @@ export function traceThread(
   }
   return lines;
 }
+
+/** Smallest line height at which a phone has room for a step number and result below the code. */
+export const TWO_ROWS_PX = 32;

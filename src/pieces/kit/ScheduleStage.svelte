@@ -8,7 +8,7 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
 import ThreadCode from '#drawing/ThreadCode.svelte';
-import type { ExecutedLine, Thread } from '#drawing/thread-code.ts';
+import { type ExecutedLine, type Thread, TWO_ROWS_PX } from '#drawing/thread-code.ts';
 import type { StageProps } from '#player/stage.ts';
 import ActionButtons from './ActionButtons.svelte';
 import ConfigMenus from './ConfigMenus.svelte';
@@ -75,15 +75,17 @@ const steps = $derived(
     <ScheduleSearch {scenario} {controller} />
   {/snippet}
   {#snippet legend()}
-    <Legend colours={[['active', 'this step'], ...colours]}>
-      <LegendItem meaning="next line" width={6}>
-        <rect x="-2" y="-8" width="4" height="16" fill="var(--accent)" />
-      </LegendItem>
-      <LegendItem meaning="number of the step">
-        <rect x="-9" y="-9" width="18" height="18" rx="3" fill="var(--card)" />
-        <text y="5" text-anchor="middle" fill="currentColor">3</text>
-      </LegendItem>
-    </Legend>
+    <div class:has-short-lines={lineHeight < TWO_ROWS_PX}>
+      <Legend colours={[['active', 'this step'], ...colours]}>
+        <LegendItem meaning="next line" width={6}>
+          <rect x="-2" y="-8" width="4" height="16" fill="var(--accent)" />
+        </LegendItem>
+        <LegendItem meaning="number of the step">
+          <rect x="-9" y="-9" width="18" height="18" rx="3" fill="var(--card)" />
+          <text y="5" text-anchor="middle" fill="currentColor">3</text>
+        </LegendItem>
+      </Legend>
+    </div>
   {/snippet}
 </Stage>
 
@@ -110,6 +112,12 @@ const steps = $derived(
 }
 @container (min-width: 560px) {
   .schedule :global(.is-narrow-only) {
+    display: none;
+  }
+}
+@container (max-width: 699px) {
+  /* ThreadCode has no room for step numbers. */
+  .has-short-lines :global(li:last-child) {
     display: none;
   }
 }
