@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { FEATURES, listOmittedFeatures, listTestPatterns } from './features.ts';
 
-const GROUPS = ['1', '2', '3', '4'];
+const GROUPS = ['1', '2', '3', '4', '5', '6'];
 const listOmitted = (group: string, ...changes: string[][]) =>
   listOmittedFeatures(group, () => changes).map(({ id }) => id);
 const countRuns = (id: string, ...changes: string[][]) =>
@@ -13,7 +13,7 @@ test('every listed spec and source exists', () => {
   expect(paths.filter((path) => !existsSync(path))).toEqual([]);
 });
 
-test.each(FEATURES)('without a change, one of the four groups tests $id', ({ id }) => {
+test.each(FEATURES)('without a change, one of the six groups tests $id', ({ id }) => {
   expect(countRuns(id, ['README.md'])).toBe(1);
 });
 
@@ -22,8 +22,8 @@ test.each(['src/player/share/video.ts', 'e2e/player/files.spec.ts', 'package-loc
   (path) => {
     const unrelated = (count: number) => Array.from({ length: count }, () => ['README.md']);
     // The first change is the working tree.
-    expect(countRuns('downloads', [path])).toBe(4);
-    expect(countRuns('downloads', ...unrelated(20), [path])).toBe(4);
+    expect(countRuns('downloads', [path])).toBe(6);
+    expect(countRuns('downloads', ...unrelated(20), [path])).toBe(6);
     expect(countRuns('downloads', ...unrelated(21), [path])).toBe(1);
   },
 );

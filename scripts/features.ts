@@ -11,7 +11,6 @@ export interface Feature {
   readonly sources: readonly string[];
 }
 
-/** The order assigns the features to groups of about equal time. */
 export const FEATURES: readonly Feature[] = [
   {
     id: 'dev-server',

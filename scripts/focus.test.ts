@@ -15,9 +15,9 @@ test.each(['src/topics/b/topic.ts', 'content/about-b.mdx', 'e2e/topics/b/paste.s
   },
 );
 
-test('the five most recently changed pieces are in focus beside the topics', () => {
+test('the three most recently changed pieces are in focus beside the topics', () => {
   const changes = [...'vvuqpst'].map((id) => [`src/pieces/load/${id}/piece.ts`]);
-  expect(resolveRecent(...changes, ['src/topics/a/topic.ts'])).toEqual([...'avuqps']);
+  expect(resolveRecent(...changes, ['src/topics/a/topic.ts'])).toEqual([...'avuq']);
 });
 
 test('of one wide change, the topic with the most changed files is in focus', () => {
@@ -36,12 +36,12 @@ test('topics and pieces can be named, and an unknown one is refused', () => {
   expect(() => resolveFocus('a,z', candidates)).toThrow('TOPICS has “z”');
 });
 
-test('the four groups together have every member once, and another group is refused', () => {
+test('the six groups together have every member once, and another group is refused', () => {
   const members = [...'abcdefg'];
-  const groups = ['1', '2', '3', '4'].map((group) => selectGroup(group, members));
-  expect(groups.map(({ length }) => length)).toEqual([2, 2, 2, 1]);
+  const groups = ['1', '2', '3', '4', '5', '6'].map((group) => selectGroup(group, members));
+  expect(groups.map(({ length }) => length)).toEqual([2, 1, 1, 1, 1, 1]);
   expect(groups.flat().sort()).toEqual(members);
   expect(selectGroup('all', members)).toEqual(members);
-  for (const group of ['0', '5', '', 'one'])
+  for (const group of ['0', '7', '', 'one'])
     expect(() => selectGroup(group, members)).toThrow('GROUP');
 });

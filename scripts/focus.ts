@@ -18,10 +18,10 @@ interface Owner {
 
 /** Numbers in focus when `TOPICS` is `recent`. */
 const RECENT_TOPICS = 1;
-const RECENT_PIECES = 5;
+const RECENT_PIECES = 3;
 const MAX_COMMITS = 1000;
 /** Number of groups into which the topics and pieces outside the focus are divided. */
-const GROUPS = 4;
+const GROUPS = 6;
 
 /** Returns the group that the current commit tests, from 1. Without Git it is the first. */
 export function readCurrentGroup(): number {

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { isSelected } from '../support/focus.ts';
 import { installMotionProbe } from '../support/motion-probe.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 
@@ -10,7 +11,7 @@ const EXAMPLES = [
   'flp/slow-or-dead',
   'crdt/backward',
   'nat/two-cones',
-];
+].filter((example) => isSelected({ id: example.split('/')[0]! }));
 const countAnimations = (page: Page) => page.evaluate(() => document.getAnimations().length);
 
 for (const example of EXAMPLES) {

@@ -1,18 +1,19 @@
 import { TEXT_KINDS } from '#catalog/text-kinds.ts';
+import { isSelected } from '../support/focus.ts';
 import { expect, sharedPageTest as test } from '../support/site.ts';
 
 /** Grammars are fetched when there is a text. */
 const ANSWER_TIMEOUT = { timeout: 15_000 };
 
-test('each example is answered, with its figure', async ({ page }) => {
-  for (const { title } of TEXT_KINDS) {
+for (const { id, title } of TEXT_KINDS.filter(({ topic }) => isSelected({ id: topic }))) {
+  test(`the example of ${id} is answered, with its figure`, async ({ page }) => {
     await page.goto('/yours/');
     await page.getByRole('button', { name: title }).click();
     await expect(page.getByText(`Read as ${title}`)).toBeVisible(ANSWER_TIMEOUT);
     await expect(page.locator('.case .answer-summary')).not.toBeEmpty();
     await expect(page.locator('#your-case[data-ready]')).toBeVisible(ANSWER_TIMEOUT);
-  }
-});
+  });
+}
 
 test('an answer goes with its text', async ({ page }) => {
   await page.goto('/yours/');
