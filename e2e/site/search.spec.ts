@@ -11,13 +11,14 @@ test('results are definition, article, piece, and at most four figures', async (
     await route.continue();
   });
   await page.goto('/search/');
-  const pending = page.getByText('Searching');
-  await expect(pending).toBeHidden();
+  const output = page.locator('#search [aria-live]');
+  await expect(output).toBeEmpty();
   await page.getByRole('searchbox').fill('two-phase commit');
-  await expect(pending).toBeVisible();
+  await expect(output).not.toBeEmpty();
+  const pendingMessage = (await output.textContent())!;
   indexAllowed.resolve();
   await expect(page.getByRole('heading', { name: 'Figures' })).toBeVisible(FIRST_SEARCH_TIMEOUT);
-  await expect(pending).toBeHidden();
+  await expect(output).not.toContainText(pendingMessage);
   await expect(page).toHaveURL(/\?q=two-phase%20commit$/);
   const links = await page
     .locator('.results a')

@@ -31,7 +31,9 @@ const MENUS = {
 } as const;
 
 const broken = $derived(haveAllSent ? countBroken(frame.state) : 0);
-const moved = $derived(isRouteRemoved ? countMoved(config.algorithm, config.target) : 0);
+const countMovedSoFar = (algorithm: (typeof ALGORITHMS)[number]): number =>
+  isRouteRemoved ? countMoved(algorithm, config.target) : 0;
+const moved = $derived(countMovedSoFar(config.algorithm));
 
 function getTone(connection: number) {
   const isFollowed = packet?.connection === connection;
@@ -83,7 +85,7 @@ function getTone(connection: number) {
       title="Connections moved by each method"
       bars={ALGORITHMS.map((algorithm) => ({
         name: NAMES[algorithm],
-        value: isRouteRemoved ? countMoved(algorithm, config.target) : 0,
+        value: countMovedSoFar(algorithm),
         isCurrent: algorithm === config.algorithm,
       }))}
       max={hops.length}
