@@ -74,4 +74,11 @@ const picture = deriveUnlessHeld(
 .key {
   margin-top: 6px;
 }
+/* In an iframe that is too low, the editors give up a line to keep the bar in view. */
+:global([data-low]) .desk {
+  margin-bottom: 2px;
+}
+:global([data-low]) .desk :global(*) {
+  --rows: 5 !important;
+}
 </style>

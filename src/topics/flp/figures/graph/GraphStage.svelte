@@ -40,7 +40,7 @@ const act = $derived(controller?.act);
 <div class="graph" class:small={isSmall}>
   <ConfigurationStrip {frame} {act} />
   <GraphHeading title={view?.title ?? 'Configurations'} crashed={getStoppedProcess(frame.state)} />
-  <Stage height={isSmall ? 316 : 290} panelWidth={316} isPanelBrief={!!settings} {settings}>
+  <Stage height={isSmall ? 312 : 290} panelWidth={316} isPanelBrief={!!settings} {settings}>
     {#snippet picture()}
       {#if view}
         <GraphPicture {view} />
