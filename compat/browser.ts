@@ -7,7 +7,7 @@ export interface BrowserState {
 }
 
 /** Calls a synchronous function with these globals, and then restores the previous ones. */
-function withGlobals<Result>(globals: object, run: () => Result): Result {
+export function withGlobals<Result>(globals: object, run: () => Result): Result {
   const previous = Object.getOwnPropertyDescriptors(globalThis);
   for (const [name, value] of Object.entries(globals)) {
     Object.defineProperty(globalThis, name, { value, configurable: true, writable: true });

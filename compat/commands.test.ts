@@ -2,32 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { topics } from '#catalog/topics.ts';
 import manifest from '../package.json' with { type: 'json' };
 import { runCaptured } from '../src/cli/testing/run-captured.ts';
+import { listChanges } from './changes.ts';
 import { collectFieldTypes, collectResults, isCompared } from './document.ts';
 import { parseSignature } from './help.ts';
 import { splitArguments } from './invocations.ts';
 import { describeScripts } from './npm-scripts.ts';
 import type { RecordedCommands, RecordedInvocation } from './recorders/commands.ts';
 import { RECORDED_RELEASES, readRecord } from './releases.ts';
-
-/** Results of d334b5a that a later release has corrected, and why. */
-const CORRECTED = [
-  {
-    lines: /^nat birthday/,
-    fields: ['hits', 'share', 'formula'],
-    reason: 'from 1024 to 65535 there are 64,512 ports, not 64,511',
-  },
-  {
-    lines: /^nat connect/,
-    fields: ['frames'],
-    reason: 'the relay is set up in more steps',
-  },
-];
-
-/** Command lines that were rejected for lack of an option which now has a default. */
-const NOW_ACCEPTED = ['flp classify --protocol leader'];
-
-/** In d334b5a `start` served the built site, which `preview` does in both releases. */
-const START = { start: 'serves the site live' };
 
 async function invoke(line: string): Promise<RecordedInvocation> {
   const { status, stdout } = await runCaptured(splitArguments(line));
@@ -59,13 +40,17 @@ describe.each(RECORDED_RELEASES)('what worked with %s', (commit) => {
   const recorded = readRecord<RecordedCommands>(commit, 'commands');
 
   test.each(Object.entries(recorded.runs))('lab %s', async (line, before) => {
-    const corrected = CORRECTED.filter(({ lines }) => commit === 'd334b5a' && lines.test(line));
-    const excepted = corrected.flatMap(({ fields }) => fields);
+    const corrected = listChanges(commit, 'commands')
+      .flat()
+      .filter(({ lines }) => lines.test(line));
+    const excepted = corrected.flatMap(({ fields = [] }) => fields);
     const results = Object.entries(before.results ?? {}).filter(
       ([field]) => isCompared(field) && !excepted.includes(field),
     );
     const now = await invokeOnce(line);
-    expect(now.status).toBe(NOW_ACCEPTED.includes(line) ? 0 : before.status);
+    expect(now.status).toBe(
+      corrected.findLast((each) => 'status' in each)?.status ?? before.status,
+    );
     expect(now.fields).toMatchObject(before.fields ?? {});
     expect(now.results).toMatchObject(Object.fromEntries(results));
   });
@@ -76,7 +61,8 @@ describe.each(RECORDED_RELEASES)('what worked with %s', (commit) => {
     expect(await listFlags(command)).toEqual(expect.arrayContaining(names));
   });
 
-  test('npm scripts', () => {
-    expect(describeScripts(manifest.scripts)).toMatchObject({ ...recorded.scripts, ...START });
+  test.each(Object.entries(recorded.scripts))('npm run %s', (name, purpose) => {
+    const agreed = listChanges(commit, 'scripts').flatMap((scripts) => scripts[name] ?? []);
+    expect([purpose, ...agreed]).toContain(describeScripts(manifest.scripts)[name]);
   });
 });

@@ -20,10 +20,14 @@ interface Recorder {
 }
 
 const PARTS = [
+  'scenarios',
   'links',
   'games',
   'saved-runs',
   'addresses',
+  'pages',
+  'embed-codes',
+  'messages',
   'commands',
   'days',
   'storage',

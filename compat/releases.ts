@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 
 /** Commits that have a record, oldest first. */
-export const RECORDED_RELEASES = ['d334b5a', 'c00b88f', '6948fc4d'] as const;
+export const RECORDED_RELEASES = ['d334b5a', 'c00b88f', '6948fc4d', '176f4ba2'] as const;
 export type RecordedRelease = (typeof RECORDED_RELEASES)[number];
 
 /** Lists the releases from `first` on, for a part that earlier records lack. */

@@ -4,7 +4,9 @@ import { openRunFile, parseRunFile } from '#core/run-file.ts';
 import { getBranch } from '#core/timeline.ts';
 import { getScenario } from '#core/topic.ts';
 import { runCaptured } from '../src/cli/testing/run-captured.ts';
-import { projectState } from './facts/index.ts';
+import { listChanges } from './changes.ts';
+import { projectFrame, selectFacts } from './facts/index.ts';
+import type { Facts } from './facts/projection.ts';
 import type { SavedRun } from './recorders/saved-runs.ts';
 import { RECORDED_RELEASES, type RecordedRelease, readRecord } from './releases.ts';
 
@@ -19,11 +21,11 @@ const readSavedRuns = (commit: RecordedRelease): readonly SavedRun[] =>
   readRecord(commit, 'saved-runs');
 
 /** Projects the frame at which a file opens. */
-async function projectFile(topicId: string, content: string): Promise<unknown> {
+async function projectFile(topicId: string, content: string): Promise<Facts> {
   const file = parseRunFile(content);
   const scenario = getScenario(topics.find(({ id }) => id === topicId)!, file.scenario);
   const { timeline, branch, frame } = await openRunFile(scenario, file);
-  return projectState(topicId, scenario, getBranch(timeline, branch).frames[frame]!.state);
+  return projectFrame(topicId, scenario, getBranch(timeline, branch).frames[frame]!);
 }
 
 /**
@@ -44,7 +46,7 @@ function findLaterFacts({ scenario, frame }: SavedRun['file']): object {
     ({ file }) => file.scenario === scenario && file.frame === frame,
   );
   const directPath = { relayed: false };
-  return (sameRun?.shows as object | undefined) ?? { paths: [directPath, directPath] };
+  return sameRun?.shows ?? { paths: [directPath, directPath] };
 }
 
 describe.each(RECORDED_RELEASES)('runs that %s has saved', (commit) => {
@@ -56,11 +58,18 @@ describe.each(RECORDED_RELEASES)('runs that %s has saved', (commit) => {
       scenario: file.scenario,
       frame: (file.frame as number) - offset,
       caption: expect.stringMatching(/\S/),
-      end: end - offset,
     });
     const facts = await projectFile(document.topic, JSON.stringify(file));
-    if (shows) expect(facts).toEqual(shows);
-    else expect(facts).toMatchObject(findLaterFacts(file));
+    const actual = {
+      end: document.end + offset,
+      facts: shows ? selectFacts(facts, Object.keys(shows)) : facts,
+    };
+    const isCorrected = listChanges(commit, 'savedRuns')
+      .flat()
+      .includes(file.scenario as string);
+    if (isCorrected) expect(actual).not.toEqual({ end, facts: shows });
+    else if (shows) expect(actual).toEqual({ end, facts: shows });
+    else expect(actual).toMatchObject({ end, facts: findLaterFacts(file) });
     // Some are too long for a link.
     expect(document.address === null).toBe((file.text as string).length > 1500);
   });

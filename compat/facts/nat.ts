@@ -13,6 +13,9 @@ function netFacts({ now, queue, tables, agents }: NetState) {
     packets: queue
       .flatMap((task) => ('packet' in task ? [`${task.packet.by} ${task.packet.payload.is}`] : []))
       .sort(),
+    protocols: [
+      ...new Set(queue.flatMap((task) => ('packet' in task ? task.packet.protocol : []))),
+    ].sort(),
     rows: Object.entries(tables).map(
       ([device, { mappings }]) =>
         `${device} ${mappings.length}/${mappings.flatMap(({ filterRules }) => filterRules).length}`,
@@ -28,7 +31,9 @@ export function natFacts(state: State): unknown {
     return { paths: Object.fromEntries(paths) };
   }
   if ('guesses' in state) {
-    return { sockets: state.openedCount, guesses: state.guessCount, runs: state.hits.length };
+    const { config, openedCount, guessCount, hits } = state;
+    const limits = [config.sockets, config.probes];
+    return { sockets: openedCount, guesses: guessCount, runs: hits.length, limits };
   }
   const { message, field, unmaskedBytes, flippedBit } = state;
   return { bytes: message.length / 2, field, uncovered: unmaskedBytes, flipped: flippedBit };

@@ -1,15 +1,14 @@
 import type { FanOutState } from '#topics/overload/engine/fan-out.ts';
 import type { FleetState } from '#topics/overload/engine/fleet.ts';
 import type { LanesState } from '#topics/overload/engine/lanes.ts';
+import type { LiveState } from '#topics/overload/engine/live.ts';
 import type { LoadState } from '#topics/overload/engine/load-steps.ts';
 import type { Trace } from '#topics/overload/engine/trace.ts';
 import type { CuresState } from '#topics/overload/scenarios/cure.ts';
 import type { MapState } from '#topics/overload/scenarios/map.ts';
+import { round } from './projection.ts';
 
-type State = LanesState | MapState | LoadState | CuresState | FanOutState | FleetState;
-
-/** Rounds to three decimals, so that the order of a floating-point sum changes nothing. */
-const round = (value: number): number => Math.round(value * 1000) / 1000;
+type State = LanesState | LiveState | MapState | LoadState | CuresState | FanOutState | FleetState;
 
 /** Numbers of attempts that were sent, and that were answered, up to a time. */
 const countAttempts = ({ attempts }: Trace, now: number) => ({
@@ -22,6 +21,10 @@ export function overloadFacts(state: State): unknown {
     const { now, levers, traces } = state;
     const lanes = traces.map((trace) => countAttempts(trace, now));
     return { milliseconds: round(now), levers, lanes };
+  }
+  if ('marks' in state) {
+    const { now, trace, marks } = state;
+    return { milliseconds: round(now), ...countAttempts(trace, now), changes: marks.length };
   }
   if ('points' in state) {
     return { points: state.points.map(({ load, share }) => [round(load), round(share)]) };

@@ -2,10 +2,11 @@ import type { BankState } from '#topics/plug/engine/bank.ts';
 import type { CacheState } from '#topics/plug/engine/failed-fsync.ts';
 import { getDisk, type SaveState } from '#topics/plug/engine/save-state.ts';
 import type { TornPageState } from '#topics/plug/engine/torn-page.ts';
+import type { WalState } from '#topics/plug/engine/wal-recovery.ts';
 import type { YoursState } from '#topics/plug/engine/yours.ts';
 
 /** A number is the step of the figure on checkpoints. */
-type State = SaveState | BankState | TornPageState | CacheState | YoursState | number;
+type State = SaveState | BankState | TornPageState | CacheState | WalState | YoursState | number;
 
 export function plugFacts(state: State): unknown {
   if (typeof state === 'number') return { step: state };
@@ -20,6 +21,11 @@ export function plugFacts(state: State): unknown {
   if ('steps' in state) {
     const { protection, newHalf } = state.settings;
     return { protection, newHalf, steps: state.steps };
+  }
+  if ('redoPoint' in state) {
+    const { phase, memory, disk, records, redoPoint, replays } = state;
+    const log = records.map(({ page, hasImage }) => (hasImage ? `${page}+image` : page)).join(' ');
+    return { phase, memory, disk, log, redoPoint, replays };
   }
   if ('isDirty' in state) {
     const { cache, isDirty, disk, history } = state;

@@ -1,6 +1,7 @@
 import type { DisruptiveServerState } from '#topics/raft/engine/etcd/disruptive-server.ts';
 import type { RecordingState } from '#topics/raft/engine/etcd/recording-engine.ts';
 import type { ReadState } from '#topics/raft/engine/lease/read.ts';
+import type { NetworkState } from '#topics/raft/engine/network/types.ts';
 import type { RaftVsPaxosState } from '#topics/raft/engine/raft-vs-paxos/types.ts';
 import type { ClusterState } from '#topics/raft/engine/status/engine.ts';
 import type { TuningState } from '#topics/raft/engine/tuning/engine.ts';
@@ -8,6 +9,7 @@ import type { RaftState } from '#topics/raft/engine/types.ts';
 
 type State =
   | RaftState
+  | NetworkState
   | RaftVsPaxosState
   | RecordingState
   | DisruptiveServerState
@@ -20,6 +22,17 @@ const serverFacts = ({ term, role, log, commit }: RaftState['servers'][number]) 
 
 export function raftFacts(state: State): unknown {
   if ('servers' in state) return { servers: state.servers.map(serverFacts) };
+  if ('hosts' in state) {
+    const { raft, hosts, messages, writes, now } = state;
+    return {
+      servers: raft.servers.map(serverFacts),
+      crashed: hosts.flatMap(({ isCrashed }, server) => (isCrashed ? [server] : [])),
+      partitioned: hosts.flatMap(({ isPartitioned }, server) => (isPartitioned ? [server] : [])),
+      messages: messages.map(({ from, to, kind }) => `${from}-${to} ${kind}`).join(),
+      writes: writes.length,
+      now,
+    };
+  }
   if ('raft' in state) {
     const { raft, paxos, crashed } = state;
     return { raft: raft.servers.map(serverFacts), paxos: paxos.maxVal, crashed };

@@ -1,37 +1,20 @@
-import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Topic } from '#core/topic.ts';
 import { groupAddresses } from '../addresses.ts';
-
-/** The parts of a figure's `data-mount` that both releases have. */
-interface Mount {
-  readonly topic: string;
-  readonly figure: string;
-  readonly id: string;
-  readonly controls: string;
-}
+import { buildSite, type Mount, parseMounts } from '../built-site.ts';
 
 /** Names that change with each build, and files that are for the host. */
 const INTERNAL = /^\/(_|pagefind\/)/;
 /** Pictures on the site that a page or an oEmbed file names. A release may draw them after the build. */
 const PICTURE = /(?:og:image" content|"thumbnail_url"\s*:\s*)=?\s*"https?:\/\/[^/"]+(\/[^"]+)"/g;
-/** Elements that links point at: headings, explained terms, and the home page's list. */
-const TARGET = /<(?:h[1-6]|dfn|ul)\b[^>]* id="([^"]+)"/g;
-const MOUNT = /data-mount="([^"]+)"/g;
-
-const unescapeHtml = (text: string): string =>
-  text
-    .replaceAll(/&(?:quot|#34);/g, '"')
-    .replaceAll('&#39;', "'")
-    .replaceAll('&amp;', '&');
+/** Elements that links point at: headings, sections, explained terms, and the home page's list. */
+const TARGET = /<(?:h[1-6]|section|dfn|ul)\b[^>]* id="([^"]+)"/g;
 
 /** Figures of a page that have the Share panel, from which links to their runs come. */
 const parseFigures = (html: string): readonly Mount[] =>
-  [...html.matchAll(MOUNT)]
-    .map(([, json]): Mount => JSON.parse(unescapeHtml(json!)))
-    .filter(({ controls }) => controls === 'full');
+  parseMounts(html).filter(({ controls }) => controls === 'full');
 
 /** IDs of the scenarios that each figure of a page can show, by the figures' ids. */
 function listScenariosByFigure(
@@ -52,10 +35,7 @@ function listScenariosByFigure(
 
 /** Reads the addresses of a release from its built site in `dist/`, which is built where it is absent. */
 export async function record(checkout: string): Promise<unknown> {
-  const root = join(checkout, 'dist');
-  if (!existsSync(root)) {
-    execFileSync('npm', ['run', 'build'], { cwd: checkout, stdio: 'inherit' });
-  }
+  const root = buildSite(checkout);
   const files = readdirSync(root, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name).slice(root.length))
@@ -73,7 +53,7 @@ export async function record(checkout: string): Promise<unknown> {
     const page = path.replace('index.html', '');
     const figures = parseFigures(text);
     const targets = [...text.matchAll(TARGET)].map(([, id]) => id!);
-    const ids = [...targets, ...figures.map(({ id }) => id)];
+    const ids = [...new Set([...targets, ...figures.map(({ id }) => id)])];
     if (ids.length > 0) hashes[page] = ids.join(' ');
     if (figures.length > 0) runs[page] = listScenariosByFigure(figures, topics);
   }

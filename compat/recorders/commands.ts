@@ -52,17 +52,23 @@ const runLab = (checkout: string, line: string): SpawnSyncReturns<string> =>
 
 /** Fields of prose beside those that `collectResults` omits. Only their types are recorded. */
 const PROSE_FIELDS =
-  /(^|\.)(advice|captions?|harm|missing|refused\.(move|rule|reasons)|stopped|verdict)(\.length)?$/;
+  /(^|\.)(advice|captions?|harm|lines|missing|refused\.(move|rule|reasons)|stopped|verdict)(\.length)?$/;
+/** Prose of `read`: the scope of its check, and the texts of the form for corrections. */
+const READ_PROSE_FIELDS =
+  /^(checked|assumptions|model\.boundaries\.value|model\..*\.(label|note|options).*)(\.length)?$/;
 
 function invoke(checkout: string, line: string): RecordedInvocation {
   const { status, stdout } = runLab(checkout, line);
   if (!/^[[{]/.test(stdout)) return { status: status! };
   const document = JSON.parse(stdout);
-  const results = Object.entries(collectResults(document));
+  // The list of scenarios may grow.
+  const results = line.startsWith('list') ? [] : Object.entries(collectResults(document));
+  const isProse = (path: string) =>
+    PROSE_FIELDS.test(path) || (line.startsWith('read') && READ_PROSE_FIELDS.test(path));
   return {
     status: status!,
     fields: collectFieldTypes(document),
-    results: Object.fromEntries(results.filter(([path]) => !PROSE_FIELDS.test(path))),
+    results: Object.fromEntries(results.filter(([path]) => !isProse(path))),
   };
 }
 
@@ -85,6 +91,10 @@ function supportsLine(commands: Readonly<Record<string, string>>, line: string):
 export async function record(checkout: string): Promise<RecordedCommands> {
   const manifest = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
   const commands = await listCommands(checkout);
+  const unused = Object.keys(commands).filter(
+    (name) => name !== 'serve' && !INVOCATIONS.some((line) => `${line} `.startsWith(`${name} `)),
+  );
+  if (unused.length > 0) throw new Error(`compat/invocations.ts lacks ${unused.join(', ')}.`);
   const lines = INVOCATIONS.filter((line) => supportsLine(commands, line));
   return {
     scripts: describeScripts(manifest.scripts),

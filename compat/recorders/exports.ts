@@ -13,6 +13,11 @@ export interface RecordedExports {
 /** Source of each entry point of `package.json` that is a module. */
 const ENTRY_SOURCES: Readonly<Record<string, string>> = {
   '.': 'src/package/index.ts',
+  './lsm': 'src/package/lsm.ts',
+  './paxos': 'src/package/paxos.ts',
+  './nat': 'src/package/nat.ts',
+  './crdt': 'src/package/crdt.ts',
+  './flp': 'src/package/flp.ts',
   './element': 'src/package/element.ts',
   './reveal': 'src/package/reveal.ts',
 };
@@ -48,6 +53,10 @@ function getKind(checker: ts.TypeChecker, exported: ts.Symbol): string {
 
 export async function record(checkout: string): Promise<RecordedExports> {
   const { bin, exports } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
+  const unknown = Object.keys(exports).filter(
+    (entry) => !entry.endsWith('.json') && !(entry in ENTRY_SOURCES),
+  );
+  if (unknown.length > 0) throw new Error(`ENTRY_SOURCES lacks ${unknown.join(', ')}.`);
   const program = createProgram(Object.values(ENTRY_SOURCES).map((path) => join(checkout, path)));
   const checker = program.getTypeChecker();
   const entries = Object.entries(ENTRY_SOURCES).map(([entry, path]) => {

@@ -4,7 +4,8 @@ import type * as Engine from '#core/engine.ts';
 import type * as Link from '#core/link.ts';
 import type * as Timelines from '#core/timeline.ts';
 import type { Topic } from '#core/topic.ts';
-import { projectState } from '../facts/index.ts';
+import { projectFrame } from '../facts/index.ts';
+import type { Facts } from '../facts/projection.ts';
 import { collectValues, createDraw, type Draw, sampleValue } from './sample.ts';
 import { listStageActions } from './stage-actions.ts';
 
@@ -19,8 +20,8 @@ export interface RecordedLink {
   readonly frames: number;
   readonly action: string | null;
   /** Facts of that frame, and of the last one where the run was changed. */
-  readonly shows: unknown;
-  readonly ends?: unknown;
+  readonly shows: Facts;
+  readonly ends?: Facts;
 }
 
 /** By topic and scenario. */
@@ -64,9 +65,8 @@ export async function record(checkout: string): Promise<string> {
   const lines: string[] = [];
   for (const { id, scenarios } of topics) {
     for (const scenario of scenarios) {
-      const links = await recordScenario(code, id, scenario, scenarios).catch((error: Error) => {
-        console.warn(`${id}/${scenario.id} left out: ${error.message}`);
-        return [];
+      const links = await recordScenario(code, id, scenario, scenarios).catch((cause: Error) => {
+        throw new Error(`The links of ${id}/${scenario.id} cannot be recorded.`, { cause });
       });
       const rows = links.map((link) => `  ${JSON.stringify(link)}`);
       lines.push(`${JSON.stringify(`${id}/${scenario.id}`)}: [\n${rows.join(',\n')}\n ]`);
@@ -111,7 +111,6 @@ function recordLink(
   branch: Timelines.Branch,
   index: number,
 ): RecordedLink {
-  const facts = (state: unknown) => projectState(topic, scenario, state);
   const frame = branch.frames[index]!;
   const end = branch.frames.at(-1)!;
   return {
@@ -120,8 +119,8 @@ function recordLink(
     frame: index,
     frames: branch.frames.length,
     action: frame.action && getActionType(frame.action),
-    shows: facts(frame.state),
-    ...(end !== frame && branch.parent !== null && { ends: facts(end.state) }),
+    shows: projectFrame(topic, scenario, frame),
+    ...(end !== frame && branch.parent !== null && { ends: projectFrame(topic, scenario, end) }),
   };
 }
 
@@ -192,5 +191,12 @@ async function sampleCustomConfigs(
   const others = siblings
     .filter((other) => other.engine === scenario.engine && !other.load)
     .filter(({ config }) => v.safeParse(schema, config).success);
-  return Promise.all(others.slice(0, 3).map(open));
+  const opened = others.slice(0, 3).map((other) =>
+    open(other).catch((error: unknown) => {
+      // The scenario's script does not fit that configuration, so no link has both.
+      if (error instanceof engine.IllegalAction) return [];
+      throw error;
+    }),
+  );
+  return (await Promise.all(opened)).flat();
 }

@@ -1,14 +1,15 @@
 import { join } from 'node:path';
 import type { AnyScenario } from '#core/engine.ts';
 import type { Player } from '#player/player.svelte.ts';
-import { projectState } from '../facts/index.ts';
+import { projectFrame } from '../facts/index.ts';
+import type { Facts } from '../facts/projection.ts';
 
 /** A file that “Export run as JSON” saves in a release, and what the release shows of it. */
 export interface SavedRun {
   /** The file, without its lists of all actions and frames, which its text stands for. */
   readonly file: Readonly<Record<string, unknown>>;
   /** Facts of the file's frame. Records up to c00b88f have its caption instead. */
-  readonly shows?: unknown;
+  readonly shows?: Facts;
   readonly caption?: string;
   /** Number of the last frame. */
   readonly end: number;
@@ -34,16 +35,13 @@ const RUNS = [
   ['once', 'every-cut', 4],
   ['once', 'holder-sleeps', 3],
   ['paxos', 'fast-collision', 4],
-  ['pieces', 'two-phase-commit', 3],
-  ['pieces', 'load-test', 3],
-  ['pieces', 'dns-race', 3],
-  ['pieces', 'fencing-tokens', 3],
-  ['pieces', 'clocks', 3],
-  ['pieces', 'escrow', 3],
-  ['pieces', 'linearizable', 3],
-  ['pieces', 'herd', 3],
-  ['pieces', 'gossip', 3],
+  ['replication', 'async-failover', 4],
+  ['replication', 'commit-latency', 2],
+  ['sync', 'rebase', 5],
+  ['sync', 'occ', 4],
 ] as const;
+/** Number of actions in the saved run of each piece's first scenario. */
+const PIECE_ACTIONS = 3;
 
 /** The modules of a release that take actions and save a run. */
 async function loadModules(checkout: string) {
@@ -56,13 +54,15 @@ async function loadModules(checkout: string) {
   const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
   return {
     ...(await load<typeof import('#catalog/topics.ts')>('src/catalog/topics.ts')),
+    ...(await load<typeof import('#catalog/pieces.ts')>('src/catalog/pieces.ts')),
     ...(await load<typeof import('#core/timeline.ts')>('src/core/timeline.ts')),
     ...(await load<typeof import('#player/share/export.ts')>('src/player/share/export.ts')),
   };
 }
 
-export async function record(checkout: string): Promise<readonly SavedRun[]> {
-  const { topics, openTimeline, takeAction, getBranch, exportRun } = await loadModules(checkout);
+export async function record(checkout: string): Promise<string> {
+  const { topics, pieces, openTimeline, takeAction, getBranch, exportRun } =
+    await loadModules(checkout);
   const save = async (topic: string, scenario: AnyScenario, actions: number): Promise<SavedRun> => {
     let [timeline, id] = [openTimeline(scenario), 0];
     let index = Math.floor(getBranch(timeline, id).frames.length / 2);
@@ -79,7 +79,7 @@ export async function record(checkout: string): Promise<readonly SavedRun[]> {
     // All that the release reads of a player.
     const player = { branch, scenario, index, getCaption } as Player;
     const { frames, run: _, ...file } = JSON.parse(await exportRun(player).text());
-    const shows = projectState(topic, scenario, branch.frames[index]!.state);
+    const shows = projectFrame(topic, scenario, branch.frames[index]!);
     return { file, shows, end: frames.length - 1 };
   };
   const saved: SavedRun[] = [];
@@ -87,5 +87,8 @@ export async function record(checkout: string): Promise<readonly SavedRun[]> {
     const scenario = topics.find((t) => t.id === topic)?.scenarios.find((s) => s.id === id);
     if (scenario) saved.push(await save(topic, scenario, actions));
   }
-  return saved;
+  for (const { listedIn, scenarios } of pieces) {
+    saved.push(await save(listedIn, scenarios[0]!, PIECE_ACTIONS));
+  }
+  return `[\n ${saved.map((run) => JSON.stringify(run)).join(',\n ')}\n]`;
 }

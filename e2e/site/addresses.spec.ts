@@ -3,8 +3,9 @@ import { join } from 'node:path';
 import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
 import { THOROUGH } from '#core/testing/thorough.ts';
-import { getScenario, type Topic } from '#core/topic.ts';
+import { getScenario, getSimulatorPath, type Topic } from '#core/topic.ts';
 import { type GroupedAddresses, listAddresses } from '../../compat/addresses.ts';
+import { parseMounts } from '../../compat/built-site.ts';
 import { parseRedirects, resolveRedirect } from '../../src/cli/server/redirects-file.ts';
 import { getBuiltFile } from '../support/built-site.ts';
 import { loadRun } from '../support/runs.ts';
@@ -43,8 +44,7 @@ function findFault(address: string): string | null {
   if (kind === 'oembed' && topic !== 'articles')
     return textAt(found).includes(`/embed/${shown}/`) ? null : `is not about ${shown}`;
   if (kind !== 'embed' || !scenario) return null;
-  const mount = /data-mount="([^"]+)"/.exec(textAt(found))![1]!.replaceAll(/&(quot|#34);/g, '"');
-  const { topic: own, scenario: id } = JSON.parse(mount.replaceAll('&amp;', '&'));
+  const { topic: own, scenario: id } = parseMounts(textAt(found))[0]!;
   return shown === `${own}/${id}` ? null : `shows ${own}/${id}`;
 }
 
@@ -60,11 +60,12 @@ const listPairs = ({ runs }: AddressRecord) =>
 /** An article, and then perhaps another page, on a busy machine. */
 const NAVIGATION_TIMEOUT = { timeout: 20_000 };
 
-/** Returns the topic that lists the scenarios of an article's or a piece's page. */
+/** Returns the topic that lists the scenarios of an article's, a simulator's or a piece's page. */
 function getTopic(page: string): Topic {
   const piece = pieces.find(({ id }) => page === `/pieces/${id}/`);
   return topics.find(
-    ({ id, article }) => id === piece?.listedIn || page === `/articles/${article}/`,
+    ({ id, article }) =>
+      id === piece?.listedIn || [`/articles/${article}/`, getSimulatorPath(id)].includes(page),
   )!;
 }
 

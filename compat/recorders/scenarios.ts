@@ -1,0 +1,71 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { buildSite, parseMounts } from '../built-site.ts';
+import { projectFrame } from '../facts/index.ts';
+import type { Facts } from '../facts/projection.ts';
+import { fingerprint } from '../fingerprint.ts';
+import { formatJsonLines } from './json-lines.ts';
+
+/** The main line and the embed page of a scenario. */
+export interface RecordedScenario {
+  /** Size in CSS pixels that oEmbed stated. The Embed panel's iframe had the same height. */
+  readonly width: number;
+  readonly height: number;
+  /** Index of the frame that the embed page shows without parameters. */
+  readonly opening: number;
+  /** Number of frames. */
+  readonly length: number;
+  /** Frame index by label. */
+  readonly labels: Readonly<Record<string, number>>;
+  /** Facts of the labelled frames and of the last one, by frame index. */
+  readonly facts: Readonly<Record<string, Facts>>;
+  /** Names of the facts, separated by spaces. */
+  readonly keys: string;
+  /** Fingerprint of each frame's facts, separated by spaces. */
+  readonly fingerprints: string;
+}
+
+/** By `topic/scenario`. */
+export type RecordedScenarios = Readonly<Record<string, RecordedScenario>>;
+
+async function loadModules(checkout: string) {
+  const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
+  return {
+    ...(await load<typeof import('#catalog/topics.ts')>('src/catalog/topics.ts')),
+    ...(await load<typeof import('#core/engine.ts')>('src/core/engine.ts')),
+    ...(await load<typeof import('#core/timeline.ts')>('src/core/timeline.ts')),
+  };
+}
+
+export async function record(checkout: string): Promise<string> {
+  const root = buildSite(checkout);
+  const read = (path: string) => readFileSync(join(root, path), 'utf8');
+  const { topics, loadConfig, openTimeline, labelFrames } = await loadModules(checkout);
+  const recorded: Record<string, RecordedScenario> = {};
+  const here = process.cwd();
+  // A scenario may read a file of the site by a relative path.
+  process.chdir(checkout);
+  for (const { id: topic, scenarios } of topics) {
+    for (const definition of scenarios) {
+      const key = `${topic}/${definition.id}`;
+      const scenario = await loadConfig(definition);
+      const { frames } = openTimeline(scenario).branches[0]!;
+      const facts = frames.map((frame) => projectFrame(topic, scenario, frame));
+      const labels = labelFrames(scenario, frames);
+      const notable = [...Object.values(labels), frames.length - 1];
+      const { width, height } = JSON.parse(read(`oembed/${key}.json`));
+      recorded[key] = {
+        width,
+        height,
+        opening: parseMounts(read(`embed/${key}/index.html`))[0]!.frame,
+        length: frames.length,
+        labels,
+        facts: Object.fromEntries(notable.map((index) => [index, facts[index]!])),
+        keys: [...new Set(facts.flatMap(Object.keys))].join(' '),
+        fingerprints: facts.map(fingerprint).join(' '),
+      };
+    }
+  }
+  process.chdir(here);
+  return formatJsonLines(recorded);
+}

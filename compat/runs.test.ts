@@ -1,0 +1,11 @@
+import { afterAll } from 'vitest';
+import { clearMainLines } from './main-lines.ts';
+import { describeEmbedCodes } from './suites/embed-codes.ts';
+import { describeLinks } from './suites/links.ts';
+import { describeScenarios } from './suites/scenarios.ts';
+
+// These suites share one file, and so one process, which computes each main line once.
+describeScenarios();
+describeLinks();
+describeEmbedCodes();
+afterAll(clearMainLines);

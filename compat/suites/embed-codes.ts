@@ -1,0 +1,28 @@
+import { describe, expect, test } from 'vitest';
+import { openLink } from '#core/link.ts';
+import { getBranch } from '#core/timeline.ts';
+import { findScenarioChange } from '../changes.ts';
+import { projectFrame, selectFacts } from '../facts/index.ts';
+import { loadMainLine } from '../main-lines.ts';
+import type { RecordedCodes } from '../recorders/embed-codes.ts';
+import { listReleasesFrom, readRecord } from '../releases.ts';
+
+/** Declares the tests that the link in each recorded embed code shows its run. */
+export function describeEmbedCodes(): void {
+  // `e2e/embed/released-codes.spec.ts` checks that each code opens this link.
+  describe.each(listReleasesFrom('176f4ba2'))('the run in an embed code of %s', (commit) => {
+    const codes = Object.entries(readRecord<RecordedCodes>(commit, 'embed-codes'));
+
+    test.each(codes)('%s', async (_, { scenario: key, link, stops }) => {
+      const base = await loadMainLine(key);
+      const opened = await openLink(base.scenario, new URLSearchParams(link), { base });
+      expect(opened).toMatchObject({ notice: null, frame: stops[0]!.frame });
+      if (findScenarioChange(commit, key)) return;
+      const { frames } = getBranch(opened.timeline, opened.branch);
+      for (const { frame, shows } of stops) {
+        const facts = projectFrame(key.split('/')[0]!, base.scenario, frames[frame]!);
+        expect(selectFacts(facts, Object.keys(shows))).toEqual(shows);
+      }
+    });
+  });
+}
