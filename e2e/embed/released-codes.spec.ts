@@ -1,0 +1,112 @@
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { runInNewContext } from 'node:vm';
+import type { Page } from '@playwright/test';
+import { openLink } from '#core/link.ts';
+import { THOROUGH } from '#core/testing/thorough.ts';
+import { getBranch } from '#core/timeline.ts';
+import { HOST_PAGE, listElementMembers, performExchange } from '../../compat/host-messages.ts';
+import {
+  CODE_ORIGIN,
+  type RecordedCode,
+  type RecordedCodes,
+} from '../../compat/recorders/embed-codes.ts';
+import type { RecordedMessages } from '../../compat/recorders/messages.ts';
+import { listReleasesFrom, readRecord } from '../../compat/releases.ts';
+import { createBlogPage, serveHostPage } from '../support/host-page.ts';
+import { loadRunAt } from '../support/runs.ts';
+import { expect, test } from '../support/site.ts';
+
+/** Each form and each example at least once. A thorough run has all pairs. */
+const SAMPLE =
+  /^(oembed|element (what-if|question)|iframe|reveal (stops|what-if)|slidev stops|marp stops|quarto what-if)/;
+const READY_TIMEOUT = { timeout: 20_000 };
+const SLIDE_PAGE =
+  '<!doctype html><link rel="icon" href="data:,"><title>A deck</title><body style="display:flex;flex-direction:column;height:700px">';
+
+function createRevealDeck(slide: string): string {
+  const read = (name: string) => readFileSync(fileURLToPath(import.meta.resolve(name)));
+  return `<!doctype html><link rel="icon" href="data:,"><title>A deck</title>
+    <style>${read('reveal.js/reveal.css')}</style>
+    <script type="module">
+      import Reveal from 'data:text/javascript;base64,${read('reveal.js').toString('base64')}';
+      (window.Reveal = Reveal).initialize();
+    </script>
+    <div class="reveal"><div class="slides">${slide}</div></div>`;
+}
+
+/** Returns the frame that a Slidev slide binds after some clicks. */
+const evaluateFrame = (code: string, $clicks: number): string =>
+  String(runInNewContext(/:frame="([^"]*)"/.exec(code)![1]!, { $clicks }));
+
+/** Converts a Slidev slide to the element that Vue renders before the first click. */
+function renderSlidev(code: string): string {
+  const script = /import\(.*'(.+)'\)/.exec(code)![1];
+  const element = /<component is="lockstep-figure"(.*)<\/component>/s.exec(code)![1]!;
+  const bound = element.replace(/:frame="[^"]*"/, `frame="${evaluateFrame(code, 0)}"`);
+  return `<script type="module" src="${script}"></script><lockstep-figure${bound}</lockstep-figure>`;
+}
+
+/** Creates the page that each form's tool would make of a code. `examples/places` has the tools. */
+const HOSTS: Readonly<Record<RecordedCode['form'], (code: string) => string>> = {
+  element: createBlogPage,
+  iframe: createBlogPage,
+  oembed: createBlogPage,
+  quarto: (code) => createBlogPage(/```\{=html\}(.*?)```/s.exec(code)![1]!),
+  marp: (code) => SLIDE_PAGE + code.slice(code.indexOf('<script')),
+  slidev: (code) => SLIDE_PAGE + renderSlidev(code),
+  reveal: createRevealDeck,
+};
+
+/** Advances a slide as its deck does. In Marp the figure has the focus. */
+async function advance(page: Page, { form, code }: RecordedCode): Promise<void> {
+  if (form === 'reveal') return page.keyboard.press('PageDown');
+  if (form === 'marp') return page.frameLocator('iframe').locator('.figure').press('PageDown');
+  await page
+    .locator('lockstep-figure')
+    .evaluate((element, frame) => element.setAttribute('frame', frame), evaluateFrame(code, 1));
+}
+
+async function expectCode(page: Page, origin: string, recorded: RecordedCode): Promise<void> {
+  const { form, code, link, stops, question, theme } = recorded;
+  const { scenario } = await loadRunAt(`/embed/${recorded.scenario}/`);
+  const opened = await openLink(scenario, new URLSearchParams(link));
+  const { frames } = getBranch(opened.timeline, opened.branch);
+  await page.goto(await serveHostPage(HOSTS[form](code.replaceAll(CODE_ORIGIN, origin))));
+  const embed = page.frameLocator('iframe');
+  const figure = embed.locator('section.figure');
+  await expect(figure).toHaveAttribute('data-ready', 'true', READY_TIMEOUT);
+  await expect(page.locator('iframe')).toBeVisible();
+  if (theme) await expect(embed.locator('html')).toHaveAttribute('data-theme', theme);
+  if (question) await expect(embed.locator('.ask')).toContainText(question);
+  for (const [i, { frame }] of stops.entries()) {
+    if (i > 0) await advance(page, recorded);
+    await expect(figure).toHaveAttribute('data-frame', String(frame));
+    const { state, events } = frames[frame]!;
+    await expect(figure.locator('.caption .words')).toHaveText(
+      scenario.engine.caption(state, events),
+    );
+  }
+}
+
+for (const commit of listReleasesFrom('176f4ba2')) {
+  for (const [name, code] of Object.entries(readRecord<RecordedCodes>(commit, 'embed-codes'))) {
+    if (!THOROUGH && !SAMPLE.test(name)) continue;
+    test(`the code “${name}” of ${commit} shows ${code.scenario}`, ({ page, baseURL }) =>
+      expectCode(page, baseURL!, code));
+  }
+
+  test(`a figure exchanges the messages of ${commit} with its host`, async ({ page, baseURL }) => {
+    const { exchanges, element } = readRecord<RecordedMessages>(commit, 'messages');
+    await page.goto(await serveHostPage(HOST_PAGE));
+    for (const { reply, ...exchange } of exchanges) {
+      // A frame without a label may get one.
+      const fields = Object.entries(reply).filter(([name, value]) => name !== 'label' || value);
+      await test.step(JSON.stringify(exchange), async () => {
+        const actual = await performExchange(page, baseURL!, exchange);
+        expect(actual).toMatchObject(Object.fromEntries(fields));
+      });
+    }
+    expect(await listElementMembers(page, baseURL!)).toEqual(expect.arrayContaining([...element]));
+  });
+}
