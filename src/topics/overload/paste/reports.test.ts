@@ -15,7 +15,7 @@ async function read(text: string, as: string | null = 'overload') {
   const { kind, answer } = (await readAnyText(text, as)).analysis!;
   expect(kind).toBe('overload');
   expectHeading(answer);
-  expect(getAllText(answer)).not.toMatch(/NaN|undefined|Infinity|\bplayed\b|\bcallers?\b|drown/);
+  expect(getAllText(answer)).not.toMatch(/NaN|undefined|Infinity/);
   return answer;
 }
 

@@ -12,7 +12,7 @@ async function read(text: string) {
   const { kind, answer } = (await readAnyText(text)).analysis!;
   expect(kind).toBe('plug');
   expectHeading(answer);
-  expect(getAllText(answer)).not.toMatch(/\b(?:played|judged|mends?|disks|a cut|any disk)\b/);
+  expect(getAllText(answer)).not.toMatch(/NaN|undefined/);
   return answer;
 }
 

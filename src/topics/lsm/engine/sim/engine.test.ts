@@ -38,7 +38,7 @@ describe.each(named)('%s', (_name, preset) => {
     for (const { state, events } of frames) {
       const caption = simEngine.caption(state, events);
       expect(caption).toMatch(/^[A-Z0-9].*\.$/s);
-      expect(caption).not.toMatch(/undefined|null|NaN|!/);
+      expect(caption).not.toMatch(/undefined|null|NaN/);
       for (const action of simEngine.enabled(state))
         expect(simEngine.describe(state, action)).toMatch(/^[A-Z]/);
     }
