@@ -1,29 +1,51 @@
+import type { Locator, Page } from '@playwright/test';
 import { scanQrCode } from '../support/qr-code.ts';
-import { expect, sharedPageTest as test } from '../support/site.ts';
+import { loadRunAt } from '../support/runs.ts';
+import { expect, holdScripts, sharedPageTest as test } from '../support/site.ts';
+
+const ARTICLE = '/articles/nat-traversal/';
+/** A figure in an iframe loads a page and its scripts, which takes seconds on a busy machine. */
+const LOAD_TIMEOUT = { timeout: 20_000 };
+
+/** Lists the sentences that point to a frame, with the paths of that frame's page and of its run. */
+const listSentences = (page: Page) =>
+  page.locator('.article a.points').evaluateAll((links: HTMLAnchorElement[]) =>
+    links.map(({ pathname, textContent, dataset }, i) => ({
+      words: textContent,
+      paragraph: links[i]!.closest('p, li')!.textContent,
+      page: pathname,
+      run: pathname.replace(/[^/]+\/$/, ''),
+      label: dataset.frame!,
+    })),
+  );
+type Sentence = Awaited<ReturnType<typeof listSentences>>[number];
+
+const locateFigure = (host: Page | Locator, state = '') =>
+  host.frameLocator('iframe').locator(`section.figure${state}`);
+
+/** Waits until the figure in a host's iframe is running and shows a sentence's frame. Returns the frame's index. */
+async function expectFrameOf(host: Page | Locator, { run, label }: Sentence): Promise<number> {
+  const { labels, captionAt } = await loadRunAt(run);
+  const frame = labels[label]!;
+  const shown = locateFigure(host, `[data-ready][data-frame="${frame}"]`);
+  await expect(shown.locator('.caption .words')).toHaveText(captionAt(frame), LOAD_TIMEOUT);
+  return frame;
+}
 
 test('an article is presented sentence by sentence, each with its frame', async ({ page }) => {
   // A host that only has files answers with a page, or with an error.
   await page.route('/rooms/', (route) => route.fulfill({ status: 200 }));
-  await page.goto('/articles/nat-traversal/');
-  const links = page.locator('.article a.points');
-  const sentences = await links.evaluateAll((all) =>
-    all.map((link) => ({
-      words: link.textContent!,
-      paragraph: link.closest('p, li')!.textContent!,
-      page: (link as HTMLAnchorElement).pathname,
-    })),
-  );
+  await page.goto(ARTICLE);
+  const sentences = await listSentences(page);
   const talk = page.getByRole('dialog', { name: /talk/ });
   await page.getByRole('button', { name: 'Present' }).click();
-  const figure = talk.frameLocator('iframe').locator('section.figure');
-  for (const [i, { words, paragraph, page: own }] of sentences.slice(0, 6).entries()) {
+  for (const [i, sentence] of sentences.slice(0, 6).entries()) {
+    const { words, paragraph } = sentence;
     await expect(talk).toContainText(`${i + 1} of ${sentences.length}`);
     await expect(talk.locator('.sentence')).toContainText(words);
     expect(paragraph).toContain((await talk.locator('.sentence').textContent())!);
-    await expect(figure).toHaveAttribute('data-ready', 'true');
-    await expect(figure.locator('.caption .words')).toBeInViewport({ ratio: 0.98 });
-    const [, frame] = /data-frame="(\d+)"/.exec(await (await page.request.get(own)).text())!;
-    await expect(figure).toHaveAttribute('data-frame', frame!);
+    await expectFrameOf(talk, sentence);
+    await expect(locateFigure(talk).locator('.caption .words')).toBeInViewport({ ratio: 0.98 });
     await page.keyboard.press('PageDown');
   }
   await page.keyboard.press('PageUp');
@@ -44,11 +66,36 @@ test('an article is presented sentence by sentence, each with its frame', async 
   await expect(page.getByRole('button', { name: 'Present' })).toBeFocused();
 });
 
+test('the slides of one run load their figure once, and it catches up with them', async ({
+  page,
+}) => {
+  await page.goto(ARTICLE);
+  const sentences = await listSentences(page);
+  const first = sentences.findIndex(({ run }, i) =>
+    [1, 2].every((offset) => sentences[i + offset]?.run === run),
+  );
+  const [loading, skippedTo, next] = sentences.slice(first) as [Sentence, Sentence, Sentence];
+  const talk = page.getByRole('dialog', { name: /talk/ });
+  const loadedPages: string[] = [];
+  page.on('framenavigated', (frame) => loadedPages.push(frame.url()));
+  await page.getByRole('button', { name: 'Present' }).click();
+  await expect(talk).toBeVisible();
+  const release = await holdScripts(page);
+  for (let i = 0; i <= first; i += 1) await page.keyboard.press('PageDown');
+  release();
+  await expectFrameOf(talk, skippedTo);
+  await page.keyboard.press('PageDown');
+  await expectFrameOf(talk, next);
+  const paths = loadedPages.map((url) => new URL(url).pathname);
+  expect(paths.filter((path) => path.startsWith(loading.run))).toEqual([loading.page]);
+});
+
 test('a phone follows the talk from sentence to sentence, and can play by itself', async ({
   page,
   browser,
 }) => {
-  await page.goto('/articles/nat-traversal/');
+  await page.goto(ARTICLE);
+  const sentences = await listSentences(page);
   await page.getByRole('button', { name: 'Present' }).click();
   const talk = page.getByRole('dialog', { name: /talk/ });
   await talk.getByRole('button', { name: 'Code' }).click();
@@ -56,22 +103,15 @@ test('a phone follows the talk from sentence to sentence, and can play by itself
   expect(address.pathname).toBe('/follow/');
   const phone = await browser.newPage({ viewport: { width: 390, height: 844 } });
   await phone.goto(address.href);
-  const figure = phone.frameLocator('iframe').locator('section.figure');
-  const shown = talk.frameLocator('iframe').locator('section.figure');
-  for (let i = 0; i < 5; i += 1) {
-    await expect(phone.locator('.sentence')).toHaveText(
-      (await talk.locator('.sentence').textContent())!,
-    );
-    await expect(shown).toHaveAttribute('data-ready', 'true');
-    await expect(async () => {
-      expect(await figure.getAttribute('data-frame')).toBe(await shown.getAttribute('data-frame'));
-    }).toPass({ timeout: 5_000 });
-    await page.keyboard.press('PageDown');
+  let frame = 0;
+  for (const [i, sentence] of sentences.slice(0, 6).entries()) {
+    if (i > 0) await page.keyboard.press('PageDown');
+    await expect(phone.locator('.sentence')).toContainText(sentence.words);
+    frame = await expectFrameOf(phone, sentence);
   }
-  await expect(figure).toHaveAttribute('data-ready', 'true');
-  const before = await figure.getAttribute('data-frame');
+  const figure = locateFigure(phone);
   await figure.getByRole('button', { name: 'Back', exact: true }).click();
-  await expect(figure).not.toHaveAttribute('data-frame', before!);
+  await expect(figure).toHaveAttribute('data-frame', String(frame - 1));
   await phone.close();
 });
 
@@ -94,9 +134,7 @@ test('a phone catches up with slides that were shown while its figure was loadin
   await show('1');
   await show('3');
   release();
-  const figure = page.frameLocator('iframe').locator('section.figure');
-  await expect(figure).toHaveAttribute('data-ready', 'true');
-  await expect(figure).toHaveAttribute('data-frame', '3');
+  await expect(locateFigure(page, '[data-ready]')).toHaveAttribute('data-frame', '3', LOAD_TIMEOUT);
 });
 
 test('posting to a room needs its key', async ({ request }) => {

@@ -60,13 +60,20 @@ let dialog: HTMLDialogElement;
 let iframe: HTMLIFrameElement | undefined = $state();
 let notesWindow: Window | null = null;
 
+function goToFrame() {
+  iframe?.contentWindow?.postMessage({ lockstep: 1, type: 'goto', f: getFrameLabel(slide) }, '*');
+}
+
+/** A figure that is still loading misses messages, so it gets the current frame once it is ready. */
+function onmessage({ source, data }: MessageEvent) {
+  if (source === iframe?.contentWindow && data?.type === 'ready') goToFrame();
+}
+
 function showSlide(next: number) {
   if (next < 0 || next >= slides.length) return;
   const isSameRun = getRunPath(slides[next]!) === run;
   index = next;
-  if (isSameRun) {
-    iframe?.contentWindow?.postMessage({ lockstep: 1, type: 'goto', f: getFrameLabel(slide) }, '*');
-  }
+  if (isSameRun) goToFrame();
   updateNotes();
   broadcastSlide();
 }
@@ -106,13 +113,14 @@ onMount(() => {
 });
 </script>
 
-<svelte:window {onkeydown} />
+<svelte:window {onkeydown} {onmessage} />
 <dialog bind:this={dialog} aria-label="The article as a talk" {onclose}>
   <p class="sentence" aria-live="polite">{slide.sentence}</p>
   {#key run}
+    <!-- The address stays the same within a run, because a new one would load the figure again. -->
     <iframe
       bind:this={iframe}
-      src="{slide.page.pathname}?view=slide"
+      src="{untrack(() => slide.page.pathname)}?view=slide"
       title="The current figure"
       inert
     ></iframe>
