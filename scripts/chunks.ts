@@ -1,0 +1,78 @@
+import type { CodeSplittingGroup } from 'rolldown';
+
+/**
+ * Groups of modules that the browser loads as one script each. Without them the bundler splits
+ * shared code into dozens of small files, each of which is a request.
+ */
+
+/** Modules by the start of their path in `src`. `chunks.test.ts` checks that each matches a file. */
+export const MODULES = {
+  /** Pages need these before any figure. */
+  page: [
+    'catalog/figures.ts',
+    'player/early-input.ts',
+    'player/figure-events.ts',
+    'player/game/best.ts',
+    'player/page-url.ts',
+    'site/article/reader-presence.ts',
+  ],
+  /** A group takes its imports along, so this module would end up in one topic's script. */
+  rules: ['core/rules.ts'],
+  /** Drawing components are listed by name, so that a new one does not add to every page. */
+  figures: [
+    'core/',
+    'player/',
+    'drawing/Legend',
+    'drawing/MoveButtons.svelte',
+    'drawing/Panel.svelte',
+    'drawing/SharedElement.svelte',
+    'drawing/Slider.svelte',
+    'drawing/Stage.svelte',
+    'drawing/Switch.svelte',
+    'drawing/Toggle.svelte',
+    'drawing/arrow-keys.ts',
+    'drawing/colours.ts',
+    'drawing/frame-caption.ts',
+    'drawing/panel-outlet.svelte.ts',
+    'drawing/percent.ts',
+  ],
+  /** Exceptions to `figures`, which are loaded on demand or by few figures. */
+  optional: [
+    'core/event-queue.ts',
+    'core/search/packed/',
+    'core/search/search-',
+    'player/QrCode.svelte',
+    'player/Search',
+    'player/Still.svelte',
+    'player/ask/',
+    'player/embed/',
+    'player/game/',
+    'player/room.ts',
+    'player/share/',
+  ],
+  /** Figures of tables and consoles draw none of these. */
+  shapes: ['Block', 'Door', 'Hat', 'Machine', 'Packet', 'Tile', 'Value'].map(
+    (name) => `drawing/${name}.svelte`,
+  ),
+} as const;
+
+const isIn = (id: string, group: keyof typeof MODULES): boolean =>
+  MODULES[group].some((start) => id.includes(`/src/${start}`));
+
+/** Returns the chunk of a module in a topic's engines, which is the topic's ID; otherwise `null`. */
+export const getTopicChunk = (id: string): string | null =>
+  /\/src\/topics\/([\w-]+)\/engine\//.exec(id)?.[1] ?? null;
+
+export const CHUNK_GROUPS: CodeSplittingGroup[] = [
+  { name: 'page', test: (id) => id.includes('preload-helper') || isIn(id, 'page'), priority: 3 },
+  { name: 'libraries', test: /\/node_modules\//, minShareCount: 10, priority: 2 },
+  { name: 'rules', test: (id) => isIn(id, 'rules'), priority: 2 },
+  {
+    name: 'figures',
+    test: (id) => isIn(id, 'figures') && !isIn(id, 'optional'),
+    minShareCount: 2,
+    priority: 1,
+  },
+  { name: 'shapes', test: (id) => isIn(id, 'shapes') },
+  { name: getTopicChunk, minShareCount: 3 },
+];
