@@ -1,23 +1,11 @@
 import { defineConfig, devices } from '@playwright/test';
-// Playwright compiles every import of this file with Babel, so it imports no engines.
-import { pieceListings as pieces, topicListings as topics } from '#catalog/listings.ts';
 import { BROWSER_ARGS, findBrowser } from './scripts/browser.mjs';
-import { listTestPatterns } from './scripts/features.ts';
-import { resolveFocus } from './scripts/focus.ts';
 
 const port = Number(process.env.E2E_PORT ?? 4399);
 const executablePath = findBrowser()?.path;
-const focusIds = resolveFocus(process.env.TOPICS ?? 'all', { topics, pieces });
-const unfocusedIds = [...topics, ...pieces]
-  .map(({ id }) => id)
-  .filter((id) => !focusIds.includes(id));
 
 export default defineConfig({
   testMatch: [`${import.meta.dirname}/{e2e,src/pieces}/**/*.spec.ts`],
-  // The own tests of a topic or piece run while it is in focus. A glob for each would take seconds.
-  testIgnore: new RegExp(`/(e2e/topics|src/pieces/[^/]+)/(${unfocusedIds.join('|')})/`),
-  // Only `npm test` sets this variable.
-  grepInvert: listTestPatterns(process.env.OMITTED_FEATURES?.split(',') ?? []),
   outputDir: '.cache/browser-tests',
   fullyParallel: true,
   // More workers than cores, since tests also wait for playback.

@@ -13,12 +13,32 @@ const VITE_TESTS = [
   'src/topics/nat/scenarios/index.test.ts',
 ];
 
+/**
+ * Tests that take seconds each, mostly exhaustive comparisons. Plain `npm test` leaves them out;
+ * `test:changed`, `test:all` and a run with their path have them.
+ */
+const SLOW_TESTS = [
+  'scripts/package.test.ts',
+  'src/topics/crdt/engine/conformance.test.ts',
+  'src/topics/flp/cli/commands.test.ts',
+  'src/topics/flp/paste/pasted-protocols.test.ts',
+  'src/topics/flp/scenarios/template-runs.test.ts',
+  'src/topics/isolation/paste/sql/compile.test.ts',
+  'src/topics/lsm/engine/fast/{leveldb-oracle,strategies}.test.ts',
+  'src/topics/lsm/engine/real/oracle.test.ts',
+  'src/topics/paxos/engine/spec/paxos.test.ts',
+  'src/topics/raft/engine/packed/search.test.ts',
+];
+
 const shared = {
   testTimeout: 240_000,
   hookTimeout: 240_000,
   // The tested code is pure, so the files of one worker may share modules.
   isolate: false,
 };
+
+/** Node reads our TypeScript by itself, and engines are faster for it. */
+const withoutVite = { ...shared, experimental: { viteModuleRunner: false } };
 
 export default defineConfig({
   test: {
@@ -27,14 +47,13 @@ export default defineConfig({
     projects: [
       {
         test: {
-          ...shared,
+          ...withoutVite,
           name: 'plain',
           include: ['{src,scripts,compat}/**/*.test.ts'],
-          exclude: VITE_TESTS,
-          // Node reads our TypeScript by itself, and engines are faster for it.
-          experimental: { viteModuleRunner: false },
+          exclude: [...VITE_TESTS, ...SLOW_TESTS],
         },
       },
+      { test: { ...withoutVite, name: 'slow', include: SLOW_TESTS } },
       {
         plugins: [svelte({ emitCss: false })],
         test: { ...shared, name: 'built', include: VITE_TESTS },

@@ -4,7 +4,6 @@ import type { Page } from '@playwright/test';
 import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
 import { formatMoves } from '#core/challenge.ts';
-import { resolveFocus } from './focus.ts';
 import { DIST, writeScreenshots } from './screenshots.ts';
 
 /**
@@ -12,7 +11,7 @@ import { DIST, writeScreenshots } from './screenshots.ts';
  * for all pages without one of their own, a card for each article, `dist/cards/<article>.png`,
  * and piece, `dist/cards/piece/<id>.png`, one for each game, `dist/cards/play/<topic>/<game>.png`, and
  * one for each scenario, `dist/cards/<topic>/<scenario>.png`. With the word `articles` behind it,
- * only the first three, and of the pieces those that `TOPICS` selects. What has not changed comes from `.cache/cards`.
+ * only the first three. What has not changed comes from `.cache/cards`.
  */
 
 /** Size that Open Graph recommends, in pixels. */
@@ -56,14 +55,11 @@ function listCards(): readonly Card[] {
     all.map((s) => ({ name: `${id}/${s.id}`, path: getPosterPage(id, s.id), title: s.title })),
   );
   const isPagesOnly = process.argv[2] === 'articles';
-  const focus = resolveFocus((isPagesOnly && process.env.TOPICS) || 'all', { topics, pieces });
   const pages = [
     ...topics.flatMap(({ article }) =>
       article ? [readPageCard(article, 'articles', article)] : [],
     ),
-    ...pieces
-      .filter(({ id }) => focus.includes(id))
-      .map(({ id }) => readPageCard(`piece/${id}`, 'pieces', id)),
+    ...pieces.map(({ id }) => readPageCard(`piece/${id}`, 'pieces', id)),
   ];
   const home = {
     name: 'home',

@@ -1,7 +1,6 @@
 import type { Page } from '@playwright/test';
 import { THOROUGH, thoroughOnly } from '#core/testing/thorough.ts';
-import { isInFocus } from '../support/focus.ts';
-import { focusKinds, kinds, loadRun, sampledKinds, scenarioPages } from '../support/runs.ts';
+import { kinds, loadRun, sampledKinds, scenarioPages } from '../support/runs.ts';
 import { expect, FigureView, sharedPageTest } from '../support/site.ts';
 import {
   captureBackground,
@@ -11,6 +10,7 @@ import {
   measureEmptyBand,
   type Word,
 } from '../support/slide-probe.ts';
+import { tagPage } from '../support/tags.ts';
 
 interface Size {
   readonly width: number;
@@ -105,45 +105,51 @@ const EXTREMES = new Set([
 ]);
 const measuredPages = scenarioPages.filter(
   (each) =>
-    THOROUGH ||
-    focusKinds.includes(each) ||
-    (isInFocus(each.topic) && EXTREMES.has(`${each.topic.id}/${each.scenario.id}`)),
+    THOROUGH || kinds.includes(each) || EXTREMES.has(`${each.topic.id}/${each.scenario.id}`),
 );
 
 for (const measured of measuredPages) {
   const { topic, scenario, path } = measured;
-  sharedPageTest(`${topic.id}/${scenario.id} is legible on a slide`, async ({ page }) => {
-    const frames = [...thoroughOnly('0', 'last'), scenario.poster];
-    for (const frame of frames) {
-      const at = frame === 'last' ? (await loadRun(topic, scenario)).last : frame;
-      const figure = await openSlide(page, path, at);
-      const words = await listWords(page);
-      const smallest = Math.min(...words.map(({ size }) => size));
-      expect.soft(smallest, 'smallest word in points').toBeGreaterThan(MIN_TEXT_PT);
-      const { height } = (await figure.root.boundingBox())!;
-      expect
-        .soft(height / FULL_SLIDE.height, 'used height')
-        .toBeGreaterThanOrEqual(MIN_HEIGHT_SHARE);
-      expectWhole(words);
-      if (sampledKinds.includes(measured)) await expectOnlyPictureAndCaption(figure);
-      // A first or last frame may leave the room of other frames' content empty.
-      await expectPainted(page, frame === scenario.poster);
-    }
-    await resize(page, LOW_FRAME);
-    expectWhole(await listWords(page));
-  });
+  sharedPageTest(
+    `${topic.id}/${scenario.id} is legible on a slide`,
+    tagPage(path),
+    async ({ page }) => {
+      const frames = [...thoroughOnly('0', 'last'), scenario.poster];
+      for (const frame of frames) {
+        const at = frame === 'last' ? (await loadRun(topic, scenario)).last : frame;
+        const figure = await openSlide(page, path, at);
+        const words = await listWords(page);
+        const smallest = Math.min(...words.map(({ size }) => size));
+        expect.soft(smallest, 'smallest word in points').toBeGreaterThan(MIN_TEXT_PT);
+        const { height } = (await figure.root.boundingBox())!;
+        expect
+          .soft(height / FULL_SLIDE.height, 'used height')
+          .toBeGreaterThanOrEqual(MIN_HEIGHT_SHARE);
+        expectWhole(words);
+        if (sampledKinds.includes(measured)) await expectOnlyPictureAndCaption(figure);
+        // A first or last frame may leave the room of other frames' content empty.
+        await expectPainted(page, frame === scenario.poster);
+      }
+      await resize(page, LOW_FRAME);
+      expectWhole(await listWords(page));
+    },
+  );
 }
 
 for (const { topic, scenario, path } of scenarioPages) {
   if (!scenario.questions || !(THOROUGH || scenario.id === 'long-fork')) continue;
-  sharedPageTest(`the questions of ${topic.id}/${scenario.id} are legible`, async ({ page }) => {
-    for (const { at } of Object.values(scenario.questions!)) {
-      await openSlide(page, path, at, '&ask=1');
-      const words = await listWords(page);
-      expect(getTexts(words.filter(({ size }) => size < MIN_TEXT_PT))).toEqual([]);
-      expectWhole(words);
-    }
-  });
+  sharedPageTest(
+    `the questions of ${topic.id}/${scenario.id} are legible`,
+    tagPage(path),
+    async ({ page }) => {
+      for (const { at } of Object.values(scenario.questions!)) {
+        await openSlide(page, path, at, '&ask=1');
+        const words = await listWords(page);
+        expect(getTexts(words.filter(({ size }) => size < MIN_TEXT_PT))).toEqual([]);
+        expectWhole(words);
+      }
+    },
+  );
 }
 
 sharedPageTest('a long program shows its active line', async ({ page }) => {

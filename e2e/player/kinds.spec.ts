@@ -1,12 +1,22 @@
 import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
 import { thoroughOnly } from '#core/testing/thorough.ts';
 import { expectAccessible } from '../support/axe.ts';
-import { isSelected } from '../support/focus.ts';
 import { findJumps } from '../support/motion-probe.ts';
-import { type ExpectedRun, focusKinds, kinds, loadRun, sampledKinds } from '../support/runs.ts';
+import { isReleased, openReleasedEmbed } from '../support/released-embed.ts';
+import {
+  type ExpectedRun,
+  kinds,
+  listFirstOfKinds,
+  loadRun,
+  type ScenarioPage,
+  sampledKinds,
+  scenarioPages,
+} from '../support/runs.ts';
 import { expect, FigureView, sharedPageTest } from '../support/site.ts';
 import { expectFitted, expectSteps } from '../support/stepping.ts';
 import { expectStillLikeScreen } from '../support/still.ts';
+import { tagPage } from '../support/tags.ts';
 
 /** Tolerance for figure-specific rows, which the oEmbed height does not measure. */
 const HEIGHT_TOLERANCE_PX = 60;
@@ -87,31 +97,31 @@ async function expectStatedHeight(figure: FigureView, id: string): Promise<void>
   );
 }
 
-// All checks of a kind share one page load. `pieces.spec.ts` steps the pieces that are out of focus.
-for (const kind of kinds.filter(
-  (each) => focusKinds.includes(each) || (!each.piece && isSelected(each.topic)),
-)) {
+/** Opens a scenario's embed page: as its released code does, if a release has the scenario. */
+async function openEmbed(page: Page, { topic, scenario, path }: ScenarioPage): Promise<FigureView> {
+  if (!isReleased(topic.id, scenario.id)) return FigureView.open(page, path);
+  await openReleasedEmbed(page, topic.id, scenario.id);
+  return new FigureView(page);
+}
+
+// All checks of a kind share one page load.
+for (const kind of kinds) {
   const { topic, scenario, path } = kind;
   const id = `${topic.id}/${scenario.id}`;
-  const isInFocus = focusKinds.includes(kind);
-  const title = isInFocus
-    ? 'steps, fits, moves, is accessible and has its still'
-    : 'steps and fits';
-  sharedPageTest(`${id} ${title}`, async ({ page }) => {
+  const title = `${id} steps, fits, moves, is accessible and has its still`;
+  sharedPageTest(title, tagPage(path), async ({ page }) => {
     const run = await loadRun(topic, scenario);
     const poster = run.labels[scenario.poster] ?? Number(scenario.poster);
+    const figure = await openEmbed(page, kind);
     await page.setViewportSize({ width: 960, height: 700 });
-    await page.goto(`${path}?f=0`);
-    const figure = new FigureView(page);
-    await expect(figure.root).toHaveAttribute('data-ready', 'true');
+    await figure.root.press('Home');
+    await figure.expectFrame(0);
     if (id !== SCROLLING_SCENARIO) await expectStatedHeight(figure, id);
     await page.setViewportSize({ width: 320, height: 900 });
     await expectSteps(figure, run);
     await figure.expectMode('ended');
     // A wide layout is at its tightest at 600 px.
     await expectFittedAt(figure, poster, [320, 600, 1280]);
-    if (!isInFocus) return;
-
     await expectAccessible(page, path);
     await page.setViewportSize({ width: 960, height: 700 });
     await expectCaptions(figure, run);
@@ -122,4 +132,15 @@ for (const kind of kinds.filter(
     if (sampledKinds.includes(kind)) await expectSelfContainedExport(figure);
     await expectStillLikeScreen(figure, `${path}?f=${poster}`);
   });
+}
+
+// A kind whose first scenario is new is opened a second time, for its released height.
+const releasedPages = scenarioPages.filter(({ topic, scenario }) =>
+  isReleased(topic.id, scenario.id),
+);
+for (const { topic, scenario, path } of listFirstOfKinds(releasedPages)) {
+  if (kinds.some((kind) => kind.path === path)) continue;
+  sharedPageTest(`${topic.id}/${scenario.id} fits its released height`, tagPage(path), ({ page }) =>
+    openReleasedEmbed(page, topic.id, scenario.id),
+  );
 }

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { isSelected } from '../support/focus.ts';
 import { installMotionProbe } from '../support/motion-probe.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
+import { tagPage } from '../support/tags.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
@@ -11,84 +11,90 @@ const EXAMPLES = [
   'flp/slow-or-dead',
   'crdt/backward',
   'nat/two-cones',
-].filter((example) => isSelected({ id: example.split('/')[0]! }));
+];
 const countAnimations = (page: Page) => page.evaluate(() => document.getAnimations().length);
 
 for (const example of EXAMPLES) {
-  test(`${example}: a step back starts from the previous positions, and leaves nothing behind`, async ({
-    page,
-  }) => {
-    await FigureView.open(page, `/embed/${example}/`);
-    await page.evaluate(installMotionProbe);
-    const [found, left] = await page.evaluate(async () => {
-      const { measureElements, press, goTo, pauseAtStart, listMoved } = window.motionProbe;
-      const { dataset } = document.documentElement;
-      /** All that is there, in whatever order attributes and classes are written. */
-      const serializeStage = () =>
-        [...document.querySelectorAll('section.figure .stage *')]
-          .map(({ localName, attributes }) => {
-            const own = [...attributes].map(({ name, value }) => [
-              name,
-              value.split(' ').toSorted(),
-            ]);
-            return `${localName} ${own.toSorted()}`;
-          })
-          .join('\n');
-      const found: string[] = [];
-      const left: string[] = [];
-      for (const frame of [3, 5, 6]) {
-        dataset.motion = 'off';
-        await goTo(frame);
-        await press('ArrowLeft');
-        const drawn = serializeStage();
-        await goTo(frame);
-        const before = measureElements();
-        delete dataset.motion;
-        await press('ArrowLeft');
-        pauseAtStart();
-        found.push(...listMoved(before, measureElements()));
-        for (const animation of document.getAnimations()) animation.finish();
-        await new Promise((done) => setTimeout(done, 100));
-        if (serializeStage() !== drawn) left.push(`something at frame ${frame - 1}`);
-        if (document.getAnimations().length > 0) left.push(`motion at frame ${frame - 1}`);
-      }
-      return [found, left];
-    });
-    expect(found).toEqual([]);
-    expect(left).toEqual([]);
-  });
+  test(
+    `${example}: a step back starts from the previous positions, and leaves nothing behind`,
+    tagPage(`/embed/${example}/`),
+    async ({ page }) => {
+      await FigureView.open(page, `/embed/${example}/`);
+      await page.evaluate(installMotionProbe);
+      const [found, left] = await page.evaluate(async () => {
+        const { measureElements, press, goTo, pauseAtStart, listMoved } = window.motionProbe;
+        const { dataset } = document.documentElement;
+        /** All that is there, in whatever order attributes and classes are written. */
+        const serializeStage = () =>
+          [...document.querySelectorAll('section.figure .stage *')]
+            .map(({ localName, attributes }) => {
+              const own = [...attributes].map(({ name, value }) => [
+                name,
+                value.split(' ').toSorted(),
+              ]);
+              return `${localName} ${own.toSorted()}`;
+            })
+            .join('\n');
+        const found: string[] = [];
+        const left: string[] = [];
+        for (const frame of [3, 5, 6]) {
+          dataset.motion = 'off';
+          await goTo(frame);
+          await press('ArrowLeft');
+          const drawn = serializeStage();
+          await goTo(frame);
+          const before = measureElements();
+          delete dataset.motion;
+          await press('ArrowLeft');
+          pauseAtStart();
+          found.push(...listMoved(before, measureElements()));
+          for (const animation of document.getAnimations()) animation.finish();
+          await new Promise((done) => setTimeout(done, 100));
+          if (serializeStage() !== drawn) left.push(`something at frame ${frame - 1}`);
+          if (document.getAnimations().length > 0) left.push(`motion at frame ${frame - 1}`);
+        }
+        return [found, left];
+      });
+      expect(found).toEqual([]);
+      expect(left).toEqual([]);
+    },
+  );
 }
 
 for (const example of EXAMPLES) {
-  test(`${example}: what goes is last seen where it stood, in a larger picture too`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width: 1600, height: 900 });
-    for (const view of ['slide', 'screen']) {
-      const figure = await FigureView.open(page, `/embed/${example}/?f=0&view=${view}`);
-      if (view === 'screen') await figure.press('Expand');
-      await page.evaluate(installMotionProbe);
-      const { gone, found } = await page.evaluate(async () => {
-        const { measureElements, press, pauseAtStart, listMoved, getBox } = window.motionProbe;
-        const found: string[] = [];
-        let gone = 0;
-        for (let frame = 0; frame < 20; frame += 1) {
-          const before = measureElements();
-          await press('ArrowRight');
-          pauseAtStart();
-          const left = [...document.querySelectorAll<HTMLElement>('.gone [data-shared-id]')];
-          gone += left.length;
-          const now = new Map(left.map((element) => [element.dataset.sharedId!, getBox(element)]));
-          found.push(...listMoved(before, now).map((name) => `${frame}: ${name}`));
-          for (const animation of document.getAnimations()) animation.finish();
-          await new Promise((done) => setTimeout(done, 20));
-        }
-        return { gone, found };
-      });
-      expect(gone, view).toBeGreaterThan(0);
-      expect(found, view).toEqual([]);
-    }
-  });
+  test(
+    `${example}: what goes is last seen where it stood, in a larger picture too`,
+    tagPage(`/embed/${example}/`),
+    async ({ page }) => {
+      await page.setViewportSize({ width: 1600, height: 900 });
+      for (const view of ['slide', 'screen']) {
+        const figure = await FigureView.open(page, `/embed/${example}/?f=0&view=${view}`);
+        if (view === 'screen') await figure.press('Expand');
+        await page.evaluate(installMotionProbe);
+        const { gone, found } = await page.evaluate(async () => {
+          const { measureElements, press, pauseAtStart, listMoved, getBox } = window.motionProbe;
+          const found: string[] = [];
+          let gone = 0;
+          for (let frame = 0; frame < 20; frame += 1) {
+            const before = measureElements();
+            await press('ArrowRight');
+            pauseAtStart();
+            const left = [...document.querySelectorAll<HTMLElement>('.gone [data-shared-id]')];
+            gone += left.length;
+            const now = new Map(
+              left.map((element) => [element.dataset.sharedId!, getBox(element)]),
+            );
+            found.push(...listMoved(before, now).map((name) => `${frame}: ${name}`));
+            for (const animation of document.getAnimations()) animation.finish();
+            await new Promise((done) => setTimeout(done, 20));
+          }
+          return { gone, found };
+        });
+        expect(gone, view).toBeGreaterThan(0);
+        expect(found, view).toEqual([]);
+      }
+    },
+  );
 }
 
 test('a second step finishes the first, and a jump over many frames is none', async ({ page }) => {

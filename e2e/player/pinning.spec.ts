@@ -1,9 +1,10 @@
 import type { Page } from '@playwright/test';
 import { THOROUGH } from '#core/testing/thorough.ts';
 import { SCREENS } from '../support/first-sight.ts';
-import { focusArticles } from '../support/focus.ts';
 import { installReadingProbe } from '../support/reading-probe.ts';
+import { articles } from '../support/runs.ts';
 import { expect, FigureView, simulateReader, sharedPageTest as test } from '../support/site.ts';
+import { tagPage } from '../support/tags.ts';
 
 /** Share of the window that a pinned figure covers: the aim, and the limit for a high picture. */
 const SHARES = { 1280: { aim: 0.55, limit: 0.55 }, 390: { aim: 0.45, limit: 0.54 } };
@@ -72,30 +73,33 @@ const pressEach = (page: Page) =>
     THOROUGH ? 1 : 4,
   );
 
-for (const path of focusArticles) {
+for (const path of articles) {
   for (const { viewport } of SCREENS) {
-    test(`each sentence of ${path} has its picture beside it at ${viewport.width} px`, async ({
-      page,
-    }, info) => {
-      test.setTimeout(120_000);
-      await page.setViewportSize(viewport);
-      await openArticle(page, path);
-      const results = await readEach(page);
-      const { aim, limit } = SHARES[viewport.width];
-      const beyondAim = results.filter(({ share }) => share > aim).length;
-      const description = `${results.length} sentences, ${beyondAim} with more than ${aim} covered`;
-      info.annotations.push({ type: 'pinning', description });
-      expect(results.some(({ share }) => share > 0)).toBe(true);
-      const faulty = results.filter(({ faults, share }) => faults.length > 0 || share > limit);
-      expect
-        .soft(
-          faulty.map((each) => JSON.stringify(each)),
-          'by scrolling',
-        )
-        .toEqual([]);
-      // A phone has less room for both figure and sentence.
-      if (viewport.width === 390 || THOROUGH) expect(await pressEach(page), 'pressed').toEqual([]);
-    });
+    test(
+      `each sentence of ${path} has its picture beside it at ${viewport.width} px`,
+      tagPage(path),
+      async ({ page }, info) => {
+        test.setTimeout(120_000);
+        await page.setViewportSize(viewport);
+        await openArticle(page, path);
+        const results = await readEach(page);
+        const { aim, limit } = SHARES[viewport.width];
+        const beyondAim = results.filter(({ share }) => share > aim).length;
+        const description = `${results.length} sentences, ${beyondAim} with more than ${aim} covered`;
+        info.annotations.push({ type: 'pinning', description });
+        expect(results.some(({ share }) => share > 0)).toBe(true);
+        const faulty = results.filter(({ faults, share }) => faults.length > 0 || share > limit);
+        expect
+          .soft(
+            faulty.map((each) => JSON.stringify(each)),
+            'by scrolling',
+          )
+          .toEqual([]);
+        // A phone has less room for both figure and sentence.
+        if (viewport.width === 390 || THOROUGH)
+          expect(await pressEach(page), 'pressed').toEqual([]);
+      },
+    );
   }
 }
 

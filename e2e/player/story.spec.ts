@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { SCREENS } from '../support/first-sight.ts';
-import { focusArticles } from '../support/focus.ts';
 import { articles, loadDefaultRun, scenarioPages } from '../support/runs.ts';
 import { expect, FigureView, holdScripts, sharedPageTest as test } from '../support/site.ts';
+import { tagPage } from '../support/tags.ts';
 
 /** The story of a figure: its first caption, and the additional button that plays to its key frame. */
 
@@ -44,27 +44,31 @@ const playStory = (page: Page, id: string) =>
     return captions.filter(({ text }) => text !== prompt);
   }, id);
 
-for (const path of focusArticles) {
-  test(`${path} opens with a figure whose story leaves time to read`, async ({ page }) => {
-    await page.goto(path);
-    const opening = new FigureView(page, 'opening');
-    await opening.waitUntilReady();
-    await page.evaluate(() => window.scrollTo(0, 0));
-    for (const { viewport } of SCREENS) {
-      await page.setViewportSize(viewport);
-      await expect(opening.picture).toBeInViewport({ ratio: 0.99 });
-      await expect(opening.storyButton).toBeInViewport({ ratio: 0.99 });
-    }
-    const start = await opening.getFrame();
-    const captions = await playStory(page, 'opening');
-    expect(await opening.getFrame()).toBeGreaterThan(start);
-    const hurried = captions.filter(
-      ({ text, ms }) => ms !== null && ms < 600 + 500 + 330 * text.split(/\s+/).length,
-    );
-    expect(hurried, 'captions without time to read').toEqual([]);
-    const pauses = captions.map(({ ms }) => (ms === null ? '|' : '-')).join('');
-    expect(pauses, 'at most five captions between presses').toMatch(/^(-{0,4}\|)+$/);
-  });
+for (const path of articles) {
+  test(
+    `${path} opens with a figure whose story leaves time to read`,
+    tagPage(path),
+    async ({ page }) => {
+      await page.goto(path);
+      const opening = new FigureView(page, 'opening');
+      await opening.waitUntilReady();
+      await page.evaluate(() => window.scrollTo(0, 0));
+      for (const { viewport } of SCREENS) {
+        await page.setViewportSize(viewport);
+        await expect(opening.picture).toBeInViewport({ ratio: 0.99 });
+        await expect(opening.storyButton).toBeInViewport({ ratio: 0.99 });
+      }
+      const start = await opening.getFrame();
+      const captions = await playStory(page, 'opening');
+      expect(await opening.getFrame()).toBeGreaterThan(start);
+      const hurried = captions.filter(
+        ({ text, ms }) => ms !== null && ms < 600 + 500 + 330 * text.split(/\s+/).length,
+      );
+      expect(hurried, 'captions without time to read').toEqual([]);
+      const pauses = captions.map(({ ms }) => (ms === null ? '|' : '-')).join('');
+      expect(pauses, 'at most five captions between presses').toMatch(/^(-{0,4}\|)+$/);
+    },
+  );
 }
 
 test('Step keeps its name and place while the story’s button plays, replays and undoes', async ({

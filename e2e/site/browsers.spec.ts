@@ -4,9 +4,9 @@ import { expect, test } from '@playwright/test';
 import { topics } from '#catalog/topics.ts';
 import { sampleCases, THOROUGH } from '#core/testing/thorough.ts';
 import { type BrowserDriver, browserLaunchers } from '../support/browsers.ts';
-import { focusArticles } from '../support/focus.ts';
 import { extractPageTexts } from '../support/pdf-text.ts';
-import { kinds, loadRun, loadRunAt } from '../support/runs.ts';
+import { articles, kinds, loadRun, loadRunAt } from '../support/runs.ts';
+import { tagPage } from '../support/tags.ts';
 
 /** Scenario, frame indices and caption of a figure after it was stepped. */
 interface StepResult {
@@ -21,8 +21,8 @@ interface StepResult {
 /** Articles to step, by browser. The other specs cover Chromium; WebKit differs most from it. */
 const ARTICLES: Readonly<Record<string, readonly string[]>> = {
   Chromium: [],
-  Firefox: sampleCases(focusArticles),
-  WebKit: focusArticles,
+  Firefox: sampleCases(articles),
+  WebKit: articles,
 };
 const STEPS = THOROUGH ? 3 : 1;
 
@@ -165,22 +165,26 @@ for (const [name, start] of Object.entries(browserLaunchers)) {
     test.afterEach(() => expect(browser.errors).toEqual([]));
 
     for (const path of ARTICLES[name]!) {
-      test(`every figure of ${path} steps as it does elsewhere`, async ({ baseURL }) => {
-        await browser.open(`${baseURL}${path}`);
-        const all = await browser.evaluate(stepAll, STEPS);
-        expect(all.length).toBeGreaterThan(3);
-        for (const { topic, scenario, from, frame, last, caption } of all) {
-          const { scenarios } = topics.find(({ id }) => id === topic)!;
-          const run = await loadRun(
-            topics.find(({ id }) => id === topic)!,
-            scenarios.find(({ id }) => id === scenario)!,
-          );
-          const where = `${scenario}, frame ${frame}`;
-          expect(last, where).toBe(run.last);
-          if (from < last) expect(frame, where).toBeGreaterThan(from);
-          expect(caption, where).toBe(run.captionAt(frame));
-        }
-      });
+      test(
+        `every figure of ${path} steps as it does elsewhere`,
+        tagPage(path),
+        async ({ baseURL }) => {
+          await browser.open(`${baseURL}${path}`);
+          const all = await browser.evaluate(stepAll, STEPS);
+          expect(all.length).toBeGreaterThan(3);
+          for (const { topic, scenario, from, frame, last, caption } of all) {
+            const { scenarios } = topics.find(({ id }) => id === topic)!;
+            const run = await loadRun(
+              topics.find(({ id }) => id === topic)!,
+              scenarios.find(({ id }) => id === scenario)!,
+            );
+            const where = `${scenario}, frame ${frame}`;
+            expect(last, where).toBe(run.last);
+            if (from < last) expect(frame, where).toBeGreaterThan(from);
+            expect(caption, where).toBe(run.captionAt(frame));
+          }
+        },
+      );
     }
 
     test('figures run in sandboxed frames of another site, and answer it alone', async ({
@@ -230,9 +234,7 @@ for (const [name, start] of Object.entries(browserLaunchers)) {
     // The video test of files.spec.ts covers Chromium and the motion. Browsers differ in the encoder,
     // for which the last frame alone is enough.
     if (name !== 'Chromium') {
-      test('Film gives a file, or a refusal that names the GIF', { tag: '@downloads' }, async ({
-        baseURL,
-      }) => {
+      test('Film gives a file, or a refusal that names the GIF', async ({ baseURL }) => {
         // This figure ends with a short caption, and a film shows a caption until it is read.
         const { path, last } = await loadRunAt('/embed/pieces/ssa/');
         await browser.open(`${baseURL}${path}?f=${THOROUGH ? last - 1 : last}`);

@@ -2,7 +2,6 @@ import type { Page } from '@playwright/test';
 import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
 import { pageTable } from '#site/navigation/testing/load-pages.ts';
-import { isInFocus } from '../support/focus.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 import { findOverlaps, listWords } from '../support/slide-probe.ts';
 
@@ -66,10 +65,9 @@ test('on a phone a subject with more than six pieces shows four, and the rest on
   }
 });
 
-const galleries = topics.filter((topic) => !topic.article || isInFocus(topic));
 const cardPages = ['/', '/articles/', '/simulators/', '/start/', '/figures/'];
 
-for (const path of [...cardPages, ...galleries.map(({ id }) => `/figures/${id}/`)]) {
+for (const path of [...cardPages, ...topics.map(({ id }) => `/figures/${id}/`)]) {
   test(`the cards and thumbnails of ${path} have no overlapping or clipped words`, async ({
     page,
   }) => {

@@ -5,12 +5,12 @@ import { listRelatedPages } from '#site/navigation/related-pages.ts';
 import { pageTable } from '#site/navigation/testing/load-pages.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectSteadyHeights, expectWholeAtFirstSight, SCREENS } from '../support/first-sight.ts';
-import { isInFocus, isSelected } from '../support/focus.ts';
 import { loadRun } from '../support/runs.ts';
 import { expect, FigureView, simulateReader, sharedPageTest as test } from '../support/site.ts';
 import { expectSteps } from '../support/stepping.ts';
+import { tagPage } from '../support/tags.ts';
 
-/** The page of a piece. Each selected piece gets one page load, and those in focus further tests. */
+/** The page of a piece. All its checks share one page load. */
 
 /** Largest distance from the picture to its move buttons on a phone, in CSS pixels. */
 const MAX_MOVES_DISTANCE_PX = 60;
@@ -35,46 +35,49 @@ const findHiddenParts = (page: Page) =>
 const listLinks = (page: Page, selector: string) =>
   page.locator(selector).evaluateAll((links) => links.map((link) => link.getAttribute('href')));
 
-for (const piece of pieces.filter(isSelected)) {
+for (const piece of pieces) {
   const { id, scenarios, listedIn } = piece;
   const path = `/pieces/${id}/`;
   const topic = topics.find((each) => each.id === listedIn)!;
 
-  test(`${id} shows its text and its whole figure, and steps`, async ({ page }) => {
-    await page.goto(path);
-    expect(await findHiddenParts(page)).toEqual([]);
-    // The figure hydrates while it is measured. It is on the first screen, so no scrolling is needed.
-    await simulateReader(page);
-    await expectWholeAtFirstSight(page);
-    await page.waitForFunction(() => document.getElementById('piece')!.dataset.ready);
-    await expectSteps(new FigureView(page, 'piece'), await loadRun(topic, scenarios[0]!));
-  });
+  test(
+    `${id} shows its whole figure, steps, is accessible and links onwards`,
+    tagPage(path),
+    async ({ page }) => {
+      await page.goto(path);
+      expect(await findHiddenParts(page)).toEqual([]);
+      // The figure hydrates while it is measured. It is on the first screen, so no scrolling is needed.
+      await simulateReader(page);
+      await expectWholeAtFirstSight(page);
+      await page.waitForFunction(() => document.getElementById('piece')!.dataset.ready);
+      const figure = new FigureView(page, 'piece');
+      for (const { viewport } of SCREENS) {
+        await page.setViewportSize(viewport);
+        await expect(figure.picture).toBeInViewport({ ratio: 0.99 });
+        await expectAccessible(page, `${id} at ${viewport.width} px`);
+      }
+      const distance = await figure.root.evaluate((root) => {
+        const [picture, moves] = ['.picture', '.moves'].map((part) =>
+          root.querySelector(part)?.getBoundingClientRect(),
+        );
+        return moves ? moves.top - picture!.bottom : 0;
+      });
+      expect(distance).toBeLessThanOrEqual(MAX_MOVES_DISTANCE_PX);
+      await expectSteps(figure, await loadRun(topic, scenarios[0]!));
+      await expectSteadyHeights(page);
 
-  if (!isInFocus(piece)) continue;
-
-  test(`${id} keeps its height, is accessible, and links onwards`, async ({ page }) => {
-    const figure = await FigureView.open(page, path, 'piece');
-    for (const { viewport } of SCREENS) {
-      await page.setViewportSize(viewport);
-      await expect(figure.picture).toBeInViewport({ ratio: 0.99 });
-      await expectAccessible(page, `${id} at ${viewport.width} px`);
-    }
-    const distance = await figure.root.evaluate((root) => {
-      const [picture, moves] = ['.picture', '.moves'].map((part) =>
-        root.querySelector(part)?.getBoundingClientRect(),
+      const entry = pageTable.get(id)!;
+      const game = piece.games.slice(0, 1).map(({ id }) => ({ href: `/play/pieces/${id}/` }));
+      const related = [...listRelatedPages(entry, [...pageTable.values()]), ...game];
+      expect(await listLinks(page, '.related a')).toEqual(related.map(({ href }) => href));
+      expect(await listLinks(page, '.check a')).toEqual(
+        piece.proof ? [`/proofs/pieces/${id}/`] : [],
       );
-      return moves ? moves.top - picture!.bottom : 0;
-    });
-    expect(distance).toBeLessThanOrEqual(MAX_MOVES_DISTANCE_PX);
-    await expectSteadyHeights(page);
-
-    const entry = pageTable.get(id)!;
-    const game = piece.games.slice(0, 1).map(({ id }) => ({ href: `/play/pieces/${id}/` }));
-    const related = [...listRelatedPages(entry, [...pageTable.values()]), ...game];
-    expect(await listLinks(page, '.related a')).toEqual(related.map(({ href }) => href));
-    expect(await listLinks(page, '.check a')).toEqual(piece.proof ? [`/proofs/pieces/${id}/`] : []);
-    expect(await listLinks(page, '[data-link=next] a')).toEqual([pageTable.get(entry.next)!.href]);
-  });
+      expect(await listLinks(page, '[data-link=next] a')).toEqual([
+        pageTable.get(entry.next)!.href,
+      ]);
+    },
+  );
 }
 
 test.describe('without JavaScript', () => {

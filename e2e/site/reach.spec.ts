@@ -1,7 +1,6 @@
 import type { Page } from '@playwright/test';
 import { topics } from '#catalog/topics.ts';
 import { expectAccessible } from '../support/axe.ts';
-import { focusArticles, isInFocus, selectedArticles } from '../support/focus.ts';
 import {
   findSmallTexts,
   MIN_PRINT_FONT_PX,
@@ -9,14 +8,16 @@ import {
 } from '../support/legible.ts';
 import { extractPageTexts } from '../support/pdf-text.ts';
 import {
-  generalPages,
+  articles,
   listPrerenderedFrames,
   loadDefaultRun,
   loadRun,
   sampledKinds,
   scenarioPages,
+  sitePages,
 } from '../support/runs.ts';
 import { expect, FigureView, hydrateAll, sharedPageTest, test } from '../support/site.ts';
+import { tagPage } from '../support/tags.ts';
 
 const findForeignRequests = (page: Page) =>
   page.evaluate(() =>
@@ -34,9 +35,10 @@ const findCodeInOtherFonts = (page: Page) =>
   );
 
 test.describe('narrow and wide', () => {
-  for (const path of [...generalPages, ...selectedArticles, '/404.html']) {
+  for (const path of [...sitePages, '/404.html']) {
     sharedPageTest(
       `${path} is self-contained, fits at 320 px and at twice the text size, and passes axe`,
+      tagPage(path),
       async ({ page }) => {
         sharedPageTest.setTimeout(90_000);
         const { width, height } = page.viewportSize()!;
@@ -128,10 +130,11 @@ test.describe('with reduced motion', () => {
     );
 
   // The figures of a topic share their styles.
-  for (const { id, scenarios } of topics.filter((topic) => !topic.article || isInFocus(topic))) {
+  for (const { id, scenarios } of topics) {
     const path = `/embed/${id}/${scenarios[0]!.id}/`;
     sharedPageTest(
       `nothing moves on ${path}, by the system’s wish or by motion=off`,
+      tagPage(path),
       async ({ page }) => {
         await page.emulateMedia({ reducedMotion: 'reduce' });
         await FigureView.open(page, path);
@@ -164,29 +167,33 @@ const findUnreadableFigures = (page: Page) =>
 test.describe('without JavaScript', () => {
   sharedPageTest.use({ javaScriptEnabled: false });
 
-  for (const { topic, scenario } of sampledKinds) {
-    sharedPageTest(`${topic.id}/${scenario.id} is a picture with a caption`, async ({ page }) => {
-      const run = await loadRun(topic, scenario);
-      const [address, frame] = listPrerenderedFrames(run)[0]!;
-      await page.goto(address);
-      const figure = new FigureView(page);
-      await expect(figure.picture).toBeVisible();
-      await expect(figure.root.locator('.stage svg.picture').filter({ visible: true })).toHaveCount(
-        1,
-      );
-      await expect(figure.caption).toHaveText(run.captionAt(frame));
-      await expect(figure.root.getByRole('button')).toHaveCount(0);
-      await expect(page.getByRole('link', { name: 'The article explains it.' })).toBeVisible();
-      for (const width of [320, 600, 768, 1280]) {
-        await page.setViewportSize({ width, height: 800 });
-        expect(await measureHorizontalOverflow(page), `at ${width} px`).toBe(0);
-        expect(await findSmallTexts(page), `at ${width} px`).toEqual([]);
-      }
-    });
+  for (const { topic, scenario, path } of sampledKinds) {
+    sharedPageTest(
+      `${topic.id}/${scenario.id} is a picture with a caption`,
+      tagPage(path),
+      async ({ page }) => {
+        const run = await loadRun(topic, scenario);
+        const [address, frame] = listPrerenderedFrames(run)[0]!;
+        await page.goto(address);
+        const figure = new FigureView(page);
+        await expect(figure.picture).toBeVisible();
+        await expect(
+          figure.root.locator('.stage svg.picture').filter({ visible: true }),
+        ).toHaveCount(1);
+        await expect(figure.caption).toHaveText(run.captionAt(frame));
+        await expect(figure.root.getByRole('button')).toHaveCount(0);
+        await expect(page.getByRole('link', { name: 'The article explains it.' })).toBeVisible();
+        for (const width of [320, 600, 768, 1280]) {
+          await page.setViewportSize({ width, height: 800 });
+          expect(await measureHorizontalOverflow(page), `at ${width} px`).toBe(0);
+          expect(await findSmallTexts(page), `at ${width} px`).toEqual([]);
+        }
+      },
+    );
   }
 
-  for (const path of [...generalPages, ...focusArticles]) {
-    sharedPageTest(`${path} reads as it is`, async ({ page }) => {
+  for (const path of sitePages) {
+    sharedPageTest(`${path} reads as it is`, tagPage(path), async ({ page }) => {
       await page.goto(path);
       expect(await findUnreadableFigures(page)).toEqual([]);
       await expect(page.getByRole('button', { name: /Theme/ })).toHaveCount(0);
@@ -194,29 +201,33 @@ test.describe('without JavaScript', () => {
   }
 });
 
-for (const path of [...focusArticles, scenarioPages[0]!.path]) {
-  sharedPageTest(`${path} is printed whole, with nothing to press`, async ({ page }) => {
-    await page.goto(path);
-    await page.emulateMedia({ media: 'print' });
-    await page.setViewportSize({ width: 718, height: 1000 });
-    expect(await findUnreadableFigures(page)).toEqual([]);
-    expect(await findSmallTexts(page, MIN_PRINT_FONT_PX), path).toEqual([]);
-    await expect(page.locator('.site-head').filter({ visible: true })).toHaveCount(0);
-    const letters = (text: string) => text.replaceAll(/\s/g, '');
-    const pages = (await extractPageTexts(await page.pdf({ format: 'A4' }))).map(letters);
-    for (const text of pages.slice(0, -1)) expect(text.length, path).toBeGreaterThan(300);
-    // A figure's name, its picture and its caption are on one page.
-    const named = await page
-      .locator('section.figure:has(header .number)')
-      .evaluateAll((figures) =>
-        figures.map((figure) => [
-          `Figure ${figure.ariaLabel!.match(/\d+/)} ${figure.querySelector('.name strong')!.textContent}`,
-          figure.querySelector('.caption .words')!.textContent!,
-        ]),
-      );
-    for (const [name, caption] of named) {
-      const place = pages.filter((text) => text.includes(letters(name!))).join();
-      expect(place, name).toContain(letters(caption!).slice(0, 40));
-    }
-  });
+for (const path of [...articles, scenarioPages[0]!.path]) {
+  sharedPageTest(
+    `${path} is printed whole, with nothing to press`,
+    tagPage(path),
+    async ({ page }) => {
+      await page.goto(path);
+      await page.emulateMedia({ media: 'print' });
+      await page.setViewportSize({ width: 718, height: 1000 });
+      expect(await findUnreadableFigures(page)).toEqual([]);
+      expect(await findSmallTexts(page, MIN_PRINT_FONT_PX), path).toEqual([]);
+      await expect(page.locator('.site-head').filter({ visible: true })).toHaveCount(0);
+      const letters = (text: string) => text.replaceAll(/\s/g, '');
+      const pages = (await extractPageTexts(await page.pdf({ format: 'A4' }))).map(letters);
+      for (const text of pages.slice(0, -1)) expect(text.length, path).toBeGreaterThan(300);
+      // A figure's name, its picture and its caption are on one page.
+      const named = await page
+        .locator('section.figure:has(header .number)')
+        .evaluateAll((figures) =>
+          figures.map((figure) => [
+            `Figure ${figure.ariaLabel!.match(/\d+/)} ${figure.querySelector('.name strong')!.textContent}`,
+            figure.querySelector('.caption .words')!.textContent!,
+          ]),
+        );
+      for (const [name, caption] of named) {
+        const place = pages.filter((text) => text.includes(letters(name!))).join();
+        expect(place, name).toContain(letters(caption!).slice(0, 40));
+      }
+    },
+  );
 }

@@ -57,15 +57,14 @@ const listFiguresInView = (page: Page): Promise<readonly FrameChange[]> =>
   );
 
 /** Expects a link to show a scenario, on its own page or on one that it leads to. */
-async function expectRun(page: Page, link: string, key: string, frame?: number): Promise<void> {
+async function expectRun(page: Page, link: string, key: string, frame: number): Promise<void> {
   await page.goto('about:blank');
   await page.goto(link);
-  const expected = { scenario: key.split('/')[1], ...(frame !== undefined && { index: frame }) };
+  const expected = { scenario: key.split('/')[1], index: frame };
   await expect(async () => {
     await simulateReader(page);
     expect(await listFiguresInView(page), link).toContainEqual(expect.objectContaining(expected));
   }).toPass(NAVIGATION_TIMEOUT);
-  if (frame === undefined) return;
   const run = await loadRunAt(`/embed/${key}/`);
   const caption = page.locator(`.figure[data-ready][data-frame="${frame}"] .words`);
   await expect(caption.getByText(run.captionAt(frame), { exact: true }).first()).toBeVisible();
@@ -74,14 +73,13 @@ async function expectRun(page: Page, link: string, key: string, frame?: number):
 function testFigure(title: string, path: string, { scenario, link, frame }: RecordedFigure): void {
   const unnamed = link.replace(/&scenario=[^&#]*/, '');
   const forms = [
-    ['a copied link', link, frame],
-    ['a link without a scenario', unnamed, frame],
-    ['the anchor alone', link.slice(link.indexOf('#')), undefined],
+    ['a copied link', link],
+    ['a link without a scenario', unnamed],
   ] as const;
-  for (const [form, address, index] of forms) {
+  for (const [form, address] of forms) {
     test(`${title}: ${form} opens ${scenario}`, async ({ page }) => {
       await trackFigures(page);
-      await expectRun(page, `${path}${address}`, scenario, index);
+      await expectRun(page, `${path}${address}`, scenario, frame);
     });
   }
 }

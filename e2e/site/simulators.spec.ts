@@ -2,29 +2,32 @@ import { topics } from '#catalog/topics.ts';
 import { getSimulatorPath } from '#core/topic.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectWholeAtFirstSight } from '../support/first-sight.ts';
-import { isInFocus, isSelected } from '../support/focus.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
+import { tagPage } from '../support/tags.ts';
 
-for (const { id, simulator } of topics.filter((topic) => topic.simulator && isSelected(topic))) {
-  test(`the simulator of ${id} fits one screen, and starts a preset at frame 0`, async ({
-    page,
-  }) => {
-    await page.goto(getSimulatorPath(id));
-    await expectWholeAtFirstSight(page);
-    await page.setViewportSize({ width: 1280, height: 720 });
-    const figure = new FigureView(page, 'simulator');
-    await expect(figure.root).toBeInViewport({ ratio: 1 });
-    await figure.waitUntilReady();
-    await expectAccessible(page, id);
-    const menu = figure.root.getByLabel('Preset');
-    await expect(menu.locator('option')).toHaveCount(simulator!.presets.length);
-    for (const preset of isInFocus({ id }) ? simulator!.presets : simulator!.presets.slice(-1)) {
-      await menu.selectOption(preset);
-      await figure.expectFrame(0);
-      await figure.press('Step');
-      await expect(figure.root).not.toHaveAttribute('data-frame', '0');
-    }
-  });
+for (const { id, simulator } of topics.filter((topic) => topic.simulator)) {
+  const path = getSimulatorPath(id);
+  test(
+    `the simulator of ${id} fits one screen, and starts each preset at frame 0`,
+    tagPage(path),
+    async ({ page }) => {
+      await page.goto(path);
+      await expectWholeAtFirstSight(page);
+      await page.setViewportSize({ width: 1280, height: 720 });
+      const figure = new FigureView(page, 'simulator');
+      await expect(figure.root).toBeInViewport({ ratio: 1 });
+      await figure.waitUntilReady();
+      await expectAccessible(page, id);
+      const menu = figure.root.getByLabel('Preset');
+      await expect(menu.locator('option')).toHaveCount(simulator!.presets.length);
+      for (const preset of simulator!.presets) {
+        await menu.selectOption(preset);
+        await figure.expectFrame(0);
+        await figure.press('Step');
+        await expect(figure.root).not.toHaveAttribute('data-frame', '0');
+      }
+    },
+  );
 }
 
 test('on a phone a simulator’s settings open from its header, above the picture', async ({

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { getBuiltFile } from '../support/built-site.ts';
-import { focusArticles } from '../support/focus.ts';
 import { articles, sitePages } from '../support/runs.ts';
 import { expect, FigureView, scrollTo, sharedPageTest, test } from '../support/site.ts';
+import { tagPage } from '../support/tags.ts';
 
 sharedPageTest(
   'an address that is not there says so with the site’s own page',
@@ -100,24 +100,28 @@ sharedPageTest('a pointing sentence is lit while its figure stands there', async
   await expect(pointer).not.toHaveAttribute('aria-current');
 });
 
-const articlesWithPredictions = focusArticles.filter((path) =>
+const articlesWithPredictions = articles.filter((path) =>
   / data-predict[ >=]/.test(readFileSync(getBuiltFile(path), 'utf8')),
 );
 for (const path of articlesWithPredictions) {
-  sharedPageTest(`a prediction in ${path} answers what its figure then shows`, async ({ page }) => {
-    await page.goto(path);
-    for (const box of await page.locator('[data-predict]').all()) {
-      const details = box.locator('details');
-      const answer = (await details.locator('strong').textContent())!.replace(/\.$/, '');
-      await expect(details).not.toHaveAttribute('open');
-      const wrong = box.locator('.choices button:not([data-right])').first();
-      // By key: a click can meet a page that still moves.
-      await wrong.press('Enter');
-      await expect(details).toHaveAttribute('open');
-      await expect(wrong).toHaveAttribute('data-verdict', 'wrong');
-      await expect(box.locator('[data-verdict=right]')).toHaveText(answer);
-      const pointer = details.getByRole('link', { name: 'See it happen' });
-      await expect(pointer).toHaveAttribute('aria-current', 'true');
-    }
-  });
+  sharedPageTest(
+    `a prediction in ${path} answers what its figure then shows`,
+    tagPage(path),
+    async ({ page }) => {
+      await page.goto(path);
+      for (const box of await page.locator('[data-predict]').all()) {
+        const details = box.locator('details');
+        const answer = (await details.locator('strong').textContent())!.replace(/\.$/, '');
+        await expect(details).not.toHaveAttribute('open');
+        const wrong = box.locator('.choices button:not([data-right])').first();
+        // By key: a click can meet a page that still moves.
+        await wrong.press('Enter');
+        await expect(details).toHaveAttribute('open');
+        await expect(wrong).toHaveAttribute('data-verdict', 'wrong');
+        await expect(box.locator('[data-verdict=right]')).toHaveText(answer);
+        const pointer = details.getByRole('link', { name: 'See it happen' });
+        await expect(pointer).toHaveAttribute('aria-current', 'true');
+      }
+    },
+  );
 }

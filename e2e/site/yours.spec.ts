@@ -1,11 +1,10 @@
 import { TEXT_KINDS } from '#catalog/text-kinds.ts';
-import { isSelected } from '../support/focus.ts';
 import { expect, sharedPageTest as test } from '../support/site.ts';
 
 /** Grammars are fetched when there is a text. */
 const ANSWER_TIMEOUT = { timeout: 15_000 };
 
-for (const { id, title } of TEXT_KINDS.filter(({ topic }) => isSelected({ id: topic }))) {
+for (const { id, title } of TEXT_KINDS) {
   test(`the example of ${id} is answered, with its figure`, async ({ page }) => {
     await page.goto('/yours/');
     await page.getByRole('button', { name: title }).click();

@@ -5,7 +5,6 @@ import { THOROUGH } from '#core/testing/thorough.ts';
 import { type AnyFrame, computeFrames, createMainRun, labelFrames } from '#core/timeline.ts';
 import { getTopicPath, type Topic } from '#core/topic.ts';
 import { createInvitation } from '#player/invitation.ts';
-import { isInFocus, isSelected } from './focus.ts';
 
 /** Main run of a scenario, computed in Node as the expectation for its embed page at `path`. */
 export interface ExpectedRun {
@@ -69,29 +68,23 @@ export function loadRunAt(path: string): Promise<ExpectedRun> {
   return loadRun(topic, scenario);
 }
 
+export type ScenarioPage = (typeof scenarioPages)[number];
+
+/** Selects the first of some pages for each kind of figure. */
+export function listFirstOfKinds(pages: readonly ScenarioPage[]): readonly ScenarioPage[] {
+  const byKind = Map.groupBy(pages, ({ topic, scenario }) => `${topic.id}/${scenario.figures[0]}`);
+  return Array.from(byKind.values(), ([first]) => first!);
+}
+
 /** The first scenario of each kind of figure. */
-export const kinds = scenarioPages.filter(
-  ({ topic, scenario }) =>
-    scenario === topic.scenarios.find(({ figures }) => figures[0] === scenario.figures[0]),
-);
-
-const isFirstKind = ({ topic, scenario }: (typeof kinds)[number]): boolean =>
-  scenario === topic.scenarios[0];
-
-const isFocusKind = ({ topic, piece }: (typeof kinds)[number]): boolean =>
-  isInFocus(piece ?? topic);
-
-/** Kinds that get every check: all of the topics and pieces in focus, and the first of each selected topic. */
-export const focusKinds = kinds.filter(
-  (kind) => isFocusKind(kind) || (isFirstKind(kind) && (kind.piece || isSelected(kind.topic))),
-);
+export const kinds = listFirstOfKinds(scenarioPages);
 
 /**
- * For checks of code that all figures share: one kind of each topic in focus, and one piece; all in
- * focus if thorough.
+ * For checks of code that all figures share: the first kind of each topic, and of all pieces. A
+ * thorough run has every kind.
  */
-export const sampledKinds = kinds.filter((kind) =>
-  THOROUGH ? isFocusKind(kind) : isFirstKind(kind) && (isFocusKind(kind) || kind.piece),
+export const sampledKinds = kinds.filter(
+  ({ topic, scenario }) => THOROUGH || scenario === topic.scenarios[0],
 );
 
 /** Loads the run that tests of the player use: the first of the registry. */
@@ -106,6 +99,4 @@ export const galleries = ['/figures/', `/figures/${topics[0]!.id}/`];
 const proofs = ['/proofs/', '/proofs/lsm/', '/proofs/lsm/leveldb/'];
 const indexPages = ['/start/', '/articles/', '/simulators/', '/play/', '/play/raft/'];
 const otherPages = ['/about/', '/glossary/', ...indexPages, '/slides/', ...proofs];
-/** The pages of the site that are no articles. */
-export const generalPages = ['/', ...galleries, ...otherPages];
-export const sitePages = [...generalPages, ...articles];
+export const sitePages = ['/', ...galleries, ...otherPages, ...articles];

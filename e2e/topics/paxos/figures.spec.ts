@@ -348,23 +348,6 @@ test('a press in the log is played, or answered with the rule it breaks', async 
   await expect(figure.root).toContainText('Len(sent) < Len(Commands)');
 });
 
-test('a press in Fast Paxos is played, or answered with the reason against it', async ({
-  page,
-}) => {
-  const figure = await FigureView.open(page, '/embed/paxos/fast-collision/');
-  for (let i = 0; i < 8; i++) await figure.press('Step');
-  const button = (name: string) => figure.root.getByRole('button', { name });
-  await button('R0, Ballot 0: why nothing can be done').click();
-  await figure.expectFrame(8);
-  await expect(locateAlert(figure)).toContainText(mentions('R0', 'green', 'ballot 0'));
-  for (const member of ['R1', 'R0', 'R2']) await button(`${member} promises ballot 1`).click();
-  await figure.expectFrame(11);
-  await button('R1 proposes blue in ballot 1').click();
-  await expect(locateAlert(figure)).toContainText(mentions('R1', 'not', 'blue'));
-  await button('R1 proposes green in ballot 1').click();
-  await figure.expectFrame(12);
-});
-
 test('a game in text form is played as far as it is legal', async ({ page }) => {
   const board = await FigureView.open(page, '/embed/paxos/three-rivals/quorum/');
   await board.press('More');

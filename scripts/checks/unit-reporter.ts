@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import type { Reporter, TestCase, TestModule } from 'vitest/node';
-import { type TestReport, UNIT_REPORT } from './test-reports.ts';
+import { type TestReport, UNIT_REPORT } from './reports.ts';
 
 const getName = (test: TestCase): string => `${test.module.relativeModuleId}: ${test.fullName}`;
 
@@ -13,6 +13,7 @@ export default class UnitReporter implements Reporter {
       passed: tests.filter((test) => test.result().state === 'passed').length,
       failed: failedTests.length,
       failedTests,
+      retriedTests: [],
       skippedTests: tests.flatMap((test) => {
         const result = test.result();
         return result.state === 'skipped' ? [{ name: getName(test), reason: result.note }] : [];

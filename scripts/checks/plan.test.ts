@@ -1,0 +1,103 @@
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { planRun } from './plan.ts';
+
+let root = '';
+const git = (...args: string[]) =>
+  execFileSync('git', ['-c', 'user.name=Test', '-c', 'user.email=test@example.com', ...args], {
+    cwd: root,
+    stdio: 'pipe',
+  });
+function write(path: string): void {
+  mkdirSync(dirname(join(root, path)), { recursive: true });
+  writeFileSync(join(root, path), `// ${path}\n`);
+}
+function commit(...paths: string[]): void {
+  paths.forEach(write);
+  git('add', '.');
+  git('commit', '--allow-empty', '--no-gpg-sign', '-m', 'Change');
+}
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'lockstep-plan-'));
+  git('init', '-b', 'main');
+  commit('src/player/keys.ts', 'e2e/player/keys.spec.ts');
+});
+afterEach(() => rmSync(root, { recursive: true, force: true }));
+
+const listCommands = (line: string, environment = {}): string[] =>
+  planRun(line.split(' '), environment, root).stages.flatMap(({ steps }) =>
+    steps.map(({ command }) => command.join(' ')),
+  );
+const findBrowserTests = (line: string, environment = {}) =>
+  listCommands(line, environment).find((command) => command.startsWith('playwright'));
+const ALL_BROWSER_TESTS = 'playwright test --retries=1';
+
+test('npm test has lint, types, import rules and unit tests, and no build or browser', () => {
+  const commands = listCommands('quick').join('\n');
+  for (const program of ['biome', 'svelte-check', 'depcruise', 'vitest'])
+    expect(commands).toContain(program);
+  expect(commands).not.toMatch(/astro build|playwright|setup\.mjs/);
+});
+
+test('npm test passes its arguments to Vitest', () => {
+  expect(listCommands('quick src/core -t link')).toEqual([
+    expect.stringMatching(/^vitest run .* src\/core -t link$/),
+  ]);
+});
+
+test('test:all has the steps of npm test, the slow unit tests and every browser test', () => {
+  const commands = listCommands('all');
+  expect(commands).toEqual(expect.arrayContaining([...listCommands('quick'), ALL_BROWSER_TESTS]));
+  expect(commands.join('\n')).toContain('--project=slow');
+  commit();
+  expect(listCommands('all')).toEqual(commands);
+});
+
+test.each([
+  { TOPICS: 'all' },
+  { TOPICS: 'recent' },
+  { GROUP: 'all' },
+  { GROUP: '2', TOPICS: 'nat' },
+  { THOROUGH: '1' },
+])(
+  'npm test with %o runs every browser test, as a superset of what it ran when released',
+  (env) => {
+    expect(findBrowserTests('quick', env)).toBe(ALL_BROWSER_TESTS);
+  },
+);
+
+test('TOPICS names topics and pieces, and an unknown one is refused', () => {
+  expect(findBrowserTests('quick', { TOPICS: 'nat,herd' })).toContain('@(?:herd|nat)');
+  expect(findBrowserTests('all', { TOPICS: 'pieces' })).toMatch(/\|gossip\|/);
+  expect(() => listCommands('quick', { TOPICS: 'nat,nope' })).toThrow('“nope”');
+});
+
+test('test:changed counts uncommitted files, and commits since the fork from its base', () => {
+  expect(findBrowserTests('changed')).toBeUndefined();
+  git('checkout', '-b', 'work');
+  commit('src/topics/nat/new.ts');
+  git('checkout', 'main');
+  commit('src/core/later.ts');
+  git('checkout', 'work');
+  write('src/topics/raft/untracked.ts');
+  expect(findBrowserTests('changed')).toContain('@(?:raft)');
+  expect(findBrowserTests('changed main')).toContain('@(?:nat|raft)');
+  git('branch', '--set-upstream-to=main');
+  expect(findBrowserTests('changed')).toContain('@(?:nat|raft)');
+});
+
+test('a file that moves out of the shared code selects everything', () => {
+  mkdirSync(join(root, 'src/topics/nat'), { recursive: true });
+  git('mv', 'src/player/keys.ts', 'src/topics/nat/keys.ts');
+  expect(findBrowserTests('changed')).toBe(ALL_BROWSER_TESTS);
+});
+
+test('test:changed refuses an unknown base, and a folder without Git', () => {
+  expect(() => listCommands('changed nope')).toThrow('“nope”');
+  rmSync(join(root, '.git'), { recursive: true });
+  expect(() => listCommands('changed')).toThrow('Git');
+});

@@ -1,0 +1,105 @@
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+
+export const REPORTS = join('.cache', 'reports');
+/** File that `unit-reporter.ts` writes. */
+export const UNIT_REPORT = join(REPORTS, 'unit.json');
+/** File that Playwright's JSON reporter writes. */
+const BROWSER_REPORT = join(REPORTS, 'browser.json');
+
+export interface SkippedTest {
+  /** File and title. */
+  readonly name: string;
+  readonly reason?: string | undefined;
+}
+
+export interface TestFile {
+  readonly path: string;
+  /** Time of all its tests; those of one file may run at once. */
+  readonly seconds: number;
+}
+
+/** Results of a test runner. A test is named by its file and title. */
+export interface TestReport {
+  /** Number of passed tests, including the retried ones. */
+  readonly passed: number;
+  readonly failed: number;
+  readonly failedTests: readonly string[];
+  /** Tests that failed, and then passed on their retry. */
+  readonly retriedTests: readonly string[];
+  readonly skippedTests: readonly SkippedTest[];
+  readonly files: readonly TestFile[];
+}
+
+/** Part of the report of Playwright's JSON reporter. Times are in milliseconds. */
+export interface PlaywrightSuite {
+  readonly title?: string;
+  readonly suites?: readonly PlaywrightSuite[];
+  readonly specs?: readonly {
+    readonly title: string;
+    readonly file: string;
+    readonly line: number;
+    readonly tests: readonly {
+      readonly status: 'expected' | 'unexpected' | 'flaky' | 'skipped';
+      readonly annotations: readonly { readonly type: string; readonly description?: string }[];
+      readonly results: readonly { readonly duration: number }[];
+    }[];
+  }[];
+}
+
+interface BrowserTest extends SkippedTest, TestFile {
+  readonly status: string;
+}
+
+/** Lists the tests of a suite. `groups` are the titles of the `describe` blocks around it. */
+function listTests(
+  { specs = [], suites = [] }: PlaywrightSuite,
+  groups: readonly string[],
+): readonly BrowserTest[] {
+  const own = specs.flatMap(({ title, file, line, tests }) =>
+    tests.map(({ status, annotations, results }) => ({
+      name: `${file}:${line}: ${[...groups, title].join(' > ')}`,
+      status,
+      reason: annotations.find(({ type }) => type === 'skip')?.description,
+      path: file,
+      seconds: results.reduce((sum, { duration }) => sum + duration, 0) / 1000,
+    })),
+  );
+  return [...own, ...suites.flatMap((suite) => listTests(suite, [...groups, suite.title!]))];
+}
+
+/** Converts a report of Playwright, whose top-level suites are files. */
+export function convertPlaywrightReport({ suites = [] }: PlaywrightSuite): TestReport {
+  const tests = suites.flatMap((file) => listTests(file, []));
+  const withStatus = (status: string) => tests.filter((test) => test.status === status);
+  const failedTests = withStatus('unexpected').map(({ name }) => name);
+  const retriedTests = withStatus('flaky').map(({ name }) => name);
+  return {
+    passed: withStatus('expected').length + retriedTests.length,
+    failed: failedTests.length,
+    failedTests,
+    retriedTests,
+    skippedTests: withStatus('skipped').map(({ name, reason }) => ({ name, reason })),
+    files: Array.from(
+      Map.groupBy(tests, ({ path }) => path),
+      ([path, some]) => ({ path, seconds: some.reduce((sum, { seconds }) => sum + seconds, 0) }),
+    ),
+  };
+}
+
+const read = <Report>(path: string): Report | null =>
+  existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8')) as Report) : null;
+
+/** Reads the report of the unit tests; `null` if there is none. */
+export function readUnitReport(): TestReport | null {
+  const report = read<TestReport>(UNIT_REPORT);
+  // A later run of Vitest that crashes must not find this report.
+  rmSync(UNIT_REPORT, { force: true });
+  return report;
+}
+
+/** Reads the report of the browser tests; `null` if there is none. */
+export function readBrowserReport(): TestReport | null {
+  const report = read<PlaywrightSuite>(BROWSER_REPORT);
+  return report && convertPlaywrightReport(report);
+}
