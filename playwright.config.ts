@@ -12,7 +12,9 @@ export default defineConfig({
   workers: 3,
   // Node strips types itself, which is faster than Playwright's Babel.
   build: { external: ['**'] },
-  timeout: 45_000,
+  // Both limits only end a test that hangs, so they leave room for a machine at half the speed.
+  timeout: 90_000,
+  expect: { timeout: 10_000 },
   reporter: [['list'], ['json', { outputFile: '.cache/reports/browser.json' }]],
   use: {
     baseURL: `http://localhost:${port}`,

@@ -14,7 +14,6 @@ test.use({ reducedMotion: 'no-preference' });
 const MAX_PAGE_LENGTH = 1.5e6;
 
 test('a figure runs from one file without a network', async ({ page, browser }) => {
-  test.setTimeout(90_000);
   const context = await browser.newContext({ offline: true });
   const offlinePage = await context.newPage();
   const wrong: string[] = [];

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { thoroughOnly } from '#core/testing/thorough.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { findJumps } from '../support/motion-probe.ts';
 import { isReleased, openReleasedEmbed } from '../support/released-embed.ts';
@@ -14,7 +13,7 @@ import {
   scenarioPages,
 } from '../support/runs.ts';
 import { expect, FigureView, sharedPageTest } from '../support/site.ts';
-import { expectFitted, expectSteps } from '../support/stepping.ts';
+import { expectFitted, expectFrames, expectSteps } from '../support/stepping.ts';
 import { expectStillLikeScreen } from '../support/still.ts';
 import { tagPage } from '../support/tags.ts';
 
@@ -23,28 +22,24 @@ const HEIGHT_TOLERANCE_PX = 60;
 /** The table of all pairs of NATs stands under its picture, and scrolls. */
 const SCROLLING_SCENARIO = 'nat/matrix';
 
-/** Expects the right caption and a drawn picture in the middle of a run. */
+/** Expects the right captions along a run, and a drawn picture in its middle. */
 async function expectCaptions(figure: FigureView, run: ExpectedRun): Promise<void> {
-  for (const share of [0.5, ...thoroughOnly(0.25, 0.75)]) {
-    const frame = Math.round(run.last * share);
-    await figure.slider.fill(String(frame));
-    await figure.expectFrame(frame);
-    await expect(figure.caption).toHaveText(run.captionAt(frame));
-    // Some are worked out before they can be drawn.
-    await expect
-      .poll(() => figure.picture.locator('rect, path, circle, text').count())
-      .toBeGreaterThan(1);
-  }
+  const frames = [0.25, 0.75, 0.5].map((share) => Math.round(run.last * share));
+  await expectFrames(figure, run, frames);
+  // Some are worked out before they can be drawn.
+  await expect
+    .poll(() => figure.picture.locator('rect, path, circle, text').count())
+    .toBeGreaterThan(1);
 }
 
 /** Expects a frame to fit at each width. */
 async function expectFittedAt(
   figure: FigureView,
+  run: ExpectedRun,
   frame: number,
   widths: readonly number[],
 ): Promise<void> {
-  await figure.slider.fill(String(frame));
-  await figure.expectFrame(frame);
+  await expectFrames(figure, run, [frame]);
   for (const width of widths) {
     await figure.page.setViewportSize({ width, height: 900 });
     await expectFitted(figure, `at ${width} px, frame ${frame}`);
@@ -114,21 +109,20 @@ for (const kind of kinds) {
     const poster = run.labels[scenario.poster] ?? Number(scenario.poster);
     const figure = await openEmbed(page, kind);
     await page.setViewportSize({ width: 960, height: 700 });
-    await figure.root.press('Home');
-    await figure.expectFrame(0);
+    await expectFrames(figure, run, [0]);
     if (id !== SCROLLING_SCENARIO) await expectStatedHeight(figure, id);
     await page.setViewportSize({ width: 320, height: 900 });
     await expectSteps(figure, run);
     await figure.expectMode('ended');
     // A wide layout is at its tightest at 600 px.
-    await expectFittedAt(figure, poster, [320, 600, 1280]);
+    await expectFittedAt(figure, run, poster, [320, 600, 1280]);
     await expectAccessible(page, path);
     await page.setViewportSize({ width: 960, height: 700 });
     await expectCaptions(figure, run);
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     expect(await findJumps(page, run), 'elements that jump').toEqual([]);
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await expectFittedAt(figure, poster, [960]);
+    await expectFittedAt(figure, run, poster, [960]);
     if (sampledKinds.includes(kind)) await expectSelfContainedExport(figure);
     await expectStillLikeScreen(figure, `${path}?f=${poster}`);
   });

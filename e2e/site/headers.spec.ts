@@ -32,7 +32,6 @@ const replay = scenarioPages.find(({ scenario }) => scenario.figures[0] === 'Rep
 const KINDS = ['/', '/about/', '/slides/', `/figures/${first!.topic.id}/`, '/404.html'];
 
 test('no page of any kind breaks the policy that it is served with', async ({ page }) => {
-  test.setTimeout(90_000);
   const violations = await watchPolicy(page);
   const labels = Object.keys((await loadRun(first!.topic, first!.scenario)).labels);
   // Other figures and articles run in tests that fail on the console error of a violation.

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
+import { THOROUGH } from '#core/testing/thorough.ts';
 import { listRelatedPages } from '#site/navigation/related-pages.ts';
 import { pageTable } from '#site/navigation/testing/load-pages.ts';
 import { expectAccessible } from '../support/axe.ts';
@@ -14,6 +15,7 @@ import { tagPage } from '../support/tags.ts';
 
 /** Largest distance from the picture to its move buttons on a phone, in CSS pixels. */
 const MAX_MOVES_DISTANCE_PX = 60;
+const PHONE = SCREENS[1].viewport;
 
 /** Lists the parts of the page that are missing or hidden, in one round trip. */
 const findHiddenParts = (page: Page) =>
@@ -39,6 +41,8 @@ for (const piece of pieces) {
   const { id, scenarios, listedIn } = piece;
   const path = `/pieces/${id}/`;
   const topic = topics.find((each) => each.id === listedIn)!;
+  // `kinds.spec.ts` scans the wide figure, and the page around it is the same for all pieces.
+  const hasAllSizes = THOROUGH || piece === pieces[0];
 
   test(
     `${id} shows its whole figure, steps, is accessible and links onwards`,
@@ -54,7 +58,8 @@ for (const piece of pieces) {
       for (const { viewport } of SCREENS) {
         await page.setViewportSize(viewport);
         await expect(figure.picture).toBeInViewport({ ratio: 0.99 });
-        await expectAccessible(page, `${id} at ${viewport.width} px`);
+        if (viewport === PHONE || hasAllSizes)
+          await expectAccessible(page, `${id} at ${viewport.width} px`);
       }
       const distance = await figure.root.evaluate((root) => {
         const [picture, moves] = ['.picture', '.moves'].map((part) =>

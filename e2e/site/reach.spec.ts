@@ -40,7 +40,6 @@ test.describe('narrow and wide', () => {
       `${path} is self-contained, fits at 320 px and at twice the text size, and passes axe`,
       tagPage(path),
       async ({ page }) => {
-        sharedPageTest.setTimeout(90_000);
         const { width, height } = page.viewportSize()!;
         await page.setViewportSize({ width: 320, height: 640 });
         await page.goto(path);

@@ -46,7 +46,6 @@ async function loadPage(page: Page, path: string): Promise<{ html: string; scrip
 test('a page is light, and brings the scripts of its first figure alone before another is near', async ({
   page,
 }) => {
-  test.setTimeout(90_000);
   // Nothing is ever near here.
   await page.addInitScript(() => {
     IntersectionObserver.prototype.observe = () => {};

@@ -46,7 +46,7 @@ export async function expectStillLikeScreen(figure: FigureView, path: string): P
   if ((await measureDifference(screen, still)) < MAX_DIFFERENT_SHARE) return;
   // A still has no buttons, except for those that show a setting.
   await figure.page.goto(`${path}&controls=none`);
-  await figure.waitUntilReady();
+  await expect(figure.root).toHaveAttribute('data-ready', 'true');
   const difference = await measureDifference(await captureStage(figure), still);
   expect(difference, 'still').toBeLessThan(MAX_DIFFERENT_SHARE);
 }

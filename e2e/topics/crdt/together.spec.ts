@@ -60,7 +60,7 @@ async function openTab(page: Page): Promise<readonly [Writer, Writer]> {
 }
 
 test('two tabs write in one text at once', async ({ page }) => {
-  test.setTimeout(SECONDS * 1000 + 60_000);
+  test.setTimeout(SECONDS * 1000 + 90_000);
   const [ada, ben] = await openTab(page);
   await writeAtOnce(ada, ben);
   const text = await textOf(ada).inputValue();
@@ -81,7 +81,7 @@ test('another device writes in it by one code where the host has rooms', async (
   page,
   browser,
 }) => {
-  test.setTimeout(SECONDS * 1000 + 60_000);
+  test.setTimeout(SECONDS * 1000 + 90_000);
   // Ada is offline there, and is connected first.
   const figure = await FigureView.open(page, '/embed/crdt/hut-weekend/apart/');
   await figure.press('Another device');
@@ -101,7 +101,7 @@ test('elsewhere two devices talk directly, after a code there and one back', asy
   browser,
   pageErrors,
 }) => {
-  test.setTimeout(SECONDS * 1000 + 60_000);
+  test.setTimeout(SECONDS * 1000 + 90_000);
   // A host that only has files.
   pageErrors.allow(/\/rooms\//);
   await page.route('/rooms/', (route) => route.fulfill({ status: 404 }));

@@ -158,7 +158,6 @@ test('a profile of Chromium opens, with IndexedDB among its stores', async ({
   page,
   baseURL,
 }, info) => {
-  test.setTimeout(90_000);
   const profile = info.outputPath('profile');
   const other = await chromium.launchPersistentContext(profile, info.project.use.launchOptions);
   const writer = await other.newPage();
@@ -214,7 +213,6 @@ test.describe('ten megabytes', () => {
   test('open with progress, no long task on the page, and a figure that steps', async ({
     page,
   }) => {
-    test.setTimeout(90_000);
     const figure = await FigureView.open(page, path);
     await page.evaluate(() => Object.assign(window, { shares: [] }));
     await page.evaluate(() => {
