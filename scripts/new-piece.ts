@@ -47,7 +47,7 @@ export function newPiece(root: string, name: string, givenTitle?: string): Scaff
       `There is no subject ${JSON.stringify(subject)}. The subjects are ${subjects.join(', ')}.`,
     );
   }
-  // Pieces and topics share one space of IDs, in reading progress and in `TOPICS`.
+  // Pieces and topics share one space of IDs, in reading progress and in the tags of tests.
   checkId(root, 'piece', id, [
     ...subjects.map((each) => join(PIECES, each, id)),
     join('src', 'topics', id),

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { OWNERS } from './plan.ts';
-import { createPattern, selectByChanges } from './selection.ts';
+import { createPattern, type Project, type Selection, selectByChanges } from './selection.ts';
 import { readSources } from './working-tree.ts';
 
 describe('in a small project', () => {
-  const project = {
+  const project: Project = {
     owners: [
       {
         id: 'nat',
@@ -13,7 +13,7 @@ describe('in a small project', () => {
       },
       ...['ring', 'ring-buffer', 'queue'].map((id) => ({
         id,
-        kind: 'piece',
+        kind: 'piece' as const,
         prefixes: [`src/pieces/load/${id}/`],
       })),
     ],
@@ -35,7 +35,7 @@ describe('in a small project', () => {
       }),
     ),
   };
-  const select = (...paths) => selectByChanges(project, paths);
+  const select = (...paths: string[]) => selectByChanges(project, paths) as Selection;
   const NOTHING = { ownerIds: [], specs: [], untaggedSpecs: [] };
   const GENERAL_SPECS = [...project.sources.keys()].filter((path) => /^e2e\/(?!topics)/.test(path));
 
@@ -108,14 +108,15 @@ describe('in a small project', () => {
     ['e2e/player/keys.spec.ts steps a ring', false],
   ])('the pattern for one piece decides on %s', (title, isSelected) => {
     const pattern = createPattern(select('src/pieces/load/ring/piece.ts'));
-    expect(new RegExp(pattern).test(`chromium ${title}`)).toBe(isSelected);
+    expect(new RegExp(pattern!).test(`chromium ${title}`)).toBe(isSelected);
   });
 });
 
 test('in this project, an engine of a topic selects the piece that imports it', (context) => {
   const sources = readSources('.');
   context.skip(sources.size === 0, 'This is not a Git checkout.');
-  const select = (path) => selectByChanges({ sources, owners: OWNERS }, [path]);
+  const select = (path: string) =>
+    selectByChanges({ sources, owners: OWNERS }, [path]) as Selection;
   expect(select('src/topics/once/engine/lock.ts').ownerIds).toEqual(['fencing-tokens', 'once']);
   expect(select('src/drawing/Stage.svelte').ownerIds).toHaveLength(OWNERS.length);
 });

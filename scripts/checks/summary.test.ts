@@ -2,7 +2,13 @@ import { expect, test } from 'vitest';
 import { convertPlaywrightReport } from './reports.ts';
 import { formatSummary } from './summary.ts';
 
-const createSpec = (title, line, status, durations, annotations = []) => ({
+const createSpec = (
+  title: string,
+  line: number,
+  status: 'expected' | 'unexpected' | 'flaky' | 'skipped',
+  durations: number[],
+  annotations: { type: string; description: string }[] = [],
+) => ({
   title,
   file: 'e2e/a.spec.ts',
   line,
@@ -37,7 +43,8 @@ const summary = formatSummary(
   ],
   90,
 );
-const findSection = (word) => summary.split('\n\n').find((section) => section.includes(word));
+const findSection = (word: string) =>
+  summary.split('\n\n').find((section) => section.includes(word))!;
 
 test('a test that passed on its retry is named, apart from the failed ones', () => {
   expect(browserReport.retriedTests).toEqual(['e2e/a.spec.ts:47: on a phone > follows']);

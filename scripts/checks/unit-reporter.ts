@@ -4,7 +4,7 @@ import { type TestReport, UNIT_REPORT } from './reports.ts';
 
 const getName = (test: TestCase): string => `${test.module.relativeModuleId}: ${test.fullName}`;
 
-/** Writes the report for `npm test`. Vitest's JSON reporter omits the reason of a skipped test. */
+/** Writes the report for the summary. Vitest's JSON reporter omits the reason of a skipped test. */
 export default class UnitReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
     const tests = modules.flatMap(({ children }) => [...children.allTests()]);
