@@ -13,7 +13,6 @@ test.skip(
   !existsSync(new URL('node_modules/reveal.js', FOLDER)),
   'The talk’s own packages are not installed: run `npm install` in examples/slides/reveal.',
 );
-test.describe.configure({ timeout: 90_000 });
 
 let server: Server;
 let talk: string;

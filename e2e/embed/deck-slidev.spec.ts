@@ -21,7 +21,7 @@ test.skip(
   'The talk’s own packages are not installed: run `npm install` in examples/slides/slidev.',
 );
 // One worker for all of them: two would build the talk twice, at the same place.
-test.describe.configure({ mode: 'default', timeout: 90_000 });
+test.describe.configure({ mode: 'default' });
 
 const SOURCES = [
   'slides.md',
