@@ -68,7 +68,7 @@ for (const piece of pieces) {
           await expectAccessible(page, `${id} at ${viewport.width} px`);
       }
       const distance = await figure.root.evaluate((root) => {
-        const [picture, moves] = ['.picture', '.moves'].map((part) =>
+        const [picture, moves] = ['.picture', '.brief .moves'].map((part) =>
           root.querySelector(part)?.getBoundingClientRect(),
         );
         return moves ? moves.top - picture!.bottom : 0;

@@ -103,9 +103,6 @@ text {
   font-weight: 700;
   text-anchor: end;
 }
-.wrong {
-  fill: var(--danger-ink);
-}
 .bar {
   stroke: var(--edge);
   stroke-width: 0.75;

@@ -1,8 +1,8 @@
 <script lang="ts" generics="Action">
-/** Grid of a game's moves below its picture. It keeps its height when there are fewer. */
+/** Grid of buttons for the reader's actions. It keeps its height when there are fewer. */
 interface Props {
   moves: readonly {
-    /** Value of `data-name`, unique among the moves. */
+    /** Value of `data-name`. */
     readonly name: string;
     readonly label: string;
     readonly action: NoInfer<Action>;
@@ -18,8 +18,11 @@ interface Props {
 const { moves, capacity = moves.length, columns, act }: Props = $props();
 </script>
 
-<div class="moves" style:grid-template-columns={columns && `repeat(${columns}, minmax(0, 1fr))`}>
-  {#each moves as { name, label, action, isDisabled } (name)}
+<div
+  class="moves by-hand"
+  style:grid-template-columns={columns && `repeat(${columns}, minmax(0, 1fr))`}
+>
+  {#each moves as { name, label, action, isDisabled }, i (i)}
     <button
       type="button"
       class="button"
@@ -41,6 +44,11 @@ const { moves, capacity = moves.length, columns, act }: Props = $props();
   gap: 6px;
   margin-top: 10px;
 }
+/* In a figure the buttons share their card with the state, and are smaller than in a game. */
+:global(.figure) .moves {
+  grid-auto-rows: minmax(var(--control-height), auto);
+  margin-top: 2px;
+}
 :global(.panel) > .moves:first-child {
   margin-top: 0;
 }
@@ -49,6 +57,11 @@ const { moves, capacity = moves.length, columns, act }: Props = $props();
   font-size: 15px;
   line-height: 1.05;
   white-space: normal;
+}
+:global(.figure) .button {
+  min-height: 0;
+  padding: 0 2px;
+  font-size: 14px;
 }
 .button:disabled {
   border-style: dashed;

@@ -86,6 +86,18 @@ if (outlet) onDestroy(outlet.register(parts));
 .picture :global(:is(.soft, .small)) {
   fill: var(--soft);
 }
+.picture :global(.bold) {
+  font-weight: 700;
+}
+/* A picture may give its headings another size. */
+:global(:where(.picture, .gone) text.heading) {
+  font-size: var(--stage-small);
+  font-weight: 700;
+}
+:global(:is(.picture.picture, .gone) :is(text, tspan).wrong) {
+  fill: var(--danger-ink);
+  font-weight: 700;
+}
 /* The name of a lane, to its left. */
 .picture :global(text.lane) {
   font-size: 15px;

@@ -13,6 +13,7 @@ import { type FigureOptions, FigureState } from './frame/figure-state.svelte.ts'
 import StageSide from './frame/StageSide.svelte';
 import { handleKey } from './keys.ts';
 import StageFrame from './StageFrame.svelte';
+import { provideStage, type StageSource } from './stage-context.ts';
 
 /** The frame of every figure: header, picture with state and legend, caption and bar. */
 interface Props extends FigureOptions, PageConnection {
@@ -36,6 +37,22 @@ const outlet = setPanelOutlet(figure.outlet);
 const isInert = $derived(
   controls === 'none' || (figure.isReady && document.documentElement.dataset.controls === 'none'),
 );
+const source: StageSource = {
+  get frame() {
+    return player.frame;
+  },
+  get frames() {
+    return player.frames;
+  },
+  get scenario() {
+    return player.scenario;
+  },
+  get controller() {
+    return isInert ? undefined : figure.controller;
+  },
+};
+// The stage's panel and action are rendered outside its frame, and need the same context.
+provideStage(source);
 /** A figure with one frame has no bar. */
 const hasBar = $derived(
   controls !== 'none' && (player.frames.length > 1 || player.timeline.branches.length > 1),
@@ -109,14 +126,7 @@ $effect(() => {
     <FigureHeader {figure} {number} {title} tools={props.tools} />
     <Drawer {figure} />
   {/if}
-  <StageFrame
-    stage={spec.stage}
-    frame={player.frame}
-    frames={player.frames}
-    scenario={player.scenario}
-    {speed}
-    controller={isInert ? undefined : figure.controller}
-  />
+  <StageFrame stage={spec.stage} {speed} {...source} />
   {#if figure.comparedBranch}
     {@const branch = figure.comparedBranch}
     {#await import('./frame/ComparedBranch.svelte') then { default: ComparedBranch }}
@@ -155,14 +165,7 @@ $effect(() => {
   {/if}
   {#if figure.showsFormalView && spec.loadFormalView}
     {#await spec.loadFormalView() then { default: Formal }}
-      <div class="formal">
-        <Formal
-          frame={player.frame}
-          frames={player.frames}
-          scenario={player.scenario}
-          controller={figure.controller}
-        />
-      </div>
+      <div class="formal"><Formal /></div>
     {/await}
   {/if}
 </section>

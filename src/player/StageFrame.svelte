@@ -1,24 +1,22 @@
 <script lang="ts">
 import { type Component, onMount, type Snippet, untrack } from 'svelte';
-import type { AnyScenario } from '#core/engine.ts';
-import { type AnyFrame, continuesGroup } from '#core/timeline.ts';
+import { continuesGroup } from '#core/timeline.ts';
 import { setFrameCaption } from '#drawing/frame-caption.ts';
 import { provideInterpolation } from './motion/interpolation.svelte.ts';
 import { Motion } from './motion/motion.ts';
-import type { AnyStageController, AnyStageProps } from './stage.ts';
+import { provideStage, type StageSource } from './stage-context.ts';
 
-interface Props {
-  stage: Component<AnyStageProps>;
-  frame: AnyFrame;
-  frames: readonly AnyFrame[];
-  scenario: AnyScenario;
-  controller?: AnyStageController | undefined;
+interface Props extends StageSource {
+  stage: Component;
   /** Playback rate of a step's motion; 0 disables it. */
   speed?: number;
   /** Content below the picture, which an export includes. */
   children?: Snippet;
 }
-const { stage: Stage, frame, frames, scenario, controller, speed = 1, children }: Props = $props();
+const { stage: Stage, speed = 1, children, ...source }: Props = $props();
+const { frame, frames, scenario } = $derived(source);
+// svelte-ignore state_referenced_locally: rest props stay reactive
+provideStage(source);
 let element: HTMLElement;
 /** Longer jumps are not animated. */
 const MAX_ANIMATED_STEPS = 3;
@@ -58,7 +56,7 @@ onMount(() => {
 </script>
 
 <div class="stage" bind:this={element}>
-  <Stage {frame} {frames} {scenario} {controller} />
+  <Stage />
   {@render children?.()}
 </div>
 

@@ -4,12 +4,12 @@ import { PanelOutlet, setPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
 import type { Player } from './player.svelte.ts';
 import StageFrame from './StageFrame.svelte';
 import StateLine from './slide/StateLine.svelte';
-import type { AnyStageProps } from './stage.ts';
+import { provideStage } from './stage-context.ts';
 
 /** One frame of the player's branch outside its figure, with its legend but no panel. */
 interface Props {
   player: Player;
-  stage: Component<AnyStageProps>;
+  stage: Component;
   index: number;
   caption?: string;
   /** Whether the state is shown in one line, as on a slide. */
@@ -20,6 +20,13 @@ const outlet = setPanelOutlet(new PanelOutlet({ leavesLegend: true }));
 // The reader may open another run while a video is recorded.
 const { frames, scenario } = untrack(() => player);
 let shown = $derived({ index, speed: 0 });
+provideStage({
+  get frame() {
+    return frames[shown.index]!;
+  },
+  frames,
+  scenario,
+});
 
 /** Shows another frame, for a video. */
 export function show(index: number, isAnimated: boolean): void {

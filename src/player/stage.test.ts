@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, expectTypeOf, test } from 'vitest';
 import type { PlayableEngine } from '#core/engine.ts';
-import type { FigureControlsProps, StageProps } from './stage.ts';
+import type { FigureControlsProps, StageContext } from './stage.ts';
 
 type CounterAction = { readonly type: 'add'; readonly amount: number } | { readonly type: 'reset' };
 type CounterEngine = PlayableEngine<
@@ -14,7 +14,7 @@ type CounterEngine = PlayableEngine<
 
 // The type check is the test: an `@ts-expect-error` on a line that compiles is an error.
 test('the props of a stage have the types of its engine', () => {
-  expectTypeOf(({ frame, frames, scenario, controller }: StageProps<CounterEngine>) => {
+  expectTypeOf(({ frame, frames, scenario, controller }: StageContext<CounterEngine>) => {
     expectTypeOf(frame.state.count).toEqualTypeOf<number>();
     expectTypeOf(frames[0]!.action).toEqualTypeOf<CounterAction | null>();
     expectTypeOf(scenario.config.limit).toEqualTypeOf<number>();
@@ -43,7 +43,7 @@ test('the props of controls have the types of their engine', () => {
 
 test('stages do not use the erased types', () => {
   const erased = globSync(['src/topics/**/*.svelte', 'src/pieces/*/*/*.svelte']).filter((path) =>
-    /\bAny(Engine|Frame|StageProps|StageController)\b/.test(readFileSync(path, 'utf8')),
+    /\bAny(Engine|Frame|StageContext|StageController)\b/.test(readFileSync(path, 'utf8')),
   );
   // These stages only choose between two typed views of different engines.
   const dispatchers = ['MapStage.svelte', 'StopsStage.svelte'];

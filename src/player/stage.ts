@@ -11,11 +11,13 @@ import type { Deviation } from '#core/timeline.ts';
 import type { SharedBranch } from './shared-branch.ts';
 
 /**
- * Props of a stage, the component that draws one frame: `StageProps<typeof ringEngine>`. A stage
- * keeps no history.
+ * Input of a stage, the component that draws one frame, as `getStage` returns it. A stage keeps no
+ * history.
  */
-export interface StageProps<E extends AnyEngine> {
+export interface StageContext<E extends AnyEngine> {
   readonly frame: FrameOf<E>;
+  /** Frame before this one. At frame 0 it is the same frame. */
+  readonly previous: FrameOf<E>;
   /** All frames of the branch, for totals over time. */
   readonly frames: readonly FrameOf<E>[];
   readonly scenario: ScenarioOf<E>;
@@ -71,16 +73,13 @@ export type OpenScenario = (
   frame?: number,
 ) => Promise<void>;
 
-/** Stage props with the engine's types erased, as the player passes them. */
-export type AnyStageProps = StageProps<AnyEngine>;
-
 /** Controller with the engine's types erased, as the player creates it. */
 export type AnyStageController = StageController<AnyEngine>;
 
 /** Definition of a kind of figure: its title, components and scenarios. */
 export interface FigureSpec {
   readonly title: string;
-  readonly stage: Component<AnyStageProps>;
+  readonly stage: Component;
   /** Height that legend, panel and controls add to the picture at 960 px, for the oEmbed file. */
   readonly extraHeight?: number;
   /**
@@ -89,7 +88,7 @@ export interface FigureSpec {
    */
   readonly scenarios: readonly AnyScenario[];
   /** Loads the view of the frame in formal notation. */
-  readonly loadFormalView?: () => Promise<{ readonly default: Component<AnyStageProps> }>;
+  readonly loadFormalView?: () => Promise<{ readonly default: Component }>;
   /** Figure-specific controls below the bar, such as a file picker. */
   readonly controls?: Component<FigureControlsProps<AnyEngine>>;
   /** Loads the figure-specific controls of the More panel. */

@@ -4,12 +4,13 @@ import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
 import { getName, type ringEngine } from './engine.ts';
 
 /** The nodes in a row, with the baton below its holder. */
-const { frame, scenario, controller }: StageProps<typeof ringEngine> = $props();
+const stage = getStage<typeof ringEngine>();
+const { frame } = $derived(stage);
 const { nodes, holder, beeps } = $derived(frame.state);
 const getX = (node: number) => toPercent((node + 0.5) / nodes);
 const actions = [[{ type: 'beep' }], [{ type: 'pass' }]] as const;
@@ -28,7 +29,7 @@ const actions = [[{ type: 'beep' }], [{ type: 'pass' }]] as const;
     </SharedElement>
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} {actions} columns={2} />
+    <Moves {actions} columns={2} />
     <table>
       <thead><tr><th scope="col">Name</th><th scope="col">Beeps</th></tr></thead>
       <tbody>

@@ -1,23 +1,29 @@
-<script lang="ts" generics="Config extends object">
-import type { AnyScenario } from '#core/engine.ts';
+<script lang="ts">
 import type { AnyStageController } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { carryOver } from './carry-over.ts';
 import { reconfigure } from './rerun.ts';
 
 /** Menus for fields of a piece's configuration. A choice shows its run at the same frame. */
 interface Props {
-  frame: { readonly index: number; readonly state: { readonly config: Config } };
-  scenario: AnyScenario;
-  controller: Pick<AnyStageController, 'open' | 'deviations'> | undefined;
-  menus: NoInfer<{ readonly [Field in keyof Config]?: Menu<Config[Field]> }>;
+  frame?: { readonly index: number; readonly state: { readonly config: object } };
+  controller?: Pick<AnyStageController, 'open' | 'deviations'> | undefined;
+  menus: Readonly<Record<string, Menu<unknown>>>;
   /** Whether the changed run repeats the reader's actions, such as inserts of their own keys. */
   keepsActions?: boolean;
 }
 type Menu<Value> = readonly [label: string, options: readonly (readonly [Value, string])[]];
-const { frame, scenario, controller, menus, keepsActions = false }: Props = $props();
+const stage = getStage();
+const {
+  frame = stage.frame,
+  controller = stage.controller,
+  menus,
+  keepsActions = false,
+}: Props = $props();
+const { scenario } = $derived(stage);
 
-const config = $derived(frame.state.config);
-const entries = $derived(Object.entries(menus) as [keyof Config & string, Menu<unknown>][]);
+const config = $derived(frame.state.config as Record<string, unknown>);
+const entries = $derived(Object.entries(menus));
 
 function choose(field: string, value: unknown) {
   const changed = reconfigure(scenario, { ...config, [field]: value });

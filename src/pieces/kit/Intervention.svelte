@@ -1,9 +1,10 @@
-<script lang="ts" generics="Config, Run">
-import type { StageProps } from '#player/stage.ts';
+<script lang="ts">
+import { getStage } from '#player/stage-context.ts';
 import type { ClockEngine } from './clock.ts';
 
 /** Button for the intervention of a clock engine. The clock waits, so that the caption can be read. */
-const { frame, scenario, controller }: StageProps<ClockEngine<Config, Run>> = $props();
+const stage = getStage<ClockEngine<unknown, unknown>>();
+const { frame, scenario, controller } = $derived(stage);
 
 const ACTION = { type: 'intervene' } as const;
 

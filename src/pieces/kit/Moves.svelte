@@ -1,25 +1,32 @@
-<script lang="ts" generics="Config, State, Action extends object, Event extends LabEvent">
-import type { LabEvent, PlayableEngine } from '#core/engine.ts';
+<script lang="ts">
+import { parse } from 'valibot';
 import MoveButtons from '#drawing/MoveButtons.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 
 /** Buttons for a piece's actions. Each is disabled while the engine refuses its action. */
-interface Props extends Pick<
-  StageProps<PlayableEngine<Config, State, Action, Event>>,
-  'frame' | 'scenario' | 'controller'
-> {
+interface Props {
   /** Actions, each with its text if that is not the engine's. */
-  actions: readonly (readonly [action: NoInfer<Action>, label?: string])[];
+  actions: readonly (readonly [action: object, label?: string])[];
   columns?: number;
+  /** Whether all buttons are disabled. */
+  isDisabled?: boolean;
 }
-const { frame, scenario, controller, actions, columns = 3 }: Props = $props();
+const { actions, columns = 3, isDisabled = false }: Props = $props();
+const stage = getStage();
+const { frame, scenario, controller } = $derived(stage);
+
 const moves = $derived(
-  actions.map(([action, label = scenario.engine.describe(frame.state, action)]) => ({
-    name: Object.values(action).join('-'),
-    label,
-    action,
-    isDisabled: scenario.engine.refusalReason(frame.state, action) !== null,
-  })),
+  actions.map(([action, label]) => {
+    const isLegal = scenario.engine.refusalReason(frame.state, action) === null;
+    // The context does not give the actions a type, so the build checks them.
+    if (import.meta.env.SSR && isLegal) parse(scenario.engine.actions, action);
+    return {
+      name: Object.values(action).join('-'),
+      label: label ?? scenario.engine.describe(frame.state, action),
+      action,
+      isDisabled: isDisabled || !isLegal,
+    };
+  }),
 );
 </script>
 

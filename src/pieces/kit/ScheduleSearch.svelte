@@ -4,18 +4,14 @@ const reports = $state<Record<string, string>>({});
 </script>
 
 <script lang="ts">
-import type { AnyScenario } from '#core/engine.ts';
 import { formatInteger } from '#core/format.ts';
 import { exploreAll } from '#core/search/explore.ts';
-import type { AnyStageController } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { countSchedules } from './schedules.ts';
 
 /** Button that searches every schedule of the configuration, and plays a shortest failing one. */
-interface Props {
-  scenario: AnyScenario;
-  controller: Pick<AnyStageController, 'open' | 'playToEnd'> | undefined;
-}
-const { scenario, controller }: Props = $props();
+const stage = getStage();
+const { scenario, controller } = $derived(stage);
 const key = $derived(JSON.stringify([scenario.id, scenario.config]));
 
 async function search() {

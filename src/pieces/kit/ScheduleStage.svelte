@@ -1,40 +1,33 @@
-<script
-  lang="ts"
-  generics="Config extends object, State extends { readonly config: Config }, Action, Event extends LabEvent"
->
+<script lang="ts" generics="State, Action extends object">
 import type { ComponentProps, Snippet } from 'svelte';
-import type { LabEvent, PlayableEngine } from '#core/engine.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
 import ThreadCode from '#drawing/ThreadCode.svelte';
 import { type ExecutedLine, type Thread, TWO_ROWS_PX } from '#drawing/thread-code.ts';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from './ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from './ConfigMenus.svelte';
+import Moves from './Moves.svelte';
 import ScheduleSearch from './ScheduleSearch.svelte';
 
 /** Stage on which the reader is the scheduler: threads' code, their buttons, and a search. */
 interface Props {
-  /** Props of the piece's picture. */
-  stage: StageProps<PlayableEngine<Config, State, Action, Event>>;
   height: number;
   threads: readonly Thread[];
   lineHeight?: number;
   /** Line that an action ran, given the states around it; `null` if it ran none. */
-  describeStep: NoInfer<(before: State, action: Action, after: State) => ExecutedLine | null>;
+  describeStep: (before: State, action: Action, after: State) => ExecutedLine | null;
   actions: readonly (readonly [action: NoInfer<Action>, label: string])[];
   columns?: number;
-  menus: ComponentProps<typeof ConfigMenus<Config>>['menus'];
+  menus: ComponentProps<typeof ConfigMenus>['menus'];
   /** Statement of each of the engine's invariants, by its name. */
   invariants: Readonly<Record<string, string>>;
   /** Further colours of the legend. */
   colours?: readonly (readonly [token: string, meaning: string])[];
-  /** Rest of the picture, which may use the classes `wrong` and `is-narrow-only`. */
+  /** Rest of the picture, which may use the class `is-narrow-only`. */
   children: Snippet;
 }
 const {
-  stage,
   height,
   threads,
   lineHeight = 33,
@@ -46,7 +39,8 @@ const {
   colours = [],
   children,
 }: Props = $props();
-const { frame, frames, scenario, controller } = $derived(stage);
+const stage = getStage();
+const { frame, frames, scenario } = $derived(stage);
 
 const steps = $derived(
   frames
@@ -63,8 +57,8 @@ const steps = $derived(
     </g>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} {actions} {columns} />
-    <ConfigMenus {frame} {scenario} {controller} {menus} />
+    <Moves {actions} {columns} />
+    <ConfigMenus {menus} />
     {#each Object.entries(invariants) as [name, statement] (name)}
       {@const isViolated = scenario.engine.invariants[name]!(frame.state) !== null}
       <p class="invariant">
@@ -72,7 +66,7 @@ const steps = $derived(
         <b class:violated={isViolated}>{isViolated ? 'violated' : 'holds'}</b>
       </p>
     {/each}
-    <ScheduleSearch {scenario} {controller} />
+    <ScheduleSearch />
   {/snippet}
   {#snippet legend()}
     <div class:has-short-lines={lineHeight < TWO_ROWS_PX}>
@@ -105,10 +99,6 @@ const steps = $derived(
 }
 .invariant > .violated {
   color: var(--danger-ink);
-}
-.schedule :global(text.wrong.wrong) {
-  fill: var(--danger-ink);
-  font-weight: 700;
 }
 @container (min-width: 560px) {
   .schedule :global(.is-narrow-only) {

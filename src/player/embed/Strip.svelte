@@ -2,10 +2,9 @@
 import type { Component } from 'svelte';
 import type { Player } from '../player.svelte.ts';
 import StaticStage from '../StaticStage.svelte';
-import type { AnyStageProps } from '../stage.ts';
 
 /** Print layout with all labelled frames, one below the other. */
-const { player, stage }: { player: Player; stage: Component<AnyStageProps> } = $props();
+const { player, stage }: { player: Player; stage: Component } = $props();
 const labelled = $derived(
   [...new Set(Object.values(player.labels))]
     .filter((index) => index >= player.first && index <= player.last)

@@ -1,7 +1,6 @@
 import type { Component } from 'svelte';
 import type { PanelOutlet } from '#drawing/panel-outlet.svelte.ts';
 import type { Player } from '../player.svelte.ts';
-import type { AnyStageProps } from '../stage.ts';
 import type { FigureMessage } from './messages.ts';
 
 /** Figure on an embed page, inside an iframe or not. */
@@ -10,7 +9,7 @@ export interface EmbedContext {
   readonly root: HTMLElement;
   readonly outlet: PanelOutlet;
   readonly topic: string;
-  readonly stage: Component<AnyStageProps>;
+  readonly stage: Component;
   /** Parameters of the page's URL: from, to, view, steps, stops, autoplay and print. */
   readonly searchParams: URLSearchParams;
 }

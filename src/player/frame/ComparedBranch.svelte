@@ -4,13 +4,12 @@ import type { Branch } from '#core/timeline.ts';
 import { PanelOutlet, setPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
 import type { Player } from '../player.svelte.ts';
 import StageFrame from '../StageFrame.svelte';
-import type { AnyStageProps } from '../stage.ts';
 
 /** Another branch at the same frame, beside the one that is shown; on a phone below it. */
 interface Props {
   player: Player;
   branch: Branch;
-  stage: Component<AnyStageProps>;
+  stage: Component;
 }
 const { player, branch, stage }: Props = $props();
 // A separate outlet discards this stage's panel: only the current branch shows one.

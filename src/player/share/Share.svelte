@@ -3,7 +3,6 @@ import { type Component, untrack } from 'svelte';
 import Icon from '../Icon.svelte';
 import { getPageUrl, isOfflinePage } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
-import type { AnyStageProps } from '../stage.ts';
 import EmbedCode from './EmbedCode.svelte';
 import FileDownloads from './FileDownloads.svelte';
 import { getFrameLink } from './frame-link.ts';
@@ -13,7 +12,7 @@ import { SharedRun } from './shared-run.svelte.ts';
 
 interface Props {
   player: Player;
-  stage: Component<AnyStageProps>;
+  stage: Component;
   topic: string;
   /** Name of the topic or piece. */
   subject: string;

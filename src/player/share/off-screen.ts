@@ -2,7 +2,6 @@ import { type Component, mount, unmount } from 'svelte';
 import type { Player } from '../player.svelte.ts';
 import StillFrame from '../Still.svelte';
 import { observeMinFont } from '../slide/min-font.ts';
-import type { AnyStageProps } from '../stage.ts';
 import { measureExport } from './export.ts';
 import { waitForLayout } from './slide-rendering.ts';
 
@@ -34,7 +33,7 @@ async function waitForPicture(root: Element): Promise<void> {
 /** Frame to render, of the player's current branch. */
 export interface FrameRequest {
   readonly player: Player;
-  readonly stage: Component<AnyStageProps>;
+  readonly stage: Component;
   readonly index: number;
   readonly caption?: string;
   readonly layout: StillLayout;

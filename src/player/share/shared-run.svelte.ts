@@ -4,7 +4,6 @@ import type { Branch } from '#core/timeline.ts';
 import { createDefaultQuestion, formatQuestion, type PosedQuestion } from '../ask/question.ts';
 import { getPageUrl } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
-import type { AnyStageProps } from '../stage.ts';
 import { getFrameParameters } from './frame-link.ts';
 import type { StillLayout, Theme } from './off-screen.ts';
 import { loadQuestions, saveQuestions } from './saved-questions.ts';
@@ -34,7 +33,7 @@ const selections = new WeakMap<Branch, Selection>();
 /** The player's current branch with its selected moments, their addresses, questions and stills. */
 export class SharedRun {
   readonly player: Player;
-  readonly stage: Component<AnyStageProps>;
+  readonly stage: Component;
   readonly topic: string;
   /** Name of the topic or piece. */
   readonly subject: string;
@@ -51,7 +50,7 @@ export class SharedRun {
   /** Stills by frame index, layout, theme and caption. */
   readonly #stills = new Map<string, Promise<Still>>();
 
-  constructor(player: Player, stage: Component<AnyStageProps>, topic: string, subject: string) {
+  constructor(player: Player, stage: Component, topic: string, subject: string) {
     const { branch, scenario } = player;
     this.player = player;
     this.stage = stage;

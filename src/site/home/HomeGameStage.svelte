@@ -1,6 +1,6 @@
 <script lang="ts">
 import Toggle from '#drawing/Toggle.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import Acceptors from './Acceptors.svelte';
 import type { Attempt } from './attempt.ts';
 import { getAttempts } from './attempts-context.ts';
@@ -9,7 +9,8 @@ import { listBallots } from './ballots.ts';
 import { createHomeGameView } from './home-game-view.ts';
 
 /** Three acceptors, beside the table of ballots and the switch of the rule. */
-const { frame, scenario, controller }: StageProps<Attempt['engine']> = $props();
+const stage = getStage<Attempt['engine']>();
+const { frame, scenario, controller } = $derived(stage);
 const attempts = getAttempts();
 const ballots = $derived(listBallots(frame.state));
 const isRuleOn = $derived(scenario.id === attempts.on.id);

@@ -3,10 +3,11 @@ import Block from '#drawing/Block.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Sparkline from '#drawing/Sparkline.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { engine } from '../engine/engine.ts';
 
-const { frame, frames }: StageProps<typeof engine> = $props();
+const stage = getStage<typeof engine>();
+const { frame, frames } = $derived(stage);
 const { state, events } = $derived(frame);
 const { capacity, items } = $derived(state.config);
 const touched = $derived(events[0]?.kind === 'put' ? events[0].item : null);

@@ -1,7 +1,7 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
 import { toPercent } from '#drawing/percent.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ScheduleStage from '../../kit/ScheduleStage.svelte';
 import {
   findOwner,
@@ -16,7 +16,8 @@ import {
 import Snapshot from './Snapshot.svelte';
 
 /** The stack as T1 saw it, before its latest change and now, above each thread's code and nodes. */
-const stage: StageProps<typeof stackEngine> = $props();
+const stage = getStage<typeof stackEngine>();
+const { previous } = $derived(stage);
 const { state, index } = $derived(stage.frame);
 
 const MENUS = {
@@ -93,14 +94,13 @@ const snapshots = $derived.by(() => {
     return { title, at, detail, placeholder };
   });
 });
-const isTopChanged = $derived(state.top !== (stage.frames[index - 1] ?? stage.frame).state.top);
+const isTopChanged = $derived(state.top !== previous.state.top);
 const stack = $derived(listStack(state));
 const shared = $derived(stack.find((node) => findOwner(state, node) >= 0));
 const failure = $derived(shared && `${shared} is also owned by T${findOwner(state, shared) + 1}`);
 </script>
 
 <ScheduleStage
-  {stage}
   {threads}
   {describeStep}
   actions={ACTIONS}

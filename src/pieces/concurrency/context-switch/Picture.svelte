@@ -1,7 +1,7 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
 import { toPercent } from '#drawing/percent.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ScheduleStage from '../../kit/ScheduleStage.svelte';
 import {
   AMOUNTS,
@@ -17,9 +17,9 @@ import {
 } from './engine.ts';
 
 /** Each task's code above its saved context, with the CPU between them and memory below. */
-const stage: StageProps<typeof taskEngine> = $props();
-const { state, index } = $derived(stage.frame);
-const previous = $derived((stage.frames[index - 1] ?? stage.frame).state);
+const stage = getStage<typeof taskEngine>();
+const { frame, previous } = $derived(stage);
+const { state } = $derived(frame);
 const program = $derived(getProgram(state.config));
 
 const MENUS = {
@@ -95,7 +95,6 @@ const formatRegisters = ({ pc, r }: Context) => [`PC: ${program[pc] ?? 'end'}`, 
 {/snippet}
 
 <ScheduleStage
-  {stage}
   {threads}
   {describeStep}
   {actions}
@@ -112,7 +111,7 @@ const formatRegisters = ({ pc, r }: Context) => [`PC: ${program[pc] ?? 'end'}`, 
   </text>
   {#each SAVED_LEFTS as left, task (task)}
     {@const isRunning = task === state.running}
-    {@const isSaved = isSwitch && task === previous.running}
+    {@const isSaved = isSwitch && task === previous.state.running}
     {@const centre = toPercent(left + WIDTH / 2)}
     <text x={centre} y="214" text-anchor="middle">
       Saved <tspan class="is-wide-only">context of</tspan> task {task + 1}
@@ -147,7 +146,7 @@ const formatRegisters = ({ pc, r }: Context) => [`PC: ${program[pc] ?? 'end'}`, 
     left={CPU_LEFT}
     width={WIDTH}
     y={316}
-    tone={isLost(state) ? 'lost' : state.total === previous.total ? 'data' : 'active'}
+    tone={isLost(state) ? 'lost' : state.total === previous.state.total ? 'data' : 'active'}
     text="total: {state.total}"
   />
   {#if isLost(state)}

@@ -3,9 +3,9 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import Characters from './Characters.svelte';
 import {
@@ -19,7 +19,8 @@ import {
 } from './engine.ts';
 
 /** The input with the latest test, and below it one row for each test so far. */
-const { frame, frames, scenario, controller }: StageProps<typeof reducerEngine> = $props();
+const stage = getStage<typeof reducerEngine>();
+const { frame, previous } = $derived(stage);
 const { state } = $derived(frame);
 const input = $derived(getInput(state));
 const tests = $derived(listTests(state));
@@ -146,12 +147,9 @@ const listRows = (at: ReducerState) =>
     </text>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} columns={2} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
-    <StateTable
-      rows={listRows(state)}
-      previous={listRows((frames[frame.index - 1] ?? frame).state)}
-    />
+    <Moves actions={ACTIONS} columns={2} />
+    <ConfigMenus menus={MENUS} />
+    <StateTable rows={listRows(state)} previous={listRows(previous.state)} />
     <p>
       <b>The bug:</b>
       {isDone(state)
@@ -194,9 +192,6 @@ const listRows = (at: ReducerState) =>
 }
 .crashes text {
   fill: var(--on-danger);
-}
-text.wrong {
-  fill: var(--danger-ink);
 }
 p {
   min-height: 2.7em;

@@ -4,13 +4,14 @@ import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { getName, isDown, type RaceState, type raceEngine } from './piece.ts';
 
 /** Each worker's program with its next step, the DNS record, and the plans that it points to. */
-const { frame, frames, scenario, controller }: StageProps<typeof raceEngine> = $props();
+const stage = getStage<typeof raceEngine>();
+const { frame, previous } = $derived(stage);
 const race = $derived(frame.state);
 const { config, workers, active, latest, deleted } = $derived(race);
 
@@ -100,11 +101,8 @@ const actions = $derived([
     {/each}
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} {actions} columns={actions.length > 3 ? 2 : 3} />
-    <StateTable
-      rows={listStateRows(race)}
-      previous={listStateRows((frames[frame.index - 1] ?? frame).state)}
-    />
+    <Moves {actions} columns={actions.length > 3 ? 2 : 3} />
+    <StateTable rows={listStateRows(race)} previous={listStateRows(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend colours={[['active-wash', 'the worker’s next step']]}>

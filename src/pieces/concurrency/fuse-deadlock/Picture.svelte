@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ScheduleStage from '../../kit/ScheduleStage.svelte';
 import {
   type FuseAction,
@@ -12,7 +12,7 @@ import {
 import WaitGraph from './WaitGraph.svelte';
 
 /** The code of the client and of the daemon's threads, above their wait-for graph. */
-const stage: StageProps<typeof fuseEngine> = $props();
+const stage = getStage<typeof fuseEngine>();
 const { state } = $derived(stage.frame);
 const roles = $derived(listRoles(state));
 
@@ -106,7 +106,6 @@ function describeStep(_: FuseState, action: FuseAction, after: FuseState) {
 </script>
 
 <ScheduleStage
-  {stage}
   {threads}
   {describeStep}
   {actions}

@@ -3,15 +3,15 @@ import Legend from '#drawing/Legend.svelte';
 import Listing from '#drawing/Listing.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
 import { isTorn, type leftRightEngine, mustWait, SIDES, WRITER_STEPS } from './engine.ts';
 
 /** The pointer and the two copies, above the two threads with their code. */
-const { frame, frames, scenario, controller }: StageProps<typeof leftRightEngine> = $props();
+const stage = getStage<typeof leftRightEngine>();
+const { frame, previous } = $derived(stage);
 const now = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 const { config, copies, pointer, epoch, chosen, seen, noted, readerSteps, writerSteps, isWaiting } =
   $derived(now);
 
@@ -34,7 +34,7 @@ const nodes = $derived([
     y: 1,
     height: 30,
     text: 'Pointer',
-    tone: pointer === previous.pointer ? 'plain' : 'active',
+    tone: pointer === previous.state.pointer ? 'plain' : 'active',
   } as const,
   ...SIDES.map(
     (side, index) =>
@@ -46,7 +46,7 @@ const nodes = $derived([
         height: 50,
         heading: `${index === 0 ? 'Left' : 'Right'} copy: ${index === pointer ? 'published' : 'spare'}`,
         text: `x = ${copies[index]![0]}, y = ${copies[index]![1]}`,
-        tone: copies[index]!.join() === previous.copies[index]!.join() ? 'data' : 'active',
+        tone: copies[index]!.join() === previous.state.copies[index]!.join() ? 'data' : 'active',
       }) as const,
   ),
   {
@@ -157,8 +157,8 @@ const MENUS = {
     />
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} actions={ACTIONS} columns={2} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} columns={2} />
+    <ConfigMenus menus={MENUS} />
   {/snippet}
   {#snippet legend()}
     <Legend

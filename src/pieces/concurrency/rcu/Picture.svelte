@@ -1,6 +1,6 @@
 <script lang="ts">
 import NodeLink from '#drawing/NodeLink.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ScheduleStage from '../../kit/ScheduleStage.svelte';
 import {
   getPublished,
@@ -18,7 +18,7 @@ import {
 import Timeline from './Timeline.svelte';
 
 /** The readers' code, the writer's code above the versions and their pointers, and a timeline. */
-const stage: StageProps<typeof rcuEngine> = $props();
+const stage = getStage<typeof rcuEngine>();
 const { state, index } = $derived(stage.frame);
 
 const MENUS = {
@@ -129,7 +129,6 @@ const links = $derived([
 </script>
 
 <ScheduleStage
-  {stage}
   {threads}
   {describeStep}
   actions={ACTIONS}

@@ -1,6 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ScheduleStage from '../../kit/ScheduleStage.svelte';
 import {
   findBlocker,
@@ -17,9 +17,9 @@ import {
 import RingSlots from './RingSlots.svelte';
 
 /** The producers' code above the rings, and below them the consumer and the fate of each record. */
-const stage: StageProps<typeof ringEngine> = $props();
-const { state, index } = $derived(stage.frame);
-const previous = $derived((stage.frames[index - 1] ?? stage.frame).state);
+const stage = getStage<typeof ringEngine>();
+const { frame, previous } = $derived(stage);
+const { state } = $derived(frame);
 
 const MENUS = {
   rings: [
@@ -101,7 +101,6 @@ const fates = $derived([
 </script>
 
 <ScheduleStage
-  {stage}
   {threads}
   {describeStep}
   actions={ACTIONS}
@@ -113,7 +112,7 @@ const fates = $derived([
     <RingSlots
       title={isShared ? 'Shared ring' : `${PRODUCERS[i]!.name}’s ring`}
       {ring}
-      previous={previous.rings[i]!}
+      previous={previous.state.rings[i]!}
       left={i * 0.51}
       width={isShared ? 1 : 0.49}
       y={113}

@@ -5,7 +5,7 @@ import Stage from '#drawing/Stage.svelte';
 import TileButtons from '#drawing/TileButtons.svelte';
 import TileGrid from '#drawing/TileGrid.svelte';
 import type { TileChoices } from '#drawing/tile-grid.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
 import { rerun } from '../../kit/rerun.ts';
@@ -16,7 +16,8 @@ import { hasEnded, MAX_STEPS, runSimulation, SEEDS } from './simulator.ts';
 import { isBookedTwice, listEvents } from './system.ts';
 
 /** The system under test, the simulator's choice of event, and the result of every seed. */
-const { frame, scenario, controller }: StageProps<typeof simulationEngine> = $props();
+const stage = getStage<typeof simulationEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const { config, system, draws } = $derived(frame.state);
 const { seed, dedupes, disconnects } = $derived(config);
 const events = $derived(hasEnded(frame.state) ? [] : listEvents(system, disconnects));
@@ -118,8 +119,8 @@ const MENUS = {
     />
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} actions={ACTIONS} columns={1} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} columns={1} />
+    <ConfigMenus menus={MENUS} />
     <div class="counts">
       <StateTable
         rows={[

@@ -2,7 +2,7 @@
 import DataCell from '#drawing/DataCell.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
 import { toPercent } from '#drawing/percent.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ScheduleStage from '../../kit/ScheduleStage.svelte';
 import {
   areBothZero,
@@ -16,9 +16,9 @@ import LoadArrows from './LoadArrows.svelte';
 import { isFenceWaiting } from './model.ts';
 
 /** Each core's code above its store buffer, then memory and the four outcomes. */
-const stage: StageProps<typeof coreEngine> = $props();
-const { state, index, action } = $derived(stage.frame);
-const previous = $derived((stage.frames[index - 1] ?? stage.frame).state);
+const stage = getStage<typeof coreEngine>();
+const { frame, previous } = $derived(stage);
+const { state, action } = $derived(frame);
 
 const MENUS = {
   fences: [
@@ -86,14 +86,16 @@ function describeStep(before: CoreState, { type, core }: CoreAction, after: Core
 
 const loaded = $derived(getLoaded(state));
 const load = $derived.by(() => {
-  const core = getLoaded(previous).findIndex((value, i) => value !== loaded[i]);
+  const core = getLoaded(previous.state).findIndex((value, i) => value !== loaded[i]);
   return core < 0 ? null : { core, value: loaded[core]! };
 });
 
 const nodes = $derived(
   NAMES.flatMap(({ own }, core) => {
     const box = { left: core * 0.64 + 0.01, width: 0.34, height: 40 };
-    const [isFull, wasFull] = [state, previous].map(({ cores }) => cores[core]!.buffer.length > 0);
+    const [isFull, wasFull] = [state, previous.state].map(
+      ({ cores }) => cores[core]!.buffer.length > 0,
+    );
     const value = state.memory[own] ?? 0;
     const buffer = {
       name: `buffer ${core}`,
@@ -107,7 +109,8 @@ const nodes = $derived(
       y: 214,
       heading: `Core ${core}’s flag`,
       text: `${own} = ${value}`,
-      tone: value !== (previous.memory[own] ?? 0) || load?.core === 1 - core ? 'active' : 'data',
+      tone:
+        value !== (previous.state.memory[own] ?? 0) || load?.core === 1 - core ? 'active' : 'data',
     } as const;
     return [
       { ...box, ...buffer },
@@ -118,7 +121,6 @@ const nodes = $derived(
 </script>
 
 <ScheduleStage
-  {stage}
   {threads}
   {describeStep}
   actions={ACTIONS}

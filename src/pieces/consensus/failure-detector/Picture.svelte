@@ -4,7 +4,7 @@ import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
 import { rerun } from '../../kit/rerun.ts';
 import StateTable from '../../kit/StateTable.svelte';
@@ -21,7 +21,8 @@ import {
 import Timer from './Timer.svelte';
 
 /** The real state of the server beside the registry's opinion, and the registry's timer. */
-const { frame, frames, scenario, controller }: StageProps<typeof detectorEngine> = $props();
+const stage = getStage<typeof detectorEngine>();
+const { frame, previous, frames, scenario, controller } = $derived(stage);
 const detector = $derived(frame.state);
 const { config, now, timeout, isRemoved, crashedAt } = $derived(detector);
 const hasCrashed = $derived(crashedAt !== null);
@@ -76,7 +77,7 @@ const configure = (change: Partial<DetectorConfig>) =>
     <Timer {detector} final={frames.at(-1)!.state} />
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} actions={ACTIONS} columns={2} />
+    <Moves actions={ACTIONS} columns={2} />
     <div class="by-hand">
       <Switch
         label="Initial timeout"
@@ -91,10 +92,7 @@ const configure = (change: Partial<DetectorConfig>) =>
         onchange={(doubles) => configure({ doubles })}
       />
     </div>
-    <StateTable
-      rows={listRows(detector)}
-      previous={listRows((frames[frame.index - 1] ?? frame).state)}
-    />
+    <StateTable rows={listRows(detector)} previous={listRows(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -123,10 +121,6 @@ const configure = (change: Partial<DetectorConfig>) =>
 .card.wrong {
   stroke: var(--danger);
   stroke-width: 2;
-}
-text.wrong {
-  fill: var(--danger-ink);
-  font-weight: 700;
 }
 div {
   display: grid;

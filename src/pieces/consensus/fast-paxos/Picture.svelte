@@ -4,7 +4,7 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import MoveButtons from '#drawing/MoveButtons.svelte';
 import Value from '#drawing/Value.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   type FastAction,
   type fastEngine,
@@ -17,7 +17,8 @@ import { memberName, valueName } from './names.ts';
 import Reports from './Reports.svelte';
 
 /** Votes of the acceptors in each ballot, with the actions available in each cell. */
-const { frame, scenario, controller }: StageProps<typeof fastEngine> = $props();
+const stage = getStage<typeof fastEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const { engine } = $derived(scenario);
 const state = $derived(frame.state);
 const legal = $derived(engine.enabled(state));

@@ -5,15 +5,15 @@ import Sequence from '#drawing/Sequence.svelte';
 import SequenceKey from '#drawing/SequenceKey.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { LockAction, lockEngine } from '#topics/once/engine/lock.ts';
 import StateTable from '../../kit/StateTable.svelte';
 import { createDiagram, listStateRows } from './diagram.ts';
 
 /** Sequence diagram of the lock service, two workers and the storage service, with their state. */
-const { frame, frames, scenario, controller }: StageProps<typeof lockEngine> = $props();
+const stage = getStage<typeof lockEngine>();
+const { frame, previous, frames, scenario, controller } = $derived(stage);
 const lock = $derived(frame.state);
-const previous = $derived(frames[frame.index - 1] ?? frame);
 const diagram = $derived(createDiagram(frames, frame.index));
 const getNow = interpolate(() => diagram.now);
 

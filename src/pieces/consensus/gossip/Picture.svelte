@@ -6,14 +6,15 @@ import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
 import { type gossipEngine, isPushing, LOSS_PERCENTS } from './piece.ts';
 import Rounds from './Rounds.svelte';
 import Runs from './Runs.svelte';
 
 /** The nodes with the last round's messages above a bar for each round, or the compared runs. */
-const { frame, frames, scenario, controller }: StageProps<typeof gossipEngine> = $props();
+const stage = getStage<typeof gossipEngine>();
+const { frame, previous, scenario, controller } = $derived(stage);
 const { config, redundantPushes, calls, history, residue } = $derived(frame.state);
 const action = $derived(frame.action);
 const comparedRound = $derived(action && 'round' in action ? action.round : undefined);
@@ -25,7 +26,7 @@ const getX = (machine: number) => toPercent(((machine % COLUMNS) + 0.5) / COLUMN
 const getY = (machine: number) => 22 + 45 * Math.floor(machine / COLUMNS);
 /** Messages of the last round, each in the direction in which the update travels or would travel. */
 const messages = $derived.by(() => {
-  const before = (frames[frame.index - 1] ?? frame).state.redundantPushes;
+  const before = previous.state.redundantPushes;
   return calls.map(({ from, to, outcome }) =>
     before[from] === null
       ? { source: to, target: from, outcome }
@@ -98,7 +99,7 @@ const actions = [
     {/if}
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} controller={isSingleRun ? controller : undefined} {actions} />
+    <Moves {actions} isDisabled={!isSingleRun} />
     <div style:visibility={isSingleRun ? undefined : 'hidden'}>
       <Switch
         label="Message loss"

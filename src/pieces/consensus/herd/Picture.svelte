@@ -3,7 +3,7 @@ import { formatInteger } from '#core/format.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import ClientField from './ClientField.svelte';
@@ -11,7 +11,8 @@ import ClientList from './ClientList.svelte';
 import { CROWD, countNotices, type HerdState, type herdEngine, type Lock } from './piece.ts';
 
 /** Two locks side by side as fields of clients, or one queue as a list, with their counts. */
-const { frame, frames, scenario, controller }: StageProps<typeof herdEngine> = $props();
+const stage = getStage<typeof herdEngine>();
+const { frame, frames } = $derived(stage);
 const { config, line, locks } = $derived(frame.state);
 const isList = $derived(locks.length === 1);
 
@@ -52,7 +53,7 @@ const actions = $derived([
     {/if}
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} {actions} columns={isList ? 3 : 2} />
+    <Moves {actions} columns={isList ? 3 : 2} />
     <StateTable
       columns={isList ? undefined : ['One znode', 'Queue']}
       rows={listCounts(frame.index)}

@@ -7,9 +7,9 @@ import { toPercent } from '#drawing/percent.ts';
 import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { locate } from '#drawing/span.ts';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import { countFailed, isOver, isRolledBack, type rolloutEngine } from './engine.ts';
 import {
   countRequests,
@@ -21,7 +21,8 @@ import {
 } from './model.ts';
 
 /** The current split of the traffic at the top, and both error rates of each step below. */
-const { frame, scenario, controller }: StageProps<typeof rolloutEngine> = $props();
+const stage = getStage<typeof rolloutEngine>();
+const { frame } = $derived(stage);
 const rollout = $derived(frame.state);
 const { config, errors, verdicts } = $derived(rollout);
 
@@ -135,14 +136,8 @@ const ending = $derived(isRolledBack(rollout) ? verdicts.length - 1 : WEIGHTS.le
     </text>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
-      columns={1}
-      actions={[[{ type: 'repeat' }, 'Repeat with new requests']]}
-    />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves columns={1} actions={[[{ type: 'repeat' }, 'Repeat with new requests']]} />
+    <ConfigMenus menus={MENUS} />
     <CompareBars
       title="Chance of rollback, by canary traffic"
       isCompact
@@ -175,13 +170,6 @@ const ending = $derived(isRolledBack(rollout) ? verdicts.length - 1 : WEIGHTS.le
 </Stage>
 
 <style>
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
-.wrong {
-  fill: var(--danger-ink);
-}
 .bar {
   stroke: var(--edge);
   stroke-width: 0.75;

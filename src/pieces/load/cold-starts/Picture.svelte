@@ -6,14 +6,15 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import { BATCH, type fleetEngine } from './engine.ts';
 import { LONG_RUN, RECENT_REQUESTS, ROUTINGS, SERVER_COUNTS } from './model.ts';
 import summaries from './summaries.json' with { type: 'json' };
 
 /** The latest requests at the top, and below them the memory of each server. */
-const { frame, scenario, controller }: StageProps<typeof fleetEngine> = $props();
+const stage = getStage<typeof fleetEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const { config, loaded, served, requests, coldStarts, recent, batchColdStarts } = $derived(
   frame.state,
 );
@@ -138,7 +139,7 @@ function getTone(server: number, script: number) {
         </button>
       {/each}
     </div>
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <ConfigMenus menus={MENUS} />
     <CompareBars
       title="Cold starts in a test of {formatInteger(LONG_RUN)} requests"
       bars={ROUTINGS.map((routing) => ({
@@ -174,14 +175,6 @@ div {
 button {
   flex: auto;
   padding: 0;
-}
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
-.wrong {
-  fill: var(--danger-ink);
-  font-weight: 700;
 }
 .server {
   fill: var(--tile);

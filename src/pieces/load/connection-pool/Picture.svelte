@@ -6,16 +6,16 @@ import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
 import type { poolerEngine } from './engine.ts';
 import { CLIENTS, type Client, getTimeout, type Session, type Statement } from './model.ts';
 
 /** Clients on the left, PgBouncer's assignments in the middle, server connections on the right. */
-const { frame, frames, scenario, controller }: StageProps<typeof poolerEngine> = $props();
+const stage = getStage<typeof poolerEngine>();
+const { frame, previous } = $derived(stage);
 const { clients, servers, waiting, served } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const X = { client: 0.39, pooler: 0.415, poolerEnd: 0.615, server: 0.64 };
 const [CLIENT_HEIGHT, SERVER_HEIGHT] = [85, 130];
@@ -122,7 +122,7 @@ function describeUse(server: number): string {
       {/if}
       <rect
         class="card"
-        class:active={client !== previous.clients[i]}
+        class:active={client !== previous.state.clients[i]}
         class:failed={last?.isWrong}
         x="0.2%"
         y={top}
@@ -214,15 +214,12 @@ function describeUse(server: number): string {
         onchange={(client) => (selected = client)}
       />
       <Moves
-        {frame}
-        {scenario}
-        {controller}
         actions={BUTTONS.map(([type, label]) => [{ type, client: selected }, label] as const)}
         columns={4}
       />
       <small>{hint}</small>
     </div>
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <ConfigMenus menus={MENUS} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -282,9 +279,6 @@ div > :global(.moves) {
 .failed {
   stroke: var(--danger);
   stroke-width: 2.5;
-}
-.wrong {
-  fill: var(--danger-ink);
 }
 .value {
   fill: none;

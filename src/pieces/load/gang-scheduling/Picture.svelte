@@ -5,9 +5,9 @@ import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import {
   type clusterEngine,
@@ -21,7 +21,8 @@ import {
 import { GPUS_PER_NODE, listBestNodes, NODES } from './model.ts';
 
 /** Pending pods of each job at the top, and the GPUs of the nodes below. */
-const { frame, scenario, controller }: StageProps<typeof clusterEngine> = $props();
+const stage = getStage<typeof clusterEngine>();
+const { frame } = $derived(stage);
 const cluster = $derived(frame.state);
 const { config, jobs, bindings, finished, rejected, attempt } = $derived(cluster);
 
@@ -180,10 +181,7 @@ const allocated = $derived(countGpus(cluster, bindings));
     </text>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       columns={jobs.length}
       actions={[
         ...jobs.map(
@@ -195,14 +193,9 @@ const allocated = $derived(countGpus(cluster, bindings));
     />
     {#if config.workload === 'training'}
       <!-- Only the first attempt has the same frame number in both modes. -->
-      <ConfigMenus
-        frame={{ index: Math.min(frame.index, 1), state: cluster }}
-        {scenario}
-        {controller}
-        menus={{ isGang }}
-      />
+      <ConfigMenus frame={{ index: Math.min(frame.index, 1), state: cluster }} menus={{ isGang }} />
     {/if}
-    <ConfigMenus {frame} {scenario} {controller} menus={{ strategy }} />
+    <ConfigMenus menus={{ strategy }} />
     <StateTable
       rows={[
         ['Allocated GPUs', String(allocated)],
@@ -228,16 +221,9 @@ const allocated = $derived(countGpus(cluster, bindings));
 </Stage>
 
 <style>
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
 .vacated {
   fill: none;
   stroke: var(--edge);
   stroke-dasharray: 3 3;
-}
-.wrong {
-  fill: var(--danger-ink);
 }
 </style>

@@ -1,13 +1,14 @@
 <script lang="ts">
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { formatLatency } from '#topics/overload/engine/latency.ts';
 import HedgeTimeline from '#topics/overload/figures/HedgeTimeline.svelte';
 import { rerun } from '../../kit/rerun.ts';
 import StateTable from '../../kit/StateTable.svelte';
 import { getBusyTime, getSlowest, type HedgeConfig, type hedgeEngine } from './engine.ts';
 
-const { frame, scenario, controller }: StageProps<typeof hedgeEngine> = $props();
+const stage = getStage<typeof hedgeEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const { traces, now, config } = $derived(frame.state);
 const trace = $derived(traces[0]!);
 

@@ -5,9 +5,9 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import type { cpuEngine } from './engine.ts';
 import {
   createCpu,
@@ -23,7 +23,8 @@ import {
 } from './model.ts';
 import Vruntimes from './Vruntimes.svelte';
 
-const { frame, scenario, controller }: StageProps<typeof cpuEngine> = $props();
+const stage = getStage<typeof cpuEngine>();
+const { frame } = $derived(stage);
 const cpu = $derived(frame.state);
 const config = $derived(cpu.config);
 const now = $derived(cpu.history.length);
@@ -90,17 +91,14 @@ function toLane(letter: string, task: number) {
     <SpanAxis {span} y={320} {ticks} title="Clock time (ms)" />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       columns={2}
       actions={[
         [{ type: 'slice' }, 'Run one slice'],
         [{ type: 'second' }, 'Run to 1 second'],
       ]}
     />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <ConfigMenus menus={MENUS} />
     <CompareBars
       title="CPU time in the first second"
       bars={getCpuTimes(firstSecond).map((value, task) => ({
@@ -134,10 +132,3 @@ function toLane(letter: string, task: number) {
     </Legend>
   {/snippet}
 </Stage>
-
-<style>
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
-</style>

@@ -93,10 +93,3 @@ const ticks = $derived(
   {/if}
 {/each}
 <SpanAxis {span} y={156} {ticks} title="Virtual runtime, or vruntime (ms)" />
-
-<style>
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
-</style>

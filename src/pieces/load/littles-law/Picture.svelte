@@ -9,7 +9,7 @@ import Stage from '#drawing/Stage.svelte';
 import { locate } from '#drawing/span.ts';
 import { TONES } from '#drawing/tones.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { formatLatency } from '#topics/overload/engine/latency.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Intervention from '../../kit/Intervention.svelte';
@@ -19,7 +19,8 @@ import { END_MS, LIMITS, SLOTS, SLOW_DURATIONS, TENANTS } from './model.ts';
 import Tenant from './Tenant.svelte';
 
 /** From the top: each tenant's demand, the queue, the pool, and the latencies over time. */
-const { frame, frames, scenario, controller }: StageProps<typeof poolEngine> = $props();
+const stage = getStage<typeof poolEngine>();
+const { frame } = $derived(stage);
 const { config, interventions } = $derived(frame.state);
 const { requests } = $derived(frame.state.run);
 const getNow = interpolate(() => frame.state.now);
@@ -139,8 +140,8 @@ const rows = $derived.by(() => {
     />
   {/snippet}
   {#snippet panel()}
-    <Intervention {frame} {frames} {scenario} {controller} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Intervention />
+    <ConfigMenus menus={MENUS} />
     <StateTable columns={['Tenant A', 'Tenant B']} {rows} />
   {/snippet}
   {#snippet legend()}
@@ -164,15 +165,11 @@ const rows = $derived.by(() => {
 .sum {
   font-size: var(--stage-small);
 }
-.name,
-.wrong {
+.name {
   font-weight: 700;
 }
 .sum {
   text-anchor: end;
-}
-.wrong {
-  fill: var(--danger-ink);
 }
 .slowdown {
   stroke: var(--ink);

@@ -53,11 +53,7 @@ const used = $derived(limit ? (running + queued) / limit : rate / RATE_LIMIT);
 text {
   font-size: var(--stage-small);
 }
-.name,
-.wrong {
+.name {
   font-weight: 700;
-}
-.wrong {
-  fill: var(--danger-ink);
 }
 </style>

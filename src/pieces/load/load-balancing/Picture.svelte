@@ -5,7 +5,7 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Intervention from '../../kit/Intervention.svelte';
 import { type balancerEngine, isFailingAt, POLICY_NAMES } from './engine.ts';
@@ -13,7 +13,8 @@ import { type Counts, LONG_RUN, POLICIES, type Policy } from './model.ts';
 import Servers from './Servers.svelte';
 import summaries from './summaries.json' with { type: 'json' };
 
-const { frame, frames, scenario, controller }: StageProps<typeof balancerEngine> = $props();
+const stage = getStage<typeof balancerEngine>();
+const { frame } = $derived(stage);
 const { config } = $derived(frame.state);
 const getNow = interpolate(() => frame.state.now);
 const isFailing = $derived(isFailingAt(frame.state, frame.state.now));
@@ -52,8 +53,8 @@ const format = (value: number) =>
 <Stage height={346}>
   {#snippet picture()}<Servers state={frame.state} now={getNow()} />{/snippet}
   {#snippet panel()}
-    <Intervention {frame} {frames} {scenario} {controller} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Intervention />
+    <ConfigMenus menus={MENUS} />
     <CompareBars
       title="{isFailing ? 'Failures among' : 'p99 latency of'} {formatInteger(LONG_RUN)} requests"
       {bars}

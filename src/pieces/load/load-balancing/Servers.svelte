@@ -273,7 +273,6 @@ circle,
 .number {
   fill: var(--eye);
 }
-.heading,
 .number,
 .note {
   font-size: var(--stage-small);
@@ -282,8 +281,5 @@ circle,
 .number,
 .note {
   text-anchor: middle;
-}
-.wrong {
-  fill: var(--danger-ink);
 }
 </style>

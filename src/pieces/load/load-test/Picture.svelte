@@ -6,13 +6,14 @@ import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import { createXScale } from '#drawing/scale.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { formatMs, type LoadTestState, type loadTestEngine, STOP_AT } from './piece.ts';
 
 /** Response time by time of sending, around the stall, for open-loop and closed-loop load. */
-const { frame, scenario, controller }: StageProps<typeof loadTestEngine> = $props();
+const stage = getStage<typeof loadTestEngine>();
+const { frame } = $derived(stage);
 const { stopMs, phase, callers, tool } = $derived(frame.state);
 /** Columns in all, before the stall, and during it. */
 const COLUMNS = { all: 60, before: 10, stop: 20 };
@@ -104,7 +105,7 @@ const lanes = $derived([
   {/snippet}
   {#snippet panel()}
     <strong>Predict the closed-loop p99</strong>
-    <Moves {frame} {scenario} {controller} actions={guesses} />
+    <Moves actions={guesses} />
     <StateTable columns={['Open', 'Closed']} rows={results} />
   {/snippet}
   {#snippet legend()}

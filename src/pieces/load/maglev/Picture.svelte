@@ -2,16 +2,17 @@
 import Legend from '#drawing/Legend.svelte';
 import LetterRow from '#drawing/LetterRow.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { assign, countTaken, type maglevEngine, NAMES, SIZE } from './engine.ts';
 import { countDisrupted, type Table } from './model.ts';
 import Preferences from './Preferences.svelte';
 
 /** Preference lists at the top. Below, the server of each connection before and after the crash. */
-const { frame, scenario, controller }: StageProps<typeof maglevEngine> = $props();
+const stage = getStage<typeof maglevEngine>();
+const { frame } = $derived(stage);
 const { config, table, previous, crashed, before } = $derived(frame.state);
 
 type Slots = Table['slots'];
@@ -87,10 +88,7 @@ const getHighestLoad = (slots: Slots) =>
     {@render method(rival, 296, 304)}
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       actions={[
         [{ type: 'take' }, 'Take one slot'],
         ...NAMES.map(
@@ -98,7 +96,7 @@ const getHighestLoad = (slots: Slots) =>
         ),
       ]}
     />
-    <ConfigMenus {frame} {scenario} {controller} menus={{ rival: ['Compare with', RIVALS] }} />
+    <ConfigMenus menus={{ rival: ['Compare with', RIVALS] }} />
     <StateTable
       columns={['Busiest', 'Disrupted']}
       rows={[maglev, ...rivals].map(({ name, first, second }) => [
@@ -125,13 +123,3 @@ const getHighestLoad = (slots: Slots) =>
     />
   {/snippet}
 </Stage>
-
-<style>
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
-.wrong {
-  fill: var(--danger-ink);
-}
-</style>

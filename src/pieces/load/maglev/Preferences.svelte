@@ -57,13 +57,3 @@ function listCells(server: number) {
     </text>
   {/if}
 {/each}
-
-<style>
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
-.wrong {
-  fill: var(--danger-ink);
-}
-</style>

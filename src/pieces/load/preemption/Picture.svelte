@@ -7,14 +7,15 @@ import LegendItem from '#drawing/LegendItem.svelte';
 import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Intervention from '../../kit/Intervention.svelte';
 import type { Lane, workerEngine } from './engine.ts';
 import { LONG_RUN, QUANTA } from './model.ts';
 import summaries from './summaries.json' with { type: 'json' };
 
-const { frame, frames, scenario, controller }: StageProps<typeof workerEngine> = $props();
+const stage = getStage<typeof workerEngine>();
+const { frame } = $derived(stage);
 const { config, run } = $derived(frame.state);
 const getNow = interpolate(() => frame.state.now);
 const now = $derived(getNow());
@@ -80,8 +81,8 @@ function toGanttLane({ name, at, work, latency, slices }: Lane, other: Lane) {
     <SpanAxis {span} y={307} ticks={[0, 30, 60, 90, 120]} title="Time (µs)" />
   {/snippet}
   {#snippet panel()}
-    <Intervention {frame} {frames} {scenario} {controller} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Intervention />
+    <ConfigMenus menus={MENUS} />
     <p>
       <strong>Separate test of {formatInteger(LONG_RUN)} requests</strong><br />
       {TEST_SIZES[config.workload]}

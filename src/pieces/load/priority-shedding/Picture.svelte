@@ -7,7 +7,7 @@ import { toPercent } from '#drawing/percent.ts';
 import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Intervention from '../../kit/Intervention.svelte';
 import StateTable from '../../kit/StateTable.svelte';
@@ -25,7 +25,8 @@ import {
 } from './model.ts';
 
 /** The tiers at the top, and below them the controller's input beside its output. */
-const { frame, frames, scenario, controller }: StageProps<typeof shedderEngine> = $props();
+const stage = getStage<typeof shedderEngine>();
+const { frame } = $derived(stage);
 const { config, run } = $derived(frame.state);
 const getNow = interpolate(() => frame.state.now);
 const now = $derived(getNow());
@@ -162,8 +163,8 @@ const rows = $derived.by(() => {
     {/each}
   {/snippet}
   {#snippet panel()}
-    <Intervention {frame} {frames} {scenario} {controller} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Intervention />
+    <ConfigMenus menus={MENUS} />
     <StateTable {rows} />
   {/snippet}
   {#snippet legend()}
@@ -188,12 +189,8 @@ const rows = $derived.by(() => {
 .tier {
   font-size: var(--stage-small);
 }
-.heading,
-.wrong {
+.heading {
   font-weight: 700;
-}
-.wrong {
-  fill: var(--danger-ink);
 }
 .admitted {
   fill: var(--fresh);

@@ -4,15 +4,16 @@ import DataCell from '#drawing/DataCell.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import { describeDecision, getOtherCount, type worldEngine } from './engine.ts';
 import { countExpected } from './model.ts';
 import Pods from './Pods.svelte';
 
 /** The API server at the top, the controller at the bottom, and the watch events between them. */
-const { frame, frames, scenario, controller }: StageProps<typeof worldEngine> = $props();
+const stage = getStage<typeof worldEngine>();
+const { frame, frames } = $derived(stage);
 const world = $derived(frame.state);
 const { config, server, cache, events, missed, isQueued, decision } = $derived(world);
 const previous = $derived(frames[frame.index - 1]?.state ?? world);
@@ -130,10 +131,7 @@ const result = $derived.by(() => {
     {/if}
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       columns={2}
       actions={[
         [{ type: 'deletePod' }, 'Delete a pod'],
@@ -144,7 +142,7 @@ const result = $derived.by(() => {
         [{ type: 'restart' }, 'Restart controller'],
       ]}
     />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <ConfigMenus menus={MENUS} />
     <p>{RULES[config.controller]}</p>
   {/snippet}
   {#snippet legend()}
@@ -176,15 +174,8 @@ path {
   stroke: var(--ink);
   stroke-width: 3.5;
 }
-.name,
-.heading {
+.name {
   font-weight: 700;
-}
-.heading {
-  font-size: var(--stage-small);
-}
-.wrong {
-  fill: var(--danger-ink);
 }
 .active {
   fill: var(--active);

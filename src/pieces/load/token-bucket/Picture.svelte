@@ -8,7 +8,7 @@ import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { locate } from '#drawing/span.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Intervention from '../../kit/Intervention.svelte';
 import { formatTokens, getTokens, type limiterEngine } from './engine.ts';
@@ -24,7 +24,8 @@ import {
 } from './model.ts';
 
 /** The bucket and its level at the top, and below them the decisions of the three limiters. */
-const { frame, frames, scenario, controller }: StageProps<typeof limiterEngine> = $props();
+const stage = getStage<typeof limiterEngine>();
+const { frame } = $derived(stage);
 const { config, run } = $derived(frame.state);
 const getNow = interpolate(() => frame.state.now);
 const now = $derived(Math.round(getNow()));
@@ -158,8 +159,8 @@ const bars = $derived(
     />
   {/snippet}
   {#snippet panel()}
-    <Intervention {frame} {frames} {scenario} {controller} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Intervention />
+    <ConfigMenus menus={MENUS} />
     <CompareBars
       title={config.scanCost ? 'Units of work admitted in total' : 'Requests admitted in total'}
       {bars}

@@ -121,10 +121,6 @@ const cells = $derived([
 {/if}
 
 <style>
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
 .tasks {
   --stage-label: var(--stage-small);
 }

@@ -4,9 +4,9 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import Cores from './Cores.svelte';
 import {
   type coresEngine,
@@ -18,7 +18,8 @@ import {
 } from './engine.ts';
 import { finish, getEnd } from './model.ts';
 
-const { frame, scenario, controller }: StageProps<typeof coresEngine> = $props();
+const stage = getStage<typeof coresEngine>();
+const { frame } = $derived(stage);
 const { now, pinned, stealing, steal } = $derived(frame.state);
 
 const describeLoad = (load: string) =>
@@ -55,14 +56,8 @@ const ticks = $derived(Array.from({ length: Math.ceil(max / 20) }, (_, i) => 20 
     <SpanAxis {span} y={326} {ticks} title="Time (µs). A letter is the task’s shard." />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
-      columns={1}
-      actions={[[{ type: 'add' }, 'Add a task to shard A']]}
-    />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves columns={1} actions={[[{ type: 'add' }, 'Add a task to shard A']]} />
+    <ConfigMenus menus={MENUS} />
     <CompareBars
       title="Time to finish all tasks"
       bars={[

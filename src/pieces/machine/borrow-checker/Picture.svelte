@@ -1,9 +1,9 @@
 <script lang="ts">
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import Outcome from '../../kit/Outcome.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { type checkerEngine, describeVerdict, isDone, listFoundErrors } from './engine.ts';
@@ -12,7 +12,8 @@ import { getText, STATEMENTS } from './loans.ts';
 import Memory from './Memory.svelte';
 
 /** The program with its loans, the checker's verdict, and the memory that the checker protects. */
-const { frame, scenario, controller }: StageProps<typeof checkerEngine> = $props();
+const stage = getStage<typeof checkerEngine>();
+const { frame } = $derived(stage);
 const { state } = $derived(frame);
 
 const MENUS = {
@@ -66,8 +67,8 @@ const outcome = $derived.by(() => {
     <Memory {state} y={228} />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={moves} columns={2} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={moves} columns={2} />
+    <ConfigMenus menus={MENUS} />
     <p><b>Access to v during a loan</b></p>
     <StateTable columns={['shared loan', 'mutable loan']} rows={RULES} />
   {/snippet}

@@ -4,9 +4,9 @@ import Cells from '#drawing/Cells.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import TwoLayouts from '#drawing/TwoLayouts.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import Outcome from '../../kit/Outcome.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { type LoopState, listIterations, type loopEngine } from './engine.ts';
@@ -23,7 +23,8 @@ import {
 } from './model.ts';
 
 /** The result of each prediction, the predictor's counter, and the records in memory. */
-const { frame, frames, scenario, controller }: StageProps<typeof loopEngine> = $props();
+const stage = getStage<typeof loopEngine>();
+const { frame, previous } = $derived(stage);
 const iterations = $derived(listIterations(frame.state));
 const latest = $derived(iterations.at(-1));
 
@@ -122,12 +123,9 @@ function listRows(state: LoopState) {
     </g>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} columns={2} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
-    <StateTable
-      rows={listRows(frame.state)}
-      previous={listRows((frames[frame.index - 1] ?? frame).state)}
-    />
+    <Moves actions={ACTIONS} columns={2} />
+    <ConfigMenus menus={MENUS} />
+    <StateTable rows={listRows(frame.state)} previous={listRows(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend

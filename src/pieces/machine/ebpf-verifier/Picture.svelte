@@ -1,9 +1,9 @@
 <script lang="ts">
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import Outcome from '../../kit/Outcome.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { getGuard, getVerdict, type VerifierState, type verifierEngine } from './engine.ts';
@@ -12,7 +12,8 @@ import Ranges from './Ranges.svelte';
 import { findRejection, fitsBuffer, formatGuard, GUARDS, getRealRange } from './verifier.ts';
 
 /** The program, the ranges of its index, and the verdict with the kernel's message. */
-const { frame, frames, scenario, controller }: StageProps<typeof verifierEngine> = $props();
+const stage = getStage<typeof verifierEngine>();
+const { frame, previous } = $derived(stage);
 const { state } = $derived(frame);
 
 const MENUS = {
@@ -75,13 +76,13 @@ const listRows = ({ verdicts }: VerifierState) =>
     <Outcome y={315} {...outcome} />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={EDITS} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={EDITS} />
+    <ConfigMenus menus={MENUS} />
     <div class="verdicts">
       <StateTable
         columns={['safe?', 'verdict']}
         rows={listRows(state)}
-        previous={listRows((frames[frame.index - 1] ?? frame).state)}
+        previous={listRows(previous.state)}
       />
     </div>
   {/snippet}

@@ -4,18 +4,19 @@ import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import TwoLayouts from '#drawing/TwoLayouts.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { countOldGarbage, type HeapState, type heapEngine } from './engine.ts';
 import { countPages, PAGE_SLOTS } from './model.ts';
 import Pages from './Pages.svelte';
 
 /** The pages of the slab allocator, and those of the garbage collector. */
-const { frame, frames, scenario, controller }: StageProps<typeof heapEngine> = $props();
+const stage = getStage<typeof heapEngine>();
+const { frame, previous } = $derived(stage);
 const { slabs, generations, live } = $derived(frame.state);
-const before = $derived((frames[frame.index - 1] ?? frame).state);
+const before = $derived(previous.state);
 
 const ACTIONS = [
   [{ type: 'allocate' }, 'Allocate 16 objects'],
@@ -136,8 +137,8 @@ const listRows = (state: HeapState) =>
     </TwoLayouts>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} columns={2} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} columns={2} />
+    <ConfigMenus menus={MENUS} />
     <StateTable
       columns={['Slabs', 'Collector']}
       rows={listRows(frame.state)}
@@ -160,9 +161,6 @@ const listRows = (state: HeapState) =>
 .heap-result {
   font-size: var(--stage-small);
   font-weight: 700;
-}
-text.wrong {
-  fill: var(--danger-ink);
 }
 @container (max-width: 559px) {
   :global(.sheet):has(.heap-result) {

@@ -6,17 +6,18 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import { type echoEngine, listSockets } from './engine.ts';
 import Lane from './Lane.svelte';
 import { type Api, BATCH_SIZES, isIdle, type Operation, REQUESTS } from './model.ts';
 
 /** The requests, and how each server handles the current batch of them. */
-const { frame, frames, scenario, controller }: StageProps<typeof echoEngine> = $props();
+const stage = getStage<typeof echoEngine>();
+const { frame, previous } = $derived(stage);
 const { config, arrived, epoll, uring } = $derived(frame.state);
-const before = $derived((frames[frame.index - 1] ?? frame).state);
+const before = $derived(previous.state);
 const sockets = $derived(listSockets(frame.state));
 
 const ACTIONS = [
@@ -138,8 +139,8 @@ const compare = (field: 'calls' | 'performed') => [
     </g>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} />
+    <ConfigMenus menus={MENUS} />
     <CompareBars title="System calls" bars={compare('calls')} max={36} format={String} />
     <CompareBars
       title="Reads and writes in the kernel"

@@ -4,9 +4,9 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Listing from '#drawing/Listing.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import Outcome from '../../kit/Outcome.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { getLookup, type LinkState, type linkEngine } from './engine.ts';
@@ -14,9 +14,10 @@ import { listFiles, PROGRAM, SYMBOLS } from './model.ts';
 import Stub from './Stub.svelte';
 
 /** The path of a call, from top to bottom: `main`, the PLT, the GOT and the loaded files. */
-const { frame, frames, scenario, controller }: StageProps<typeof linkEngine> = $props();
+const stage = getStage<typeof linkEngine>();
+const { frame, previous } = $derived(stage);
 const { config, calls, got, next, status } = $derived(frame.state);
-const before = $derived((frames[frame.index - 1] ?? frame).state);
+const before = $derived(previous.state);
 const action = $derived(frame.index > 0 ? before.next : null);
 /** At start-up, the state has already moved on to the next function after a patch. */
 const symbol = $derived(action === 'patch' ? before.symbol : frame.state.symbol);
@@ -135,8 +136,8 @@ const listRows = (state: LinkState) =>
     <svg x="4.5%" overflow="visible"><Outcome y={368} {...outcome} /></svg>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} columns={2} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} columns={2} />
+    <ConfigMenus menus={MENUS} />
     <StateTable
       columns={['Calls', 'Lookups']}
       rows={listRows(frame.state)}

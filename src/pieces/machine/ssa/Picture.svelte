@@ -4,18 +4,18 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Listing from '#drawing/Listing.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import Outcome from '../../kit/Outcome.svelte';
 import Blocks from './Blocks.svelte';
 import { getBlockingLoad, getNextPass, type optimizerEngine, PIPELINES } from './engine.ts';
 import { listRemaining } from './ir.ts';
 
 /** The function's source and the pipeline, beside its control-flow graph. */
-const { frame, frames, scenario, controller }: StageProps<typeof optimizerEngine> = $props();
+const stage = getStage<typeof optimizerEngine>();
+const { frame, previous } = $derived(stage);
 const { state } = $derived(frame);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const MENUS = {
   order: [
@@ -56,7 +56,7 @@ const shortSource = $derived(source.join(' ').replace(/ +/g, ' ').replaceAll('} 
 const pipeline = $derived(
   PIPELINES[state.config.order].map((pass, i) => {
     const isDone = i < state.sizes.length;
-    const isRunning = i === previous.sizes.length && state.last?.pass === pass;
+    const isRunning = i === previous.state.sizes.length && state.last?.pass === pass;
     const tone = isRunning ? 'active' : isDone ? 'plain' : 'waiting';
     return { text: pass, result: isDone ? state.sizes[i]! : '', tone } as const;
   }),
@@ -108,17 +108,24 @@ const outcome = $derived.by(() => {
         capacity={4}
         lineHeight={22}
       />
-      <Blocks name="wide" {state} {previous} left={0.33} width={0.67} middleWidth={0.9} />
+      <Blocks
+        name="wide"
+        {state}
+        previous={previous.state}
+        left={0.33}
+        width={0.67}
+        middleWidth={0.9}
+      />
       <text class="small" x="96.5%" y="13" text-anchor="end">LLVM IR, in four basic blocks</text>
     </g>
     <g class="is-narrow-only blocks">
-      <Blocks name="narrow" {state} {previous} left={0} width={1} middleWidth={1} />
+      <Blocks name="narrow" {state} previous={previous.state} left={0} width={1} middleWidth={1} />
     </g>
     <Outcome y={349} {...outcome} isAtRight />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} />
+    <ConfigMenus menus={MENUS} />
     <CompareBars
       title="{remaining.length} of 16 instructions remain"
       bars={counts}

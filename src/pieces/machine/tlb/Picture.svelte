@@ -6,9 +6,9 @@ import Listing from '#drawing/Listing.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import TwoLayouts from '#drawing/TwoLayouts.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import {
   countReads,
@@ -31,7 +31,8 @@ import {
 import Walk from './Walk.svelte';
 
 /** The page-table walk of the latest load, above the TLB and the results of all loads. */
-const { frame, frames, scenario, controller }: StageProps<typeof tlbEngine> = $props();
+const stage = getStage<typeof tlbEngine>();
+const { frame, previous } = $derived(stage);
 const { config, depth } = $derived(frame.state);
 const loads = $derived(listLoads(frame.state));
 const { block } = $derived(getWalk(frame.state));
@@ -173,19 +174,13 @@ const bars = $derived(
     </TwoLayouts>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       actions={range(config.blocks).map(
         (i) => [{ type: 'load', block: i }, `Load ${LETTERS[i]}`] as const,
       )}
     />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
-    <StateTable
-      rows={listRows(frame.state)}
-      previous={listRows((frames[frame.index - 1] ?? frame).state)}
-    />
+    <ConfigMenus menus={MENUS} />
+    <StateTable rows={listRows(frame.state)} previous={listRows(previous.state)} />
     <CompareBars
       title="Three loops: misses after {formatCount(passes, 'pass', 'passes')}"
       {bars}

@@ -4,15 +4,16 @@ import LegendItem from '#drawing/LegendItem.svelte';
 import Listing from '#drawing/Listing.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import Chains from './Chains.svelte';
 import { listCards } from './cards.ts';
 import type { chainEngine } from './engine.ts';
 
 /** The latest build or comparison as three cards, above the chains of all builds. */
-const { frame, scenario, controller }: StageProps<typeof chainEngine> = $props();
+const stage = getStage<typeof chainEngine>();
+const { frame } = $derived(stage);
 const { state } = $derived(frame);
 const cards = $derived(listCards(state));
 const isComparison = $derived(state.last !== null && 'compared' in state.last);
@@ -85,8 +86,8 @@ const ACTIONS = [
     </g>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} />
+    <ConfigMenus menus={MENUS} />
     <p>
       <b>infect login</b> adds a backdoor to login. <b>infect compiler</b> copies the Trojan horse into
       a compiler.

@@ -3,16 +3,17 @@ import Ladder from '#drawing/Ladder.svelte';
 import LadderKey from '#drawing/LadderKey.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { listLanes, toStep } from './diagram.ts';
 import { type AcmeState, type acmeEngine, getAuthorization, getToken } from './engine.ts';
 import Validity from './Validity.svelte';
 
 /** The messages of the latest order, above the lifetime of each server's certificate. */
-const { frame, frames, scenario, controller }: StageProps<typeof acmeEngine> = $props();
+const stage = getStage<typeof acmeEngine>();
+const { frame, previous, frames } = $derived(stage);
 
 const MENUS = {
   addsServer: [
@@ -62,21 +63,15 @@ function listRows(state: AcmeState) {
     <Validity site={frame.state} y={299} />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       columns={2}
       actions={[
         [{ type: 'order' }, 'Order certificate'],
         [{ type: 'advance' }, 'Wait 30 days'],
       ]}
     />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
-    <StateTable
-      rows={listRows(frame.state)}
-      previous={listRows((frames[frame.index - 1] ?? frame).state)}
-    />
+    <ConfigMenus menus={MENUS} />
+    <StateTable rows={listRows(frame.state)} previous={listRows(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend

@@ -3,15 +3,16 @@ import DataCell from '#drawing/DataCell.svelte';
 import Legend from '#drawing/Legend.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import type { networkEngine } from './engine.ts';
 import { createGraph } from './graph.ts';
 import { format, IPS } from './model.ts';
 
 /** The packet's addresses, above its path through the host's firewall chains. */
-const { frame, scenario, controller }: StageProps<typeof networkEngine> = $props();
+const stage = getStage<typeof networkEngine>();
+const { frame } = $derived(stage);
 const { config, flow, packet, rewritten, isReply } = $derived(frame.state);
 
 const MENUS = {
@@ -67,10 +68,7 @@ const MENUS = {
     </g>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       columns={3}
       actions={[
         [{ type: 'connect', flow: 'inbound' }, 'Connect remote to A'],
@@ -78,7 +76,7 @@ const MENUS = {
         [{ type: 'connect', flow: 'local' }, 'Connect B to A'],
       ]}
     />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <ConfigMenus menus={MENUS} />
   {/snippet}
   {#snippet legend()}
     <Legend

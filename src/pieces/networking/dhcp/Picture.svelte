@@ -5,15 +5,16 @@ import LadderKey from '#drawing/LadderKey.svelte';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { toStep } from './diagram.ts';
 import { type dhcpEngine, FIRST_ADDRESS, getIdentifier, hasConflict, VM_NAMES } from './engine.ts';
 
 /** The messages of two VMs and their server, above the addresses and the server's leases. */
-const { frame, frames, scenario, controller }: StageProps<typeof dhcpEngine> = $props();
+const stage = getStage<typeof dhcpEngine>();
+const { frame, frames } = $derived(stage);
 const { config, bound, leases } = $derived(frame.state);
 const isDuplicate = $derived(hasConflict(frame.state));
 
@@ -87,17 +88,14 @@ const describeLease = (lease: string | undefined) =>
     {/each}
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       columns={2}
       actions={[
         [{ type: 'boot' }, 'Boot next VM'],
         [{ type: 'send' }, 'Send message'],
       ]}
     />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <ConfigMenus menus={MENUS} />
     <StateTable
       columns={VM_NAMES}
       rows={[

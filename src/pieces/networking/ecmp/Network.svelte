@@ -160,15 +160,8 @@ line {
   fill: var(--board);
   stroke-dasharray: 4 3;
 }
-.heading,
 .header {
   font-size: var(--stage-small);
-}
-.heading {
-  font-weight: 700;
-}
-.wrong {
-  fill: var(--danger-ink);
 }
 .halo {
   paint-order: stroke;

@@ -3,15 +3,16 @@ import CompareBars from '#drawing/CompareBars.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LetterRow from '#drawing/LetterRow.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import { countBroken, type ecmpEngine, getFate, TARGETS } from './engine.ts';
 import { ALGORITHMS, BALANCER_NAMES, countMoved } from './model.ts';
 import Network from './Network.svelte';
 
 /** The router's choice for each connection at the top, and the path of one packet below. */
-const { frame, scenario, controller }: StageProps<typeof ecmpEngine> = $props();
+const stage = getStage<typeof ecmpEngine>();
+const { frame } = $derived(stage);
 const { config, before, hops, packet, haveAllSent, isRouteRemoved } = $derived(frame.state);
 
 const NAMES = { threshold: 'Equal ranges', modulo: 'Modulo', resilient: 'Resilient hashing' };
@@ -70,17 +71,14 @@ function getTone(connection: number) {
     <Network network={frame.state} />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       columns={2}
       actions={[
         [{ type: 'withdraw' }, 'Withdraw route'],
         [{ type: 'crash' }, 'Crash balancer'],
       ]}
     />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <ConfigMenus menus={MENUS} />
     <CompareBars
       title="Connections moved by each method"
       bars={ALGORITHMS.map((algorithm) => ({
@@ -104,13 +102,3 @@ function getTone(connection: number) {
     />
   {/snippet}
 </Stage>
-
-<style>
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
-.wrong {
-  fill: var(--danger-ink);
-}
-</style>

@@ -2,15 +2,16 @@
 import Cells from '#drawing/Cells.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import { type downloadsEngine, LOSABLE } from './engine.ts';
 import { getArrival, getStatus, getStream, PACKETS } from './model.ts';
 import Receiver from './Receiver.svelte';
 
 /** The same packets on the network, and at a TCP and a QUIC receiver. */
-const { frame, scenario, controller }: StageProps<typeof downloadsEngine> = $props();
+const stage = getStage<typeof downloadsEngine>();
+const { frame } = $derived(stage);
 
 const EDGES = { left: 0.05, right: 0.82 };
 const MENUS = {
@@ -53,17 +54,14 @@ function getTone(packet: number) {
     <Receiver downloads={frame.state} protocol="quic" y={240} {...EDGES} />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       columns={2}
       actions={[
         [{ type: 'arrive' }, 'Receive next'],
         [{ type: 'lose' }, 'Lose next'],
       ]}
     />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <ConfigMenus menus={MENUS} />
     <p>A packet is due every 10 ms, from 50 ms on. Both receivers get the same packets.</p>
   {/snippet}
   {#snippet legend()}

@@ -73,10 +73,6 @@ const audio = $derived(
 <LetterRow cells={audio} y={263} height={24} left={SPAN.left} />
 
 <style>
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
 .deadline {
   stroke: var(--accent);
   stroke-width: 2.5;

@@ -3,9 +3,9 @@ import Cells from '#drawing/Cells.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import Delays from './Delays.svelte';
 import type { callEngine } from './engine.ts';
@@ -21,7 +21,8 @@ import {
 import { BASE_DELAY_MS } from './trace.ts';
 
 /** The packets' delays and the resulting audio, above the content of the jitter buffer. */
-const { frame, frames, scenario, controller }: StageProps<typeof callEngine> = $props();
+const stage = getStage<typeof callEngine>();
+const { frame, previous } = $derived(stage);
 const { config, played } = $derived(frame.state);
 
 const BUFFER_SLOTS = 5;
@@ -69,18 +70,9 @@ const listRows = (call: Call) =>
     <Cells name="buffer" rows={[slots]} y={319} rowHeight={38} left={0.375} />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
-      columns={1}
-      actions={[[{ type: 'play', count: 1 }, 'Play one packet']]}
-    />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
-    <StateTable
-      rows={listRows(frame.state)}
-      previous={listRows((frames[frame.index - 1] ?? frame).state)}
-    />
+    <Moves columns={1} actions={[[{ type: 'play', count: 1 }, 'Play one packet']]} />
+    <ConfigMenus menus={MENUS} />
+    <StateTable rows={listRows(frame.state)} previous={listRows(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -98,10 +90,3 @@ const listRows = (call: Call) =>
     </Legend>
   {/snippet}
 </Stage>
-
-<style>
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
-</style>

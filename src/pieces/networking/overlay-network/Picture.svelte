@@ -4,9 +4,9 @@ import DataCell from '#drawing/DataCell.svelte';
 import Legend from '#drawing/Legend.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import {
   ADDED_BYTES,
@@ -21,7 +21,8 @@ import {
 import { createGraph } from './graph.ts';
 
 /** A packet's two headers and its path, above the sending host's flows and routes. */
-const { frame, frames, scenario, controller }: StageProps<typeof overlayEngine> = $props();
+const stage = getStage<typeof overlayEngine>();
+const { frame, previous } = $derived(stage);
 const { config, packet, routes } = $derived(frame.state);
 
 const TOTAL_RATE = RATES.reduce((sum, rate) => sum + rate);
@@ -94,21 +95,15 @@ const listRows = (state: OverlayState) =>
     <Cells name="route" rows={[nextHops]} y={344} rowHeight={34} />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       columns={2}
       actions={[
         [{ type: 'send', flow: 0 }, 'Send to VM 2'],
         [{ type: 'send', flow: 7 }, 'Send to VM 9'],
       ]}
     />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
-    <StateTable
-      rows={listRows(frame.state)}
-      previous={listRows((frames[frame.index - 1] ?? frame).state)}
-    />
+    <ConfigMenus menus={MENUS} />
+    <StateTable rows={listRows(frame.state)} previous={listRows(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -121,10 +116,3 @@ const listRows = (state: OverlayState) =>
     />
   {/snippet}
 </Stage>
-
-<style>
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
-</style>

@@ -4,16 +4,17 @@ import Ladder from '#drawing/Ladder.svelte';
 import LadderKey from '#drawing/LadderKey.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { createDiagram } from './diagram.ts';
 import type { migrationEngine } from './engine.ts';
 import { getConnectionId, getPort } from './model.ts';
 
 /** The client's packets before and after its address changes, above the servers' state. */
-const { frame, frames, scenario, controller }: StageProps<typeof migrationEngine> = $props();
+const stage = getStage<typeof migrationEngine>();
+const { frame, frames } = $derived(stage);
 const { config, change } = $derived(frame.state);
 const { lanes, steps, rows, facts } = $derived(createDiagram(frames, frame));
 
@@ -61,10 +62,7 @@ const ROUTING_MENU = [
     {/each}
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       columns={2}
       actions={[
         [{ type: 'move' }, 'Leave Wi-Fi'],
@@ -72,9 +70,6 @@ const ROUTING_MENU = [
       ]}
     />
     <ConfigMenus
-      {frame}
-      {scenario}
-      {controller}
       menus={{
         protocol: PROTOCOL_MENU,
         ...(config.protocol === 'quic' && { routing: ROUTING_MENU }),

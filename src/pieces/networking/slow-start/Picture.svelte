@@ -3,16 +3,17 @@ import Legend from '#drawing/Legend.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { BUFFERS, type slowStartEngine } from './engine.ts';
 import { locatePackets, type Transfer } from './model.ts';
 import Windows from './Windows.svelte';
 
 /** The positions of the packets in flight, above the window's growth. */
-const { frame, frames, scenario, controller }: StageProps<typeof slowStartEngine> = $props();
+const stage = getStage<typeof slowStartEngine>();
+const { frame, previous, frames } = $derived(stage);
 const { config, window, lost } = $derived(frame.state);
 const { inBuffer, atLink, onPath } = $derived(locatePackets(frame.state));
 
@@ -104,18 +105,9 @@ const listRows = ({ now, rtt, duplicates, hyStart }: Transfer) =>
     <Windows transfer={frame.state} end={frames.at(-1)!.state} />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
-      columns={1}
-      actions={[[{ type: 'drop' }, 'Lose the next packet']]}
-    />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
-    <StateTable
-      rows={listRows(frame.state)}
-      previous={listRows((frames[frame.index - 1] ?? frame).state)}
-    />
+    <Moves columns={1} actions={[[{ type: 'drop' }, 'Lose the next packet']]} />
+    <ConfigMenus menus={MENUS} />
+    <StateTable rows={listRows(frame.state)} previous={listRows(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -127,13 +119,3 @@ const listRows = ({ now, rtt, duplicates, hyStart }: Transfer) =>
     />
   {/snippet}
 </Stage>
-
-<style>
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
-.wrong {
-  fill: var(--danger-ink);
-}
-</style>

@@ -5,16 +5,17 @@ import Ladder from '#drawing/Ladder.svelte';
 import LadderKey from '#drawing/LadderKey.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { toStep } from './diagram.ts';
 import type { tcpEngine } from './engine.ts';
 import { countSockets, isBusy, PORTS, TIMEOUT_S } from './model.ts';
 
 /** The latest connection's segments and states, above the client's ports. */
-const { frame, frames, scenario, controller }: StageProps<typeof tcpEngine> = $props();
+const stage = getStage<typeof tcpEngine>();
+const { frame, frames } = $derived(stage);
 const { now, attempts, connections, port, hasFailed } = $derived(frame.state);
 
 const MENUS = {
@@ -92,10 +93,7 @@ const counts = $derived(
     </g>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       columns={2}
       actions={[
         [{ type: 'connect' }, 'Connect'],
@@ -104,7 +102,7 @@ const counts = $derived(
         [{ type: 'wait' }, 'Wait 60 s'],
       ]}
     />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <ConfigMenus menus={MENUS} />
     <p><b>Sockets in each state</b></p>
     <StateTable columns={['Client', 'Server']} rows={counts} />
   {/snippet}
@@ -122,10 +120,6 @@ const counts = $derived(
 </Stage>
 
 <style>
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
 @container (max-width: 559px) {
   .ports {
     --stage-small: 12px;

@@ -40,10 +40,6 @@ const cells = $derived(
 {/each}
 
 <style>
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
 line {
   stroke: var(--edge);
   stroke-width: 2;

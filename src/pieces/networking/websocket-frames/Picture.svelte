@@ -4,15 +4,16 @@ import DataCell from '#drawing/DataCell.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import { getReceiver, listBytes, type messageEngine, PROTOCOL_ERROR, TEXTS } from './engine.ts';
 import { toCharacter, toHex } from './frame.ts';
 import Header from './Header.svelte';
 
 /** A frame's header and masking, above the bytes on the wire and their two readers. */
-const { frame, scenario, controller }: StageProps<typeof messageEngine> = $props();
+const stage = getStage<typeof messageEngine>();
+const { frame } = $derived(stage);
 const { config, written, before, received } = $derived(frame.state);
 
 const WIRE_COLUMNS = 10;
@@ -115,14 +116,8 @@ const isRejected = $derived(received === PROTOCOL_ERROR);
     />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
-      columns={1}
-      actions={[[{ type: 'resend' }, 'Send again with a new key']]}
-    />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves columns={1} actions={[[{ type: 'resend' }, 'Send again with a new key']]} />
+    <ConfigMenus menus={MENUS} />
     <p>RSV bits are reserved for extensions.</p>
   {/snippet}
   {#snippet legend()}
@@ -138,10 +133,3 @@ const isRejected = $derived(received === PROTOCOL_ERROR);
     </Legend>
   {/snippet}
 </Stage>
-
-<style>
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
-</style>

@@ -4,15 +4,16 @@ import Ladder from '#drawing/Ladder.svelte';
 import LadderKey from '#drawing/LadderKey.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import { toStep } from './diagram.ts';
 import type { handshakeEngine } from './engine.ts';
 import Secrets from './Secrets.svelte';
 
 /** Both peers' chaining keys and messages, above the two times that the server compares. */
-const { frame, frames, scenario, controller }: StageProps<typeof handshakeEngine> = $props();
+const stage = getStage<typeof handshakeEngine>();
+const { frame, frames } = $derived(stage);
 const { clock, greatest } = $derived(frame.state);
 
 /** End of the first handshake. Later steps would give away the result. */
@@ -72,10 +73,7 @@ const MENUS = {
     <Secrets {frame} y={326} />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       columns={2}
       actions={[
         [{ type: 'reboot' }, 'Reboot router'],
@@ -84,7 +82,7 @@ const MENUS = {
         [{ type: 'restart' }, 'Restart server'],
       ]}
     />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <ConfigMenus menus={MENUS} />
     <p>
       Each secret combines one key of each peer, and changes the chaining key. Keys show their first
       four hex digits.

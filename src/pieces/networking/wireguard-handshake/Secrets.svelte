@@ -54,10 +54,6 @@ const rows = $derived(
 </g>
 
 <style>
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
 @container (max-width: 559px) {
   .secrets {
     --stage-small: 12px;

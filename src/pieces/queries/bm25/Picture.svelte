@@ -3,15 +3,16 @@ import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { TONES } from '#drawing/tones.ts';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import Curve from './Curve.svelte';
 import { type bm25Engine, getNextAction, QUERIES } from './engine.ts';
 import { DOCUMENTS, getIdf, getPoints, getPostings, getWords, listResults } from './model.ts';
 
 /** The index entries of the query's words, above the matching documents and their scores. */
-const { frame, frames, scenario, controller }: StageProps<typeof bm25Engine> = $props();
+const stage = getStage<typeof bm25Engine>();
+const { frame, frames } = $derived(stage);
 const search = $derived(frame.state);
 const { config, opened, scored, isRanked } = $derived(search);
 
@@ -137,8 +138,8 @@ function listSegments(id: number) {
     {/each}
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} {actions} columns={2} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves {actions} columns={2} />
+    <ConfigMenus menus={MENUS} />
     <Curve {config} posting={current} />
   {/snippet}
 </Stage>

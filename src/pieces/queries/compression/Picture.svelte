@@ -8,7 +8,7 @@ import Stage from '#drawing/Stage.svelte';
 import { locate } from '#drawing/span.ts';
 import { TONES } from '#drawing/tones.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import { clockCourse } from '../../kit/clock.ts';
 import Intervention from '../../kit/Intervention.svelte';
@@ -17,8 +17,8 @@ import { CODEC_NAMES, LINKS_GBIT, simulate } from './model.ts';
 import { createAxis, describeProgress, listLanes } from './view.ts';
 
 /** A lane per stage of the compressed transfer, above a lane for the uncompressed transfer. */
-const props: StageProps<typeof transferEngine> = $props();
-const { frame, scenario, controller } = $derived(props);
+const stage = getStage<typeof transferEngine>();
+const { frame } = $derived(stage);
 const { config, run } = $derived(frame.state);
 const getNow = interpolate(() => frame.state.now);
 
@@ -99,8 +99,8 @@ const bars = $derived([
     <SpanAxis {span} y={276} {ticks} title="Time in seconds" />
   {/snippet}
   {#snippet panel()}
-    <Intervention {...props} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Intervention />
+    <ConfigMenus menus={MENUS} />
     <CompareBars
       title="Total time on one core"
       {bars}

@@ -4,16 +4,16 @@ import LegendItem from '#drawing/LegendItem.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { COLUMNS, type KeysState, type keysEngine, PLACES } from './engine.ts';
 import { FILES_HEIGHT, layOutKeys, listGroups, NODE_WIDTH, TOP } from './layout.ts';
 
 /** From top to bottom: the KMS, the wrapped KEKs, the files' columns, and the reader's cache. */
-const { frame, frames, scenario, controller }: StageProps<typeof keysEngine> = $props();
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
+const stage = getStage<typeof keysEngine>();
+const { frame, previous } = $derived(stage);
 const read = $derived(frame.action?.type === 'read' ? frame.action : null);
 
 const ACTIONS = [
@@ -88,12 +88,12 @@ const countReadable = (state: KeysState) =>
     {/each}
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} />
+    <ConfigMenus menus={MENUS} />
     <StateTable
       columns={PLACES}
       rows={countReadable(frame.state)}
-      previous={countReadable(previous)}
+      previous={countReadable(previous.state)}
     />
   {/snippet}
   {#snippet legend()}

@@ -6,9 +6,9 @@ import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import Bars from './Bars.svelte';
 import { formatEntry, getNextStep, type groupByEngine, isAnswerWrong } from './engine.ts';
@@ -23,9 +23,9 @@ import {
 } from './model.ts';
 
 /** Three workers with their rows and counts, above the coordinator. */
-const { frame, frames, scenario, controller }: StageProps<typeof groupByEngine> = $props();
+const stage = getStage<typeof groupByEngine>();
+const { frame, previous } = $derived(stage);
 const query = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const [WIDTH, PITCH] = [0.322, 0.337];
 /** Length of a bar for a count of 1, as a fraction of the picture. */
@@ -109,7 +109,7 @@ const listTraffic = (state: Query) =>
         {unit}
         y={68}
         {counts}
-        previous={frame.action?.type === 'aggregate' ? counts : previous.workers[i]!.counts}
+        previous={frame.action?.type === 'aggregate' ? counts : previous.state.workers[i]!.counts}
       />
       <text class="small" data-shared-id="rare keys {i}" {x} dx="6" y="154">{describeRare(i)}</text>
       {#if sender === null}
@@ -117,7 +117,9 @@ const listTraffic = (state: Query) =>
           <path d="M0 0v28m-5-7 5 7 5-7" />
         </svg>
       {:else if i !== sender}
-        {@const moved = previous.workers[sender]!.counts.filter(({ key }) => getOwner(key) === i)}
+        {@const moved = previous.state.workers[sender]!.counts.filter(
+          ({ key }) => getOwner(key) === i,
+        )}
         {@const [from, to] = [sender, i].map((each) => toPercent(PITCH * each + 0.035))}
         {#if moved.length > 0}
           <line x1={from} x2={from} y1="162" y2="188" />
@@ -150,7 +152,7 @@ const listTraffic = (state: Query) =>
       {unit}
       y={224}
       counts={getReceived(query)}
-      previous={getReceived(previous)}
+      previous={getReceived(previous.state)}
       truth={isAnswerWrong(query) ? getTrueCounts(query) : []}
     />
     {#if query.answer}
@@ -163,9 +165,9 @@ const listTraffic = (state: Query) =>
     {/if}
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} {actions} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
-    <StateTable rows={listTraffic(query)} previous={listTraffic(previous)} />
+    <Moves {actions} />
+    <ConfigMenus menus={MENUS} />
+    <StateTable rows={listTraffic(query)} previous={listTraffic(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -208,9 +210,6 @@ path {
 }
 text.answer {
   fill: var(--fresh-ink);
-}
-text.wrong {
-  fill: var(--danger-ink);
 }
 .truth {
   fill: none;

@@ -2,16 +2,17 @@
 import Cells from '#drawing/Cells.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import Band from './Band.svelte';
 import type { columnEngine } from './engine.ts';
 import { COLUMNS, ORDERS, type Order } from './orders.ts';
 import { listAssembled, listOriginal, listPath, listStored } from './view.ts';
 
 /** The original orders, the stored column, and the orders that the reader assembles from it. */
-const { frame, scenario, controller }: StageProps<typeof columnEngine> = $props();
+const stage = getStage<typeof columnEngine>();
+const { frame } = $derived(stage);
 const column = $derived(frame.state);
 const { config, entries, writtenCount, readCount } = $derived(column);
 const written = $derived(frame.action?.type === 'write' ? writtenCount - 1 : null);
@@ -72,8 +73,8 @@ const formatList = (list: readonly string[] | null) => (list ? `[${list.join(', 
     </g>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} columns={2} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} columns={2} />
+    <ConfigMenus menus={MENUS} />
     <strong>The original orders</strong>
     {#each ORDERS as order, i (i)}
       <code class:current={i === currentOrder}>{formatOrder(order)}</code>

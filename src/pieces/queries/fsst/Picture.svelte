@@ -5,7 +5,7 @@ import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import { TONES } from '#drawing/tones.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
 import {
@@ -22,9 +22,9 @@ import { ESCAPE } from './model.ts';
 import { CHARACTER_WIDTH, listLines, listSlots } from './view.ts';
 
 /** The lines as the symbols split them, above the symbol table. */
-const { frame, frames, scenario, controller }: StageProps<typeof trainingEngine> = $props();
+const stage = getStage<typeof trainingEngine>();
+const { frame, previous, controller } = $derived(stage);
 const training = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 const lines = $derived(listLines(training));
 
 const isGame = $derived(training.config.isGame === true);
@@ -77,7 +77,7 @@ const bars = $derived([
     <text class="lane" y="234">
       Symbol table <tspan class="small note is-wide-only">(code and symbol)</tspan>
     </text>
-    {#each listSlots(training, previous) as slot, code (code)}
+    {#each listSlots(training, previous.state) as slot, code (code)}
       {@const left = (code % TABLE_COLUMNS) / TABLE_COLUMNS}
       {@const y = 241 + 22 * Math.floor(code / TABLE_COLUMNS)}
       <g data-shared-id="slot {code}" style:--text={slot && TONES[slot.tone].ink}>
@@ -116,7 +116,7 @@ const bars = $derived([
   {/snippet}
   {#snippet panel()}
     {#if isGame}
-      <Moves {frame} {scenario} {controller} actions={MOVES} />
+      <Moves actions={MOVES} />
       <CompareBars
         title="Size of all lines, in bytes"
         bars={[
@@ -129,7 +129,7 @@ const bars = $derived([
       />
     {:else}
       <p class="by-hand">Select a line to decompress it.</p>
-      <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+      <ConfigMenus menus={MENUS} />
       <CompareBars
         title="Size of all lines, in bytes"
         {bars}

@@ -6,7 +6,7 @@ import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import { TONES } from '#drawing/tones.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { rerun } from '../../kit/rerun.ts';
 import StateTable from '../../kit/StateTable.svelte';
 import { EF_VALUES, type hnswEngine, QUERY_RANGE } from './engine.ts';
@@ -14,9 +14,9 @@ import Graph from './Graph.svelte';
 import { isMatch, LIMIT, LINKS, POINTS, type Search, type SearchConfig } from './model.ts';
 
 /** The graph, above the list of candidates. */
-const { frame, frames, scenario, controller }: StageProps<typeof hnswEngine> = $props();
+const stage = getStage<typeof hnswEngine>();
+const { frame, previous, scenario, controller } = $derived(stage);
 const { config, layer, current, candidates, expanded, result } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const unexplored = $derived(candidates.filter((id) => !expanded.includes(id)).length);
 const pitch = $derived(1 / Math.max(8, config.ef));
@@ -96,7 +96,7 @@ const configure = (change: Partial<SearchConfig>) =>
         />
       {/each}
     </div>
-    <StateTable rows={listCounts(frame.state)} previous={listCounts(previous)} />
+    <StateTable rows={listCounts(frame.state)} previous={listCounts(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -129,13 +129,6 @@ rect {
 .match {
   stroke: var(--ink);
   stroke-width: 2;
-}
-.heading {
-  font-size: var(--stage-small);
-  font-weight: 700;
-}
-text.wrong {
-  fill: var(--danger-ink);
 }
 .id {
   font-size: 12px;

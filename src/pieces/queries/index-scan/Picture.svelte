@@ -3,9 +3,9 @@ import DataCell from '#drawing/DataCell.svelte';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import Costs from './Costs.svelte';
 import {
@@ -19,9 +19,9 @@ import { MATCH_COUNTS, PAGES, RANDOM_PAGE_COSTS, ROWS } from './model.ts';
 import { getReads, PLAN_NAMES } from './view.ts';
 
 /** From top to bottom: the query, five reads of one plan, the table's pages, and the costs. */
-const { frame, frames, scenario, controller }: StageProps<typeof scanEngine> = $props();
+const stage = getStage<typeof scanEngine>();
+const { frame, previous } = $derived(stage);
 const { config, shown } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const GRID = { top: 102, columns: 46, rowHeight: 9.5 };
 const ACTIONS = [
@@ -50,7 +50,7 @@ const getPageTop = (page: number) => GRID.top + Math.floor(page / GRID.columns) 
 const { order, pages, rows, examples } = $derived(getReads(frame.state));
 const isFollowing = $derived(frame.action?.type === 'follow');
 const read = $derived(new Set(pages));
-const readBefore = $derived(isFollowing ? new Set(previous.pages) : read);
+const readBefore = $derived(isFollowing ? new Set(previous.state.pages) : read);
 
 const formatShare = (part: number, whole: number) => `${((100 * part) / whole).toFixed(1)}%`;
 function summarize(state: ScanState) {
@@ -110,12 +110,12 @@ function summarize(state: ScanState) {
     <Costs state={frame.state} top={242} />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} />
+    <ConfigMenus menus={MENUS} />
     <StateTable
       columns={['count', 'of the table']}
       rows={summarize(frame.state)}
-      previous={summarize(previous)}
+      previous={summarize(previous.state)}
     />
   {/snippet}
   {#snippet legend()}

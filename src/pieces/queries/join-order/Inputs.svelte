@@ -74,10 +74,6 @@ const getFactors = (table: number) =>
 .count {
   font-size: var(--stage-small);
 }
-.wrong {
-  fill: var(--danger-ink);
-  font-weight: 700;
-}
 @container (min-width: 560px) {
   .narrow {
     display: none;

@@ -3,17 +3,17 @@ import CompareBars from '#drawing/CompareBars.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import { formatNumber, type joinEngine, PLAN_NAMES } from './engine.ts';
 import Inputs from './Inputs.svelte';
 import { CATEGORY_COUNTS, countRows } from './model.ts';
 import Plan from './Plan.svelte';
 
-const { frame, frames, scenario, controller }: StageProps<typeof joinEngine> = $props();
+const stage = getStage<typeof joinEngine>();
+const { frame, previous } = $derived(stage);
 const { config, chosen, joins } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const ACTIONS = [
   ...PLAN_NAMES.map((name, plan) => [{ type: 'estimate', plan }, `Estimate plan ${name}`] as const),
@@ -48,14 +48,18 @@ const bars = $derived(
 
 <Stage height={371} panelWidth={310}>
   {#snippet picture()}
-    <Inputs state={frame.state} {previous} />
+    <Inputs state={frame.state} previous={previous.state} />
     <g transform="translate(0 -10)">
-      {#each PLAN_NAMES as name, plan (name)}<Plan {plan} state={frame.state} {previous} />{/each}
+      {#each PLAN_NAMES as name, plan (name)}<Plan
+          {plan}
+          state={frame.state}
+          previous={previous.state}
+        />{/each}
     </g>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} columns={2} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} columns={2} />
+    <ConfigMenus menus={MENUS} />
     <CompareBars
       title="Rows that the second join processes"
       {bars}

@@ -124,10 +124,6 @@ rect.well.active {
   fill: var(--accent);
   font-weight: 700;
 }
-.wrong {
-  fill: var(--danger-ink);
-  font-weight: 700;
-}
 path {
   fill: none;
   stroke: var(--ink);

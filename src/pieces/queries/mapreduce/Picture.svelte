@@ -1,9 +1,9 @@
 <script lang="ts">
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import type { mapReduceEngine } from './engine.ts';
 import { isMap, WORKERS } from './job.ts';
@@ -12,7 +12,8 @@ import { type Job, measureJob } from './model.ts';
 import Tasks from './Tasks.svelte';
 
 /** The schedule at the top, and the state and output of each task below it. */
-const { frame, frames, scenario, controller }: StageProps<typeof mapReduceEngine> = $props();
+const stage = getStage<typeof mapReduceEngine>();
+const { frame, previous, frames } = $derived(stage);
 
 const ACTIONS = WORKERS.map(
   (name, worker) => [{ type: 'crash', worker }, `Crash ${name}`] as const,
@@ -50,7 +51,6 @@ const listResults = (job: Job) =>
     ['Whole job without a fault', `${NORMAL_SECONDS} s`],
   ] as const;
 
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 const seconds = $derived(frames.at(-1)!.state.now);
 </script>
 
@@ -61,9 +61,9 @@ const seconds = $derived(frames.at(-1)!.state.now);
     <g transform="translate(0 184)"><Tasks job={frame.state} /></g>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} columns={4} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
-    <StateTable rows={listResults(frame.state)} previous={listResults(previous)} />
+    <Moves actions={ACTIONS} columns={4} />
+    <ConfigMenus menus={MENUS} />
+    <StateTable rows={listResults(frame.state)} previous={listResults(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend

@@ -84,7 +84,6 @@ const listOutput = (map: number): string[] =>
 {/each}
 
 <style>
-.heading,
 .name {
   font-size: var(--stage-small);
   font-weight: 700;

@@ -3,15 +3,15 @@ import DataCell from '#drawing/DataCell.svelte';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
+import Moves from '../../kit/Moves.svelte';
 import type { viewEngine } from './engine.ts';
 import { BLOCKS, countPackages, DELETED_ID, findErrors, getPackage, type Part } from './model.ts';
 
 /** The inserted block at the top, its paths into both tables, and the reasons why they differ. */
-const { frame, frames, scenario, controller }: StageProps<typeof viewEngine> = $props();
+const stage = getStage<typeof viewEngine>();
+const { frame, previous } = $derived(stage);
 const { config, hasView, inserted, downloads, totals } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const [TARGET_LEFT, CELL] = [0.57, 0.087];
 const getPartTop = (part: number) => 120 + 35 * part;
@@ -130,7 +130,7 @@ function listRows(ids: Part): string {
           width={CELL - 0.005}
           y={getPartTop(row) + 3}
           height={26}
-          tone={getTone(part, previous.downloads[row])}
+          tone={getTone(part, previous.state.downloads[row])}
           text="{id}{getPackage(id)}"
         />
       {/each}
@@ -148,7 +148,7 @@ function listRows(ids: Part): string {
           width={0.197}
           y={getPartTop(row) + 3}
           height={26}
-          tone={getTone(part, previous.totals[row])}
+          tone={getTone(part, previous.state.totals[row])}
           text="{name}: {count}"
         />
       {/each}
@@ -167,7 +167,7 @@ function listRows(ids: Part): string {
     {/each}
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} columns={2} />
+    <Moves actions={ACTIONS} columns={2} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -198,14 +198,9 @@ line {
   stroke: var(--ink);
   stroke-width: 3;
 }
-.heading {
-  font-weight: 700;
-}
-.heading,
 .reason text {
   font-size: var(--stage-small);
 }
-text.wrong,
 .wrong text {
   fill: var(--danger-ink);
   font-weight: 700;

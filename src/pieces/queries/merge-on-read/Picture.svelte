@@ -3,18 +3,18 @@ import CompareBars from '#drawing/CompareBars.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import { formatCount, type lakeEngine } from './engine.ts';
 import Files from './Files.svelte';
 import { layOutReplaced, layOutTable } from './layout.ts';
 import { BATCH_SIZES, countFiles, SPREADS, type Table } from './model.ts';
 
 /** The copy-on-write table above the merge-on-read table. */
-const { frame, frames, scenario, controller }: StageProps<typeof lakeEngine> = $props();
+const stage = getStage<typeof lakeEngine>();
+const { frame, previous } = $derived(stage);
 const { copied, merged } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const ACTIONS = [
   [{ type: 'copy' }, 'Update upper table'],
@@ -29,7 +29,7 @@ const MENUS = {
 function layOut(name: 'copied' | 'merged') {
   const table = frame.state[name];
   if (frame.action?.type === 'scan') return layOutTable(table, 'read');
-  return layOutTable(table, table === previous[name] ? null : 'write');
+  return layOutTable(table, table === previous.state[name] ? null : 'write');
 }
 const summarize = (table: Table) =>
   `${formatCount(table.rowsWritten, 'row')} written, ${countFiles(table)} files`;
@@ -67,8 +67,8 @@ const compare = (measure: (table: Table) => number) => [
     />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} />
+    <ConfigMenus menus={MENUS} />
     <CompareBars
       title="Rows written so far"
       bars={compare(({ rowsWritten }) => rowsWritten)}

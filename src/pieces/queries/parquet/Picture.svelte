@@ -4,7 +4,7 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import { formatCount, type scanEngine } from './engine.ts';
 import File from './File.svelte';
@@ -12,10 +12,10 @@ import { countDecoded, getNextStep, runScan, SORT_COLUMNS, USER_COUNT } from './
 import { locateRow } from './view.ts';
 
 /** The query above the file, and its result below. */
-const { frame, frames, scenario, controller }: StageProps<typeof scanEngine> = $props();
+const stage = getStage<typeof scanEngine>();
+const { frame, previous } = $derived(stage);
 const scan = $derived(frame.state);
 const { config } = $derived(scan);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 const step = $derived(scan.done.at(-1));
 const isFinished = $derived(!getNextStep(scan));
 
@@ -55,7 +55,7 @@ const bars = $derived(
       <tspan class:current={step === 'user'}>user = {config.user}</tspan>
       AND <tspan class:current={step === 'status'}>status = 500</tspan>
     </text>
-    <File {scan} {previous} />
+    <File {scan} previous={previous.state} />
     <text class="lane is-wide-only" x="-10" y="325" text-anchor="end">Result</text>
     {#if isFinished}
       {#each scan.selected as position (position)}
@@ -73,7 +73,7 @@ const bars = $derived(
     {/if}
   {/snippet}
   {#snippet panel()}
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <ConfigMenus menus={MENUS} />
     <CompareBars
       title="Pages decoded by the whole query"
       {bars}

@@ -5,17 +5,17 @@ import Machine from '#drawing/Machine.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import type { lineageEngine } from './engine.ts';
 import { type Cluster, isHeld, isMissing, NAMES, TASKS } from './model.ts';
 
 /** The task graph, in one lane for each node, and the driver beside the first lane. */
-const { frame, frames, scenario, controller }: StageProps<typeof lineageEngine> = $props();
+const stage = getStage<typeof lineageEngine>();
+const { frame, previous } = $derived(stage);
 const cluster = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const COLUMNS = [0, 1, 0, 1, 2];
 const [WIDTH, HEIGHT] = [0.28, 58];
@@ -142,9 +142,9 @@ const listCounts = ({ objects }: Cluster) =>
     {/each}
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} columns={2} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
-    <StateTable rows={listCounts(cluster)} previous={listCounts(previous)} />
+    <Moves actions={ACTIONS} columns={2} />
+    <ConfigMenus menus={MENUS} />
+    <StateTable rows={listCounts(cluster)} previous={listCounts(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -179,9 +179,5 @@ const listCounts = ({ objects }: Cluster) =>
 }
 .note {
   text-anchor: end;
-}
-text.wrong {
-  fill: var(--danger-ink);
-  font-weight: 700;
 }
 </style>

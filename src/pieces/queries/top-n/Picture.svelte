@@ -6,7 +6,7 @@ import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
@@ -15,10 +15,10 @@ import { canSkip, findTop, getThreshold } from './model.ts';
 import { BLOCK_COUNT } from './table.ts';
 
 /** A bar per block from its minimum to its maximum, crossed by the threshold. */
-const { frame, frames, scenario, controller }: StageProps<typeof topEngine> = $props();
+const stage = getStage<typeof topEngine>();
+const { frame, previous, scenario, controller } = $derived(stage);
 const query = $derived(frame.state);
 const { config, blocks, read, best } = $derived(query);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 const threshold = $derived(getThreshold(query));
 
 const isGame = $derived(!scenario.configSchema);
@@ -56,7 +56,7 @@ const MENUS = {
 } as const;
 
 function getTone(block: number) {
-  if (read.includes(block)) return previous.read.includes(block) ? 'data' : 'active';
+  if (read.includes(block)) return previous.state.read.includes(block) ? 'data' : 'active';
   return canSkip(query, block) ? 'dashed' : 'plain';
 }
 
@@ -171,11 +171,11 @@ const tabulate = (state: Query) =>
   {/snippet}
   {#snippet panel()}
     {#if isGame}
-      <Moves {frame} {scenario} {controller} actions={READS} columns={4} />
+      <Moves actions={READS} columns={4} />
     {:else}
       <p class="by-hand">Select an unread block to read it yourself.</p>
-      <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
-      <StateTable rows={tabulate(query)} previous={tabulate(previous)} />
+      <ConfigMenus menus={MENUS} />
+      <StateTable rows={tabulate(query)} previous={tabulate(previous.state)} />
       <CompareBars
         title="Blocks read by the whole query"
         {bars}

@@ -4,9 +4,9 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import {
   CAPACITIES,
   countWritten,
@@ -19,10 +19,11 @@ import {
 import { BUFFER_WIDTH, findLane, layOutBuffers, layOutLanes } from './layout.ts';
 
 /** Rows as bars, which move down through the lanes from the input to the output. */
-const { frame, frames, scenario, controller }: StageProps<typeof sortEngine> = $props();
+const stage = getStage<typeof sortEngine>();
+const { frame, previous } = $derived(stage);
 const { config } = $derived(frame.state);
 const lanes = $derived(layOutLanes(frame.state));
-const previousLanes = $derived(layOutLanes((frames[frame.index - 1] ?? frame).state));
+const previousLanes = $derived(layOutLanes(previous.state));
 const buffers = $derived(layOutBuffers(frame.state));
 const isDone = $derived(frame.state.output.length > 0);
 
@@ -123,8 +124,8 @@ const bars = $derived(
     {/each}
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} />
+    <ConfigMenus menus={MENUS} />
     <CompareBars
       title="Rows written to disk by the whole sort"
       {bars}

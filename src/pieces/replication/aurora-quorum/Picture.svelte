@@ -7,7 +7,7 @@ import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
 import { rerun } from '../../kit/rerun.ts';
 import {
@@ -22,7 +22,8 @@ import {
 } from './engine.ts';
 
 /** The database, its storage nodes by zone, and whether each quorum is still available. */
-const { frame, scenario, controller }: StageProps<typeof quorumEngine> = $props();
+const stage = getStage<typeof quorumEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const { config, versions, failedZones, committed, quorum, result } = $derived(frame.state);
 const live = $derived(listLiveNodes(frame.state).length);
 const pitch = $derived(1 / config.copies);
@@ -142,7 +143,7 @@ const configure = (change: Partial<QuorumConfig>) =>
     </g>
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} actions={ACTIONS} />
+    <Moves actions={ACTIONS} />
     <div class="by-hand">
       <Switch
         label="Copies"
@@ -192,10 +193,6 @@ line {
   stroke: var(--danger);
   stroke-width: 2;
   stroke-dasharray: 6 4;
-}
-text.wrong {
-  fill: var(--danger-ink);
-  font-weight: 700;
 }
 @container (max-width: 349px) {
   .quorums {

@@ -4,7 +4,7 @@ import OrderGrid from '#drawing/OrderGrid.svelte';
 import { beginsWith, listOrders, type OrderTile } from '#drawing/order-grid.ts';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
 import { rerun } from '../../kit/rerun.ts';
 import {
@@ -20,7 +20,8 @@ import {
 import Replica from './Replica.svelte';
 
 /** The query, both replicas, and the outcome of every order of arrival. */
-const { frame, scenario, controller }: StageProps<typeof calmEngine> = $props();
+const stage = getStage<typeof calmEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const { config, received } = $derived(frame.state);
 
 const ORDERS = listOrders([...MESSAGES.keys()]);
@@ -78,7 +79,7 @@ const configure = (change: Partial<CalmConfig>) =>
     />
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} actions={ACTIONS} columns={4} />
+    <Moves actions={ACTIONS} columns={4} />
     <div class="by-hand">
       <Switch
         label="Query"

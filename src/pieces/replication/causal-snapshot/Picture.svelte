@@ -4,7 +4,7 @@ import OrderGrid from '#drawing/OrderGrid.svelte';
 import type { OrderTile } from '#drawing/order-grid.ts';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
 import { rerun } from '../../kit/rerun.ts';
 import { EVENTS, type ReadConfig, type readEngine } from './engine.ts';
@@ -13,7 +13,8 @@ import Reader from './Reader.svelte';
 import Shard from './Shard.svelte';
 
 /** Both shards, the reader's results, and the outcome of every order of the writes and reads. */
-const { frame, scenario, controller }: StageProps<typeof readEngine> = $props();
+const stage = getStage<typeof readEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const { config, progress, results } = $derived(frame.state);
 
 const TONES = { old: 'neutral', new: 'good', fractured: 'bad' } as const;
@@ -59,7 +60,7 @@ const configure = (reads: ReadConfig['reads']) =>
     <OrderGrid title={key} {tiles} y={203} />
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} actions={ACTIONS} columns={3} />
+    <Moves actions={ACTIONS} columns={3} />
     <div class="by-hand">
       <Switch
         label="The reader asks for"

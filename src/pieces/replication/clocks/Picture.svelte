@@ -5,13 +5,14 @@ import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
 import ClockTable from './ClockTable.svelte';
 import { type clockEngine, findPath, getInputs, MAX_EVENTS, NAMES, nameEvent } from './piece.ts';
 
 /** One lane for each node. An event shows its Lamport timestamp, and its vector beneath. */
-const { frame, scenario, controller }: StageProps<typeof clockEngine> = $props();
+const stage = getStage<typeof clockEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const { events, inTransit, compared } = $derived(frame.state);
 const path = $derived((compared && findPath(events, ...compared)) ?? []);
 
@@ -110,7 +111,7 @@ const actions = [
       {/each}
     </div>
   {/snippet}
-  {#snippet panel()}<Moves {frame} {scenario} {controller} {actions} />{/snippet}
+  {#snippet panel()}<Moves {actions} />{/snippet}
   {#snippet legend()}
     <Legend>
       <LegendItem meaning="event, with its Lamport timestamp"><circle r="8" /></LegendItem>

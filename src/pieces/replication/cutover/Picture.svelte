@@ -7,7 +7,7 @@ import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
 import { rerun } from '../../kit/rerun.ts';
 import {
@@ -19,9 +19,9 @@ import {
 } from './engine.ts';
 
 /** The proxy with its queue, above the two databases with their writes in numbered batches. */
-const { frame, frames, scenario, controller }: StageProps<typeof cutoverEngine> = $props();
+const stage = getStage<typeof cutoverEngine>();
+const { frame, previous, scenario, controller } = $derived(stage);
 const now = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 const lost = $derived(countLost(now));
 const pauseStatus = $derived.by(() => {
   if (now.pausedSeconds === 0) return now.isPaused ? 'paused' : 'not paused';
@@ -50,7 +50,7 @@ const STARTS = ([0, 1, 2] as const).map((seconds) => [seconds, `${seconds} s`] a
 function getTone(field: 'committed' | 'applied', batch: number) {
   const first = batch * BATCH_SIZE;
   if (first >= now[field]) return first < now.committed && lost > 0 ? 'lost' : 'empty';
-  return first >= previous[field] ? 'active' : 'data';
+  return first >= previous.state[field] ? 'active' : 'data';
 }
 
 const configure = (change: Partial<CutoverConfig>) =>
@@ -123,13 +123,13 @@ const configure = (change: Partial<CutoverConfig>) =>
       width={0.382}
       y={273}
       height={42}
-      tone={now.direct > previous.direct ? 'active' : now.direct > 0 ? 'data' : 'empty'}
+      tone={now.direct > previous.state.direct ? 'active' : now.direct > 0 ? 'data' : 'empty'}
       heading="direct from clients"
       text={now.direct > 0 ? `${now.direct} writes` : 'none yet'}
     />
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} actions={ACTIONS} columns={4} />
+    <Moves actions={ACTIONS} columns={4} />
     <div class="by-hand">
       <Switch
         label="Procedure"
@@ -173,9 +173,6 @@ div {
 }
 .chosen.paused {
   stroke-dasharray: 4 6;
-}
-text.wrong {
-  fill: var(--danger-ink);
 }
 @container (max-width: 349px) {
   text.small.rate {

@@ -5,14 +5,15 @@ import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
 import { getPickedZone } from './clash.ts';
 import { getConflict, getPicked, type historyEngine } from './engine.ts';
 import { describeCall, formatCall, type Zone } from './history.ts';
 
 /** One lane of operations for each client. Below them the value, or the intervals that conflict. */
-const { frame, scenario, controller }: StageProps<typeof historyEngine> = $props();
+const stage = getStage<typeof historyEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const { history, pins, picks, claim, isRefuted, game } = $derived(frame.state);
 const { names } = $derived(history);
 
@@ -106,7 +107,7 @@ const actions = $derived([
 ] as const);
 </script>
 
-{#snippet answers()}<Moves {frame} {scenario} {controller} {actions} />{/snippet}
+{#snippet answers()}<Moves {actions} />{/snippet}
 
 {#snippet legend()}
   <Legend

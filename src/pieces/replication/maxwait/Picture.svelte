@@ -4,7 +4,7 @@ import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
 import { rerun } from '../../kit/rerun.ts';
 import StateTable from '../../kit/StateTable.svelte';
@@ -22,7 +22,8 @@ import {
 import Rounds from './Rounds.svelte';
 
 /** The controller's inputs for its current timestamp, above all timestamps so far. */
-const { frame, frames, scenario, controller }: StageProps<typeof waitEngine> = $props();
+const stage = getStage<typeof waitEngine>();
+const { frame, previous, scenario, controller } = $derived(stage);
 const { config, rounds, delays, isDelayed } = $derived(frame.state);
 
 const OPTIONS = MAXWAITS.map((maxwait) => [maxwait, formatMaxwait(maxwait)] as const);
@@ -61,14 +62,11 @@ const configure = (maxwait: WaitConfig['maxwait']) => rerun({ scenario, controll
     <Rounds {rounds} maxwait={config.maxwait} nextDelay={isDelayed ? delays[0]! : null} />
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} actions={ACTIONS} columns={1} />
+    <Moves actions={ACTIONS} columns={1} />
     <div class="by-hand">
       <Switch label="Maxwait" options={OPTIONS} value={config.maxwait} onchange={configure} />
     </div>
-    <StateTable
-      rows={listRows(frame.state)}
-      previous={listRows((frames[frame.index - 1] ?? frame).state)}
-    />
+    <StateTable rows={listRows(frame.state)} previous={listRows(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend colours={[['calm', 'controller waits']]}>

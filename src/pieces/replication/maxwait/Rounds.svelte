@@ -118,10 +118,6 @@ const describe = (round: Round): string =>
 .cell {
   font-size: 13px;
 }
-.wrong {
-  fill: var(--danger-ink);
-  font-weight: 700;
-}
 .wait {
   fill: var(--calm);
 }

@@ -8,7 +8,7 @@ import SharedElement from '#drawing/SharedElement.svelte';
 import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
 import { rerun } from '../../kit/rerun.ts';
 import {
@@ -21,9 +21,9 @@ import {
 import Rows from './Rows.svelte';
 
 /** Production at the top, the WAL archive in the middle, and the recovery at the bottom. */
-const { frame, frames, scenario, controller }: StageProps<typeof pitrEngine> = $props();
+const stage = getStage<typeof pitrEngine>();
+const { frame, previous, scenario, controller } = $derived(stage);
 const { config, primary, backup, restored, outcome } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const RIGHT = 0.615;
 const PITCH = 1 / TRANSACTIONS.length;
@@ -55,7 +55,7 @@ const [note, noteClass] = $derived.by((): readonly [text: string | null, classNa
 function getTone(id: number) {
   if (id > primary.position) return 'empty';
   if (id === DELETE_ID) return 'lost';
-  if (id > previous.primary.position) return 'active';
+  if (id > previous.state.primary.position) return 'active';
   if (restored && id > backup!.position && id <= restored.position) return 'done';
   return backup && id <= backup.position ? 'data' : 'plain';
 }
@@ -89,7 +89,7 @@ const configure = (change: Partial<PitrConfig>) =>
       left={0.003}
       y={0}
       rows={primary.rows}
-      previous={previous.primary.rows}
+      previous={previous.state.primary.rows}
       isServer
     />
     <DataArrow from={0.41} to={0.59} y={53} label="replication" />
@@ -98,7 +98,7 @@ const configure = (change: Partial<PitrConfig>) =>
       left={RIGHT}
       y={0}
       rows={primary.rows}
-      previous={previous.primary.rows}
+      previous={previous.state.primary.rows}
       isServer
     />
     {#if primary.position >= DELETE_ID}
@@ -136,7 +136,7 @@ const configure = (change: Partial<PitrConfig>) =>
       left={0.003}
       y={216}
       rows={backup?.rows}
-      previous={previous.backup?.rows}
+      previous={previous.state.backup?.rows}
     />
     <DataArrow from={0.41} to={0.59} y={269} label="restore" />
     <Rows
@@ -144,14 +144,14 @@ const configure = (change: Partial<PitrConfig>) =>
       left={RIGHT}
       y={216}
       rows={restored?.rows}
-      previous={previous.restored?.rows}
+      previous={previous.state.restored?.rows}
       isRecovered={isRecovered(frame.state)}
       isServer
     />
     {#if note}<text class={noteClass} x="100%" y="302" text-anchor="end">{note}</text>{/if}
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} actions={ACTIONS} columns={4} />
+    <Moves actions={ACTIONS} columns={4} />
     <div class="by-hand">
       <Slider
         label="Target transaction"
@@ -192,10 +192,6 @@ div {
   display: grid;
   gap: 4px;
   margin-top: 8px;
-}
-text.wrong {
-  fill: var(--danger-ink);
-  font-weight: 700;
 }
 text.right {
   fill: var(--fresh-ink);

@@ -8,7 +8,7 @@ import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
 import { rerun } from '../../kit/rerun.ts';
 import {
@@ -21,7 +21,8 @@ import {
 import Requests from './Requests.svelte';
 
 /** The registry and the proxy, the proxy's list above the servers, and the failures over time. */
-const { frame, scenario, controller }: StageProps<typeof stabilityEngine> = $props();
+const stage = getStage<typeof stabilityEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const { config, isRegistryUp, healthy, listed, listAgeSeconds } = $derived(frame.state);
 const isUsable = $derived(hasList(frame.state));
 const listStatus = $derived.by(() => {
@@ -104,7 +105,7 @@ const configure = (change: Partial<StabilityConfig>) =>
     <Requests system={frame.state} />
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} actions={ACTIONS} columns={4} />
+    <Moves actions={ACTIONS} columns={4} />
     <div class="by-hand">
       <Switch
         label="Cache"
@@ -148,9 +149,5 @@ line {
 .failing {
   stroke: var(--danger);
   stroke-dasharray: 4 3;
-}
-text.wrong {
-  fill: var(--danger-ink);
-  font-weight: 700;
 }
 </style>

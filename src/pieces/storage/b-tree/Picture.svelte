@@ -5,10 +5,10 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import KeyField from '../../kit/KeyField.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import {
   type BTreeState,
@@ -24,9 +24,9 @@ import { formatComparison, KEY_HEIGHT, placePages } from './layout.ts';
 import { findOverflow, findPath, hasKey, isLeaf, listLeaves, type Page } from './tree.ts';
 
 /** The tree, with leaves as columns that show how full they are, above the file of its pages. */
-const { frame, frames, scenario, controller }: StageProps<typeof bTreeEngine> = $props();
+const stage = getStage<typeof bTreeEngine>();
+const { frame, previous, controller } = $derived(stage);
 const { config, root, key, split, file, written } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 const step = $derived(frame.action?.type);
 
 const MENUS = {
@@ -172,18 +172,15 @@ function getRows({ root }: BTreeState) {
     />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       columns={2}
       actions={[
         [{ type: 'split' }, 'Split page'],
         [{ type: 'compact' }, 'Compact file'],
       ]}
     />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} keepsActions />
-    <StateTable rows={getRows(frame.state)} previous={getRows(previous)} />
+    <ConfigMenus menus={MENUS} keepsActions />
+    <StateTable rows={getRows(frame.state)} previous={getRows(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -233,9 +230,6 @@ line,
 }
 text.comparison {
   fill: var(--accent);
-}
-text.wrong {
-  fill: var(--danger-ink);
 }
 @container (max-width: 559px) {
   .tree {

@@ -2,18 +2,18 @@
 import { formatInteger } from '#core/format.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import type { TreeState, treeEngine } from './engine.ts';
 import { type Cache, countDiskWrites, PAGE_SIZE } from './model.ts';
 import Tree from './Tree.svelte';
 
 /** A B-tree that caches whole pages, above a Bf-Tree with the same memory. */
-const { frame, frames, scenario, controller }: StageProps<typeof treeEngine> = $props();
+const stage = getStage<typeof treeEngine>();
+const { frame, previous } = $derived(stage);
 const { pages, miniPages, before } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const MENUS = {
   order: [
@@ -60,12 +60,12 @@ function listRows({ pages, miniPages, inserts }: TreeState) {
     <Tree name="Bf-Tree" unit="mini-pages" cache={miniPages} before={before.miniPages} y={160} />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} />
+    <ConfigMenus menus={MENUS} />
     <StateTable
       columns={['B-tree', 'Bf-Tree']}
       rows={listRows(frame.state)}
-      previous={listRows(previous)}
+      previous={listRows(previous.state)}
     />
   {/snippet}
   {#snippet legend()}

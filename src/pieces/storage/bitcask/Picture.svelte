@@ -6,9 +6,9 @@ import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import {
   type BitcaskState,
@@ -22,9 +22,9 @@ import { getEntryBox, getRecordBox, HINT } from './layout.ts';
 import type { Location } from './store.ts';
 
 /** The key directory in memory, above the files on disk. */
-const { frame, frames, scenario, controller }: StageProps<typeof bitcaskEngine> = $props();
+const stage = getStage<typeof bitcaskEngine>();
+const { frame, previous } = $derived(stage);
 const { store, unloaded } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const MENUS = {
   hasHints: [
@@ -55,7 +55,7 @@ const pointer = $derived.by(() => {
 });
 
 function getTone(name: string) {
-  const [now, before] = [store.keydir[name], previous.store.keydir[name]];
+  const [now, before] = [store.keydir[name], previous.state.store.keydir[name]];
   if (formatLocation(now) === formatLocation(before)) return now ? 'data' : 'empty';
   return frame.action?.type === 'crash' ? 'lost' : 'active';
 }
@@ -97,7 +97,7 @@ const getRows = ({ store, restartBytes }: BitcaskState) =>
       Hint files
     </text>
 
-    <Files state={frame.state} {previous} />
+    <Files state={frame.state} previous={previous.state} />
     {#if pointer}
       {@const { from, to } = pointer}
       {@const [start, end] = [
@@ -130,10 +130,7 @@ const getRows = ({ store, restartBytes }: BitcaskState) =>
         onchange={(chosen) => (key = chosen)}
       />
     </div>
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       actions={[
         [{ type: 'put', key }, `Write ${KEYS[key]}`],
         [{ type: 'get', key }, `Read ${KEYS[key]}`],
@@ -143,8 +140,8 @@ const getRows = ({ store, restartBytes }: BitcaskState) =>
         [{ type: 'load' }, 'Load a file'],
       ]}
     />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
-    <StateTable rows={getRows(frame.state)} previous={getRows(previous)} />
+    <ConfigMenus menus={MENUS} />
+    <StateTable rows={getRows(frame.state)} previous={getRows(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -170,9 +167,6 @@ div {
   stroke: var(--accent);
   stroke-linecap: round;
   stroke-width: 3;
-}
-text.wrong {
-  fill: var(--danger-ink);
 }
 @container (max-width: 559px) {
   .entries {

@@ -3,17 +3,17 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { type CacheState, type cacheEngine, MAX_COLD_READS } from './engine.ts';
 import Ring from './Ring.svelte';
 
 /** The pool under the selected policy, and beside it how long each policy keeps the hot pages. */
-const { frame, frames, scenario, controller }: StageProps<typeof cacheEngine> = $props();
+const stage = getStage<typeof cacheEngine>();
+const { frame, previous } = $derived(stage);
 const { config, coldReads, trials } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const POLICIES = [
   ['lru', 'LRU'],
@@ -69,12 +69,12 @@ const listRows = (state: CacheState) =>
     </g>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} />
+    <ConfigMenus menus={MENUS} />
     <StateTable
       columns={['Hot evicted', 'First at']}
       rows={listRows(frame.state)}
-      previous={listRows(previous)}
+      previous={listRows(previous.state)}
     />
   {/snippet}
   {#snippet legend()}
@@ -105,10 +105,6 @@ const listRows = (state: CacheState) =>
 .survived {
   fill: var(--pink);
   stroke: var(--edge);
-}
-text.small.wrong {
-  fill: var(--danger-ink);
-  font-weight: 700;
 }
 .ring {
   transform: translate(27%, 146px);

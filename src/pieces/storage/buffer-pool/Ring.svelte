@@ -101,7 +101,4 @@ text {
   font-size: var(--stage-small);
   font-weight: 700;
 }
-.wrong {
-  fill: var(--danger-ink);
-}
 </style>

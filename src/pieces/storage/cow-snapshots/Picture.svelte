@@ -2,16 +2,17 @@
 import Cells from '#drawing/Cells.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { formatBlocks, nameSnapshot, type snapshotEngine } from './engine.ts';
 import { countExclusive, countHeld, DISK_SIZE, LETTERS, listUsed } from './model.ts';
 import { listDiskCells, listMapCells } from './view.ts';
 
 /** The block maps of the volume and its snapshots, and below them the disk's blocks. */
-const { frame, scenario, controller }: StageProps<typeof snapshotEngine> = $props();
+const stage = getStage<typeof snapshotEngine>();
+const { frame } = $derived(stage);
 const { store } = $derived(frame.state);
 
 const [MAP_TOP, ROW_HEIGHT] = [42, 31];
@@ -78,8 +79,8 @@ const rows = $derived([
     <Cells name="disk" rows={listDiskCells(frame.state)} y={214} rowHeight={47} hasHollowSlots />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} />
+    <ConfigMenus menus={MENUS} />
     <StateTable {rows} />
   {/snippet}
   {#snippet legend()}

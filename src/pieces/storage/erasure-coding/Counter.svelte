@@ -89,9 +89,6 @@ const tone = $derived(current.etag === previous.etag ? 'data' : 'active');
   stroke: var(--active-line);
   stroke-width: 2;
 }
-text.wrong {
-  fill: var(--danger-ink);
-}
 path {
   fill: none;
   stroke: var(--accent);

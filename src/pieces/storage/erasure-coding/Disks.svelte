@@ -135,11 +135,6 @@ function listBlocks(disk: number) {
   fill: var(--card);
   stroke: var(--edge);
 }
-text.lane.wrong,
-text.small.wrong {
-  fill: var(--danger-ink);
-  font-weight: 700;
-}
 path {
   fill: none;
   stroke: var(--accent);

@@ -2,18 +2,18 @@
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import Counter from './Counter.svelte';
 import Disks from './Disks.svelte';
 import { CLIENTS, countBytes, DISK_COUNT, type ObjectState, type objectEngine } from './engine.ts';
 
 /** The shards of an object on their disks, or two clients that compete for one object. */
-const { frame, frames, scenario, controller }: StageProps<typeof objectEngine> = $props();
+const stage = getStage<typeof objectEngine>();
+const { frame, previous, frames } = $derived(stage);
 const { config, clients, shards } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const DISKS = [...Array(DISK_COUNT).keys()];
 const LAYOUT_MENU = {
@@ -71,18 +71,13 @@ const getRows = (state: ObjectState) =>
   {/snippet}
   {#snippet panel()}
     <div>
-      <ActionButtons {frame} {scenario} {controller} actions={requests} columns={2} />
-      {#if !config.isCounter}<ActionButtons {frame} {scenario} {controller} actions={faults} />{/if}
+      <Moves actions={requests} columns={2} />
+      {#if !config.isCounter}<Moves actions={faults} />{/if}
     </div>
-    <ConfigMenus
-      {frame}
-      {scenario}
-      {controller}
-      menus={config.isCounter ? PUT_MENU : LAYOUT_MENU}
-    />
+    <ConfigMenus menus={config.isCounter ? PUT_MENU : LAYOUT_MENU} />
     {#if !config.isCounter}<StateTable
         rows={getRows(frame.state)}
-        previous={getRows(previous)}
+        previous={getRows(previous.state)}
       />{/if}
   {/snippet}
   {#snippet legend()}

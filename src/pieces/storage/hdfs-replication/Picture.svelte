@@ -5,9 +5,9 @@ import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Shelf from '#drawing/Shelf.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import {
   BLOCKS,
@@ -21,9 +21,9 @@ import {
 import type { HdfsState, hdfsEngine } from './engine.ts';
 
 /** The NameNode's count of each block's replicas, above the racks of DataNodes. */
-const { frame, frames, scenario, controller }: StageProps<typeof hdfsEngine> = $props();
+const stage = getStage<typeof hdfsEngine>();
+const { frame, previous } = $derived(stage);
 const { cluster, copies } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 const copy = $derived(frame.action?.type === 'copy' ? copies.at(-1) : undefined);
 const mostBlocks = $derived(Math.max(8, ...cluster.map(({ blocks }) => blocks.length)));
 
@@ -162,9 +162,9 @@ const getRows = ({ cluster, copies, safeAfter }: HdfsState) =>
     {/if}
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} columns={4} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
-    <StateTable rows={getRows(frame.state)} previous={getRows(previous)} />
+    <Moves actions={ACTIONS} columns={4} />
+    <ConfigMenus menus={MENUS} />
+    <StateTable rows={getRows(frame.state)} previous={getRows(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -186,10 +186,5 @@ const getRows = ({ cluster, copies, safeAfter }: HdfsState) =>
 }
 .queue {
   font-size: var(--stage-small);
-}
-text.wrong,
-text.small.wrong {
-  fill: var(--danger-ink);
-  font-weight: 700;
 }
 </style>

@@ -7,16 +7,16 @@ import { toPercent } from '#drawing/percent.ts';
 import Shelf from '#drawing/Shelf.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { TONES } from '#drawing/tones.ts';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import { BATCH_ROWS, listNextKeys, MAX_BATCHES, type tabletEngine } from './engine.ts';
 import { countByServer, findTablet, SERVERS, type Tablet } from './table.ts';
 
 /** The latest batch, above the tablets in key order and the servers that they are assigned to. */
-const { frame, frames, scenario, controller }: StageProps<typeof tabletEngine> = $props();
+const stage = getStage<typeof tabletEngine>();
+const { frame, previous } = $derived(stage);
 const { table, batch, loads, durations, scans } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const [TOP, HEIGHT] = [76, 232];
 const [TABLET_WIDTH, SERVER_LEFT, SERVER_WIDTH] = [0.5, 0.56, 0.436];
@@ -78,7 +78,7 @@ const getServerTop = (server: number) => TOP + server * SERVER_PITCH;
 
 function getTone(tablet: Tablet) {
   if (countAccessed(tablet) > 0) return accessTone;
-  return previous.table.some(({ name }) => name === tablet.name) ? 'data' : 'active';
+  return previous.state.table.some(({ name }) => name === tablet.name) ? 'data' : 'active';
 }
 
 const listBlocks = (server: number) =>
@@ -175,8 +175,8 @@ const listBlocks = (server: number) =>
     {/each}
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} />
+    <ConfigMenus menus={MENUS} />
     <CompareBars
       title="Time to insert each batch"
       {bars}
@@ -210,10 +210,6 @@ line {
 }
 .load {
   font-size: var(--stage-small);
-}
-text.wrong {
-  fill: var(--danger-ink);
-  font-weight: 700;
 }
 @container (max-width: 559px) {
   .tablet text {

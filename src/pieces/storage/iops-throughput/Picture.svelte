@@ -5,18 +5,18 @@ import { toPercent } from '#drawing/percent.ts';
 import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { type diskEngine, formatNumber, formatSize } from './engine.ts';
 import { DEVICES } from './model.ts';
 import { listGauges, listLanes, listResults, MIN_LANES } from './view.ts';
 
 /** The requests in flight over time, and below them the three limits. */
-const { frame, frames, scenario, controller }: StageProps<typeof diskEngine> = $props();
+const stage = getStage<typeof diskEngine>();
+const { frame, previous } = $derived(stage);
 const { config, depth, size } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 const getNow = interpolate(() => frame.state.now);
 
 const [LANES_TOP, LANES_HEIGHT, GAUGES_TOP] = [24, 136, 218];
@@ -89,9 +89,9 @@ const ticks = $derived([0, 1, 2, 3].map((i) => (i * span.max) / 3));
     {/each}
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} columns={2} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
-    <StateTable rows={listResults(frame.state)} previous={listResults(previous)} />
+    <Moves actions={ACTIONS} columns={2} />
+    <ConfigMenus menus={MENUS} />
+    <StateTable rows={listResults(frame.state)} previous={listResults(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend

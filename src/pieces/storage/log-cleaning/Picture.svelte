@@ -4,17 +4,17 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import type { cleanerEngine } from './engine.ts';
 import { listBlocks, listDestinations, listScores, listTotals } from './view.ts';
 
 /** One column for each segment, below the score that the policy gives it. */
-const { frame, frames, scenario, controller }: StageProps<typeof cleanerEngine> = $props();
+const stage = getStage<typeof cleanerEngine>();
+const { frame, previous } = $derived(stage);
 const { config, disk, chosen } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 const { segmentCount, segmentSize } = $derived(disk.layout);
 
 const [SCORE_BOTTOM, SCORE_HEIGHT, DISK_TOP, BLOCK_HEIGHT] = [62, 26, 108, 20];
@@ -48,7 +48,7 @@ const ACTIONS = [
 
 const bottom = $derived(DISK_TOP + segmentSize * BLOCK_HEIGHT);
 const getX = (position: number) => toPercent(position / segmentCount);
-const cleaned = $derived(frame.action?.type === 'clean' ? previous.chosen : null);
+const cleaned = $derived(frame.action?.type === 'clean' ? previous.state.chosen : null);
 const marked = $derived(chosen ?? cleaned);
 </script>
 
@@ -125,12 +125,12 @@ const marked = $derived(chosen ?? cleaned);
     {/if}
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} columns={4} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} columns={4} />
+    <ConfigMenus menus={MENUS} />
     <StateTable
       columns={['Greedy', 'Cost-benefit']}
       rows={listTotals(frame.state)}
-      previous={listTotals(previous)}
+      previous={listTotals(previous.state)}
     />
   {/snippet}
   {#snippet legend()}

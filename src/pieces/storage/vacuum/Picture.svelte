@@ -5,14 +5,15 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
 import { MAX_PAGES, type vacuumEngine } from './engine.ts';
 import { describeObstacle, listFreeSpace, listSlots } from './view.ts';
 
 /** The table's file with one column for each page, and below it the free space map. */
-const { frame, frames, scenario, controller }: StageProps<typeof vacuumEngine> = $props();
+const stage = getStage<typeof vacuumEngine>();
+const { frame, frames, scenario } = $derived(stage);
 const { config, table } = $derived(frame.state);
 
 const MENUS = {
@@ -101,8 +102,8 @@ const obstacle = $derived(describeObstacle(frame.state));
     {/each}
   {/snippet}
   {#snippet panel()}
-    <div><Moves {frame} {scenario} {controller} {actions} columns={2} /></div>
-    {#if scenario.configSchema}<ConfigMenus {frame} {scenario} {controller} menus={MENUS} />{/if}
+    <div><Moves {actions} columns={2} /></div>
+    {#if scenario.configSchema}<ConfigMenus menus={MENUS} />{/if}
   {/snippet}
   {#snippet legend()}
     <Legend

@@ -4,9 +4,9 @@ import DataArrow from '#drawing/DataArrow.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LogStrip from '#drawing/LogStrip.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import {
   hasRead,
   isCaughtUp,
@@ -19,9 +19,9 @@ import {
 import Table from './Table.svelte';
 
 /** The three copies of the table, above the source's log. */
-const { frame, frames, scenario, controller }: StageProps<typeof snapshotEngine> = $props();
+const stage = getStage<typeof snapshotEngine>();
+const { frame, previous } = $derived(stage);
 const { source, log, position, dropped, sink } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 const wrong = $derived(listWrongRows(frame.state));
 
 const ACTIONS = [
@@ -55,9 +55,9 @@ const getChunkRows = ({ chunk, dropped }: SnapshotState) =>
   ROWS.map((row) => (dropped.includes(row) ? null : (chunk?.[row] ?? null)));
 
 function getTone(index: number) {
-  if (index >= previous.log.length) return 'active';
+  if (index >= previous.state.log.length) return 'active';
   if (index >= position) return 'plain';
-  return index >= previous.position ? 'active' : 'done';
+  return index >= previous.state.position ? 'active' : 'done';
 }
 
 const cells = $derived(
@@ -73,7 +73,7 @@ const cells = $derived(
 );
 const chunkRows = $derived(getChunkRows(frame.state));
 const stale = $derived(ROWS.filter((row) => chunkRows[row] && chunkRows[row] !== source[row]));
-const entryRead = $derived(position > previous.position ? log[position - 1] : undefined);
+const entryRead = $derived(position > previous.state.position ? log[position - 1] : undefined);
 const verdict = $derived.by(() => {
   if (!isCaughtUp(frame.state)) return { detail: 'the copy' };
   if (wrong.length === 0) return { detail: 'equals source', verdict: 'right' } as const;
@@ -88,7 +88,7 @@ const verdict = $derived.by(() => {
       detail="the live table"
       left={0.003}
       rows={source}
-      previous={previous.source}
+      previous={previous.state.source}
       describeAbsence={() => 'deleted'}
     />
     <DataArrow from={0.31} to={0.343} y={104} label="" />
@@ -98,7 +98,7 @@ const verdict = $derived.by(() => {
       left={0.35}
       rows={chunkRows}
       wrong={stale}
-      previous={getChunkRows(previous)}
+      previous={getChunkRows(previous.state)}
       describeAbsence={(row) => (dropped.includes(row) ? 'dropped' : '')}
     />
     <DataArrow from={0.657} to={0.69} y={104} label="" />
@@ -108,7 +108,7 @@ const verdict = $derived.by(() => {
       written={entryRead === 'high' ? ROWS.filter((row) => chunkRows[row]) : []}
       left={0.697}
       rows={sink}
-      previous={previous.sink}
+      previous={previous.state.sink}
       {wrong}
     />
 
@@ -130,7 +130,7 @@ const verdict = $derived.by(() => {
             from: 173,
             to: 194,
             text: 'logged',
-            isActive: log.length > previous.log.length,
+            isActive: log.length > previous.state.log.length,
           },
           {
             x: 0.94,
@@ -155,8 +155,8 @@ const verdict = $derived.by(() => {
     </g>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} columns={4} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} columns={4} />
+    <ConfigMenus menus={MENUS} />
   {/snippet}
   {#snippet legend()}
     <Legend

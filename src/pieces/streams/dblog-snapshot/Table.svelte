@@ -64,8 +64,4 @@ text.small.right {
   fill: var(--fresh-ink);
   font-weight: 700;
 }
-text.small.wrong {
-  fill: var(--danger-ink);
-  font-weight: 700;
-}
 </style>

@@ -5,9 +5,9 @@ import Legend from '#drawing/Legend.svelte';
 import LogStrip from '#drawing/LogStrip.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import {
   type consumerEngine,
   countRepeats,
@@ -24,7 +24,8 @@ import {
 import { isAcknowledged, isInWindow } from './tracker.ts';
 
 /** The partition at the top. Below it, the poison message's path and the database. */
-const { frame, scenario, controller }: StageProps<typeof consumerEngine> = $props();
+const stage = getStage<typeof consumerEngine>();
+const { frame } = $derived(stage);
 const { config, tracker, failures, poison, writes } = $derived(frame.state);
 
 const X = { leftEnd: 0.3, database: 0.32, writes: 0.39, writesEnd: 0.86 };
@@ -178,8 +179,8 @@ const capacity = $derived(Math.max(4, ...KEYS.map((key) => listWrites(frame.stat
     </text>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} {actions} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves {actions} />
+    <ConfigMenus menus={MENUS} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -198,8 +199,5 @@ const capacity = $derived(Math.max(4, ...KEYS.map((key) => listWrites(frame.stat
 .note {
   font-size: var(--stage-small);
   font-weight: 700;
-}
-text.wrong {
-  fill: var(--danger-ink);
 }
 </style>

@@ -6,13 +6,14 @@ import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import { CODE, hasFailed, isRepeated, type Process, type workflowEngine } from './engine.ts';
 
 /** The process before the crash beside the process after it, above the history and the effects. */
-const { frame, scenario, controller }: StageProps<typeof workflowEngine> = $props();
+const stage = getStage<typeof workflowEngine>();
+const { frame } = $derived(stage);
 const { config, process, crashed, history, effects } = $derived(frame.state);
 const action = $derived(frame.action?.type);
 
@@ -169,8 +170,8 @@ const isRecorded = (result: string) => history.some((entry) => entry.result === 
     />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} columns={2} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} columns={2} />
+    <ConfigMenus menus={MENUS} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -185,10 +186,6 @@ const isRecorded = (result: string) => history.some((entry) => entry.result === 
 </Stage>
 
 <style>
-tspan.small.wrong {
-  fill: var(--danger-ink);
-  font-weight: 700;
-}
 .crashed :global(rect.listing-card) {
   fill: none;
   stroke: var(--danger);

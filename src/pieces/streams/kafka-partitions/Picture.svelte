@@ -5,9 +5,9 @@ import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import {
   formatConsumer,
   getOwners,
@@ -20,9 +20,9 @@ import Producer from './Producer.svelte';
 import { describeOrder, findMovedKey, getLogCells, getProcessedCells } from './view.ts';
 
 /** One row per partition, between the producer and its consumer. Below are the processed messages. */
-const { frame, frames, scenario, controller }: StageProps<typeof groupEngine> = $props();
+const stage = getStage<typeof groupEngine>();
+const { frame, previous, frames } = $derived(stage);
 const { partitions, consumers } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 const owners = $derived(getOwners(frame.state));
 
 const order = $derived(describeOrder(frame.state));
@@ -94,7 +94,7 @@ const activeKey = $derived(
           y={top + (showsCommits ? 16 : 6)}
           height={showsCommits ? 23 : 31}
           capacity={LOG_CAPACITY}
-          cells={getLogCells(frame.state, previous, i)}
+          cells={getLogCells(frame.state, previous.state, i)}
           pointers={[
             ...(showsCommits
               ? [{ name: 'last commit', side: 'above', at: partition.committed } as const]
@@ -147,7 +147,7 @@ const activeKey = $derived(
       width={1 - X.card}
       y={260}
       capacity={Math.max(5, frame.state.processed.length)}
-      cells={getProcessedCells(frame.state, previous)}
+      cells={getProcessedCells(frame.state, previous.state)}
     />
     <text class="order" class:wrong={order.isWrong} x="100%" y="306" text-anchor="end">
       {order.text}
@@ -156,14 +156,14 @@ const activeKey = $derived(
   {#snippet panel()}
     <div class="by-hand" role="group" aria-label="Send a message with key">
       <span aria-hidden="true">Send a message with key</span>
-      <ActionButtons {frame} {scenario} {controller} actions={PRODUCE} columns={6} />
+      <Moves actions={PRODUCE} columns={6} />
     </div>
     <div class="by-hand" role="group" aria-label="Process a message from partition">
       <span aria-hidden="true">Process a message from partition</span>
-      <ActionButtons {frame} {scenario} {controller} actions={PROCESS} columns={4} />
+      <Moves actions={PROCESS} columns={4} />
     </div>
-    <ActionButtons {frame} {scenario} {controller} actions={others} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={others} />
+    <ConfigMenus menus={MENUS} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -188,9 +188,6 @@ div {
 }
 .heading tspan {
   font-weight: 400;
-}
-.wrong {
-  fill: var(--danger-ink);
 }
 .card {
   fill: var(--card);

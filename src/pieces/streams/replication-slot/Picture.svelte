@@ -4,18 +4,18 @@ import Legend from '#drawing/Legend.svelte';
 import LogStrip from '#drawing/LogStrip.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import { formatPosition, isRunning, listLost, type slotEngine, WAL_CAPACITY } from './engine.ts';
 
 /** The WAL with both positions, then the connector, then the Kafka topic. */
-const { frame, frames, scenario, controller }: StageProps<typeof slotEngine> = $props();
+const stage = getStage<typeof slotEngine>();
+const { frame, previous } = $derived(stage);
 const { wal, offset, slot, connector, topic } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 const lost = $derived(listLost(frame.state));
 
-const isStreaming = $derived(topic.length > previous.topic.length);
+const isStreaming = $derived(topic.length > previous.state.topic.length);
 
 const ACTIONS = [
   [{ type: 'writeCart' }, 'Change cart table'],
@@ -57,7 +57,7 @@ const status = $derived(
 function getTone(record: number) {
   if (lost.includes(record)) return 'lost';
   const isJustSent = isStreaming && topic.at(-1) === record;
-  if (isJustSent || record > previous.wal.length) return 'active';
+  if (isJustSent || record > previous.state.wal.length) return 'active';
   if (record <= slot) return 'empty';
   if (topic.includes(record)) return 'done';
   return wal[record - 1] === 'cart' ? 'data' : 'plain';
@@ -119,7 +119,7 @@ function getTone(record: number) {
       capacity={Math.max(WAL_CAPACITY, topic.length)}
       cells={topic.map((record, i) => ({
         text: record,
-        tone: i < previous.topic.length ? 'done' : 'active',
+        tone: i < previous.state.topic.length ? 'done' : 'active',
       }))}
     />
     {#if lost.length > 0}
@@ -132,8 +132,8 @@ function getTone(record: number) {
     {/if}
   {/snippet}
   {#snippet panel()}
-    <ActionButtons {frame} {scenario} {controller} actions={ACTIONS} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} />
+    <ConfigMenus menus={MENUS} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -162,10 +162,6 @@ function getTone(record: number) {
 }
 .right {
   fill: var(--fresh-ink);
-  font-weight: 700;
-}
-.wrong {
-  fill: var(--danger-ink);
   font-weight: 700;
 }
 </style>

@@ -7,7 +7,7 @@ import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { locate } from '#drawing/span.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Intervention from '../../kit/Intervention.svelte';
 import type { queueEngine } from './engine.ts';
@@ -15,8 +15,8 @@ import { type Attempt, FAULT, getExpiry, getOverlap } from './model.ts';
 import Signals from './Signals.svelte';
 
 /** The queue's lease over time, between the two workers whose heartbeats extend it. */
-const props: StageProps<typeof queueEngine> = $props();
-const { frame, scenario, controller } = $derived(props);
+const stage = getStage<typeof queueEngine>();
+const { frame } = $derived(stage);
 const { config, run } = $derived(frame.state);
 const { a, b } = $derived(run);
 const getNow = interpolate(() => frame.state.now);
@@ -174,8 +174,8 @@ const lanes = $derived([
     />
   {/snippet}
   {#snippet panel()}
-    <Intervention {...props} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Intervention />
+    <ConfigMenus menus={MENUS} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -205,9 +205,6 @@ const lanes = $derived([
 }
 .centred {
   text-anchor: middle;
-}
-.wrong {
-  fill: var(--danger-ink);
 }
 .heartbeat,
 .overlap {

@@ -2,9 +2,9 @@
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import KeyField from '../../kit/KeyField.svelte';
+import Moves from '../../kit/Moves.svelte';
 import Outcome from '../../kit/Outcome.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import {
@@ -20,7 +20,8 @@ import Rows from './Rows.svelte';
 import { SIZES } from './sizes.ts';
 
 /** Keys and their slots, above the XOR that this step computes. */
-const { frame, scenario, controller }: StageProps<typeof fuseEngine> = $props();
+const stage = getStage<typeof fuseEngine>();
+const { frame, controller } = $derived(stage);
 const { keys, seed, hashed, peeled, assigned, query } = $derived(frame.state);
 
 const STEPS = { peel: 'Peel a key', assign: 'Assign a value', reseed: 'Try a new seed' };
@@ -75,10 +76,7 @@ const outcome = $derived.by(() => {
     />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       columns={2}
       actions={[
         [{ type: next ?? 'assign' }, STEPS[next ?? 'assign']],

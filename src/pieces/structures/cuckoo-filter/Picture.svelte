@@ -5,11 +5,11 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import KeyField from '../../kit/KeyField.svelte';
 import { abbreviate } from '../../kit/key-formats.ts';
+import Moves from '../../kit/Moves.svelte';
 import Outcome from '../../kit/Outcome.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { type CuckooState, type cuckooEngine, KEY_FORMAT } from './engine.ts';
@@ -17,11 +17,11 @@ import { BUCKET_SIZE, BUCKETS, type Entry } from './filter.ts';
 import { formatFingerprint, RULES } from './hashing.ts';
 
 /** The current key's fingerprint, above the buckets as columns. */
-const { frame, frames, scenario, controller }: StageProps<typeof cuckooEngine> = $props();
+const stage = getStage<typeof cuckooEngine>();
+const { frame, previous, controller } = $derived(stage);
 const { config, buckets, operation, current, writes, match, wasMember, losses } = $derived(
   frame.state,
 );
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const MENUS = {
   bits: [
@@ -208,15 +208,9 @@ function getRows({ buckets }: CuckooState) {
     />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
-      columns={1}
-      actions={[[{ type: 'kick' }, 'Move the kicked fingerprint']]}
-    />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} keepsActions />
-    <StateTable rows={getRows(frame.state)} previous={getRows(previous)} />
+    <Moves columns={1} actions={[[{ type: 'kick' }, 'Move the kicked fingerprint']]} />
+    <ConfigMenus menus={MENUS} keepsActions />
+    <StateTable rows={getRows(frame.state)} previous={getRows(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend

@@ -2,10 +2,10 @@
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import KeyField from '../../kit/KeyField.svelte';
+import Moves from '../../kit/Moves.svelte';
 import Outcome from '../../kit/Outcome.svelte';
 import { formatPath, getResults, isDone, listWeightEdits, type pathEngine } from './engine.ts';
 import Graph from './Graph.svelte';
@@ -13,7 +13,8 @@ import { EDGES, formatNumber, getEnds, MEASURES } from './graph.ts';
 import { getQueue, type Offer } from './search.ts';
 
 /** The graph, above the edges that this step relaxes and the queue. */
-const { frame, scenario, controller }: StageProps<typeof pathEngine> = $props();
+const stage = getStage<typeof pathEngine>();
+const { frame, controller } = $derived(stage);
 const { config, weights, visits, at } = $derived(frame.state);
 const visit = $derived(visits[at]!);
 const measure = $derived(MEASURES[config.measure]);
@@ -114,17 +115,10 @@ const outcome = $derived.by(() => {
     </KeyField>
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
-      columns={1}
-      actions={[[{ type: 'visit' }, 'Relax the next node’s edges']]}
-    />
-    <ConfigMenus frame={menuFrame} {scenario} {controller} menus={MEASURE_MENU} />
+    <Moves columns={1} actions={[[{ type: 'visit' }, 'Relax the next node’s edges']]} />
+    <ConfigMenus frame={menuFrame} menus={MEASURE_MENU} />
     <ConfigMenus
       frame={{ ...menuFrame, index: edits.length + at }}
-      {scenario}
       controller={editingController}
       menus={ALGORITHM_MENU}
       keepsActions

@@ -5,11 +5,11 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import BitRow from '../../kit/BitRow.svelte';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import KeyField from '../../kit/KeyField.svelte';
+import Moves from '../../kit/Moves.svelte';
 import Outcome from '../../kit/Outcome.svelte';
 import { type avalancheEngine, EXAMPLE_BITS, GROUPS, USER_FORMAT } from './engine.ts';
 import { HASH_IDS, HASHES, hashText } from './hashes.ts';
@@ -17,7 +17,8 @@ import Matrix from './Matrix.svelte';
 import { BITS, USERS } from './measures.ts';
 
 /** Two hashes bit by bit, above the avalanche matrix and the users of each group. */
-const { frame, scenario, controller }: StageProps<typeof avalancheEngine> = $props();
+const stage = getStage<typeof avalancheEngine>();
+const { frame, controller } = $derived(stage);
 const { config, inputs, flipped, users, counts, rows } = $derived(frame.state);
 
 const MENUS = {
@@ -123,17 +124,14 @@ function getNote(i: number): string {
     />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       actions={[
         [{ type: 'assignAll' }, 'Add 10,000 users'],
         [{ type: 'flip', bit: nextBit }, 'Flip a bit'],
         [{ type: 'flipAll' }, 'Fill matrix'],
       ]}
     />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} keepsActions />
+    <ConfigMenus menus={MENUS} keepsActions />
   {/snippet}
   {#snippet legend()}
     <Legend colours={[['active', 'differing bit']]}>

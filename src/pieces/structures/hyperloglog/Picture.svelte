@@ -3,11 +3,11 @@ import { formatCount, formatInteger } from '#core/format.ts';
 import Cells from '#drawing/Cells.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import BitRow from '../../kit/BitRow.svelte';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import KeyField from '../../kit/KeyField.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { countDistinct, NAME_FORMAT, type SketchState, type sketchEngine } from './engine.ts';
 import Formula from './Formula.svelte';
@@ -15,9 +15,9 @@ import Histogram from './Histogram.svelte';
 import { estimate, hashName, locate } from './sketch.ts';
 
 /** The latest visitor's hash, above the registers and the distribution of their values. */
-const { frame, frames, scenario, controller }: StageProps<typeof sketchEngine> = $props();
+const stage = getStage<typeof sketchEngine>();
+const { frame, previous, controller } = $derived(stage);
 const { config, registers, names, crowd, oldValue } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const MENUS = {
   size: [
@@ -96,15 +96,9 @@ function getRows(state: SketchState) {
     />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
-      columns={1}
-      actions={[[{ type: 'addCrowd' }, 'Add many visitors']]}
-    />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} keepsActions />
-    <StateTable rows={getRows(frame.state)} previous={getRows(previous)} />
+    <Moves columns={1} actions={[[{ type: 'addCrowd' }, 'Add many visitors']]} />
+    <ConfigMenus menus={MENUS} keepsActions />
+    <StateTable rows={getRows(frame.state)} previous={getRows(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend

@@ -2,19 +2,19 @@
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import KeyField from '../../kit/KeyField.svelte';
+import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { KEY_FORMAT, type ProbingState, type probingEngine, SIZE } from './engine.ts';
 import TableView from './TableView.svelte';
 import { measure } from './table.ts';
 
 /** Two tables that receive the same keys, one above the other. */
-const { frame, frames, scenario, controller }: StageProps<typeof probingEngine> = $props();
+const stage = getStage<typeof probingEngine>();
+const { frame, previous, controller } = $derived(stage);
 const { tables, isMeasured } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const MENUS = {
   lower: [
@@ -51,18 +51,15 @@ function getRows(state: ProbingState) {
     />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       columns={2}
       actions={[
         [{ type: 'probe' }, 'Probe next slot'],
         [{ type: 'measure' }, 'Look up all keys'],
       ]}
     />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} keepsActions />
-    <StateTable rows={getRows(frame.state)} previous={getRows(previous)} />
+    <ConfigMenus menus={MENUS} keepsActions />
+    <StateTable rows={getRows(frame.state)} previous={getRows(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend

@@ -4,12 +4,12 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import BitRow from '../../kit/BitRow.svelte';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import KeyField from '../../kit/KeyField.svelte';
 import { abbreviate } from '../../kit/key-formats.ts';
+import Moves from '../../kit/Moves.svelte';
 import Outcome from '../../kit/Outcome.svelte';
 import {
   findMatch,
@@ -22,9 +22,9 @@ import {
 import { encode, findRun } from './filter.ts';
 
 /** A key's fingerprint, above the slots with their three bits. */
-const { frame, frames, scenario, controller }: StageProps<typeof quotientEngine> = $props();
-const { config, placed, current, stage } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
+const stage = getStage<typeof quotientEngine>();
+const { frame, previous, controller } = $derived(stage);
+const { config, placed, current, stage: phase } = $derived(frame.state);
 
 const MENUS = {
   remainderBits: [
@@ -51,15 +51,15 @@ const getX = (slot: number) => toPercent(LEFT + ((1 - LEFT) * slot) / SIZE);
 
 const quotientShare = $derived(QUOTIENT_BITS / (QUOTIENT_BITS + config.remainderBits));
 const slots = $derived(encode(placed));
-const oldSlots = $derived(encode(previous.placed));
+const oldSlots = $derived(encode(previous.state.placed));
 const run = $derived(findRun(slots, current.quotient));
-const match = $derived(stage === 'answer' ? findMatch(frame.state, current) : null);
+const match = $derived(phase === 'answer' ? findMatch(frame.state, current) : null);
 
-/** Slots that this stage of the lookup reads. */
+/** Slots that this phase of the lookup reads. */
 const examined = $derived.by(() => {
-  if (!stage) return [];
-  if (!run || stage === 'home') return [current.quotient];
-  if (stage === 'answer') return run.slots;
+  if (!phase) return [];
+  if (!run || phase === 'home') return [current.quotient];
+  if (phase === 'answer') return run.slots;
   const length = ((current.quotient - run.clusterStart + SIZE) % SIZE) + 1;
   return Array.from({ length }, (_, i) => (run.clusterStart + i) % SIZE);
 });
@@ -83,18 +83,18 @@ const remainders = $derived(
       entry && {
         id: `key ${entry.key}`,
         text: entry.remainder,
-        tone: entry === previous.placed[i] ? ('data' as const) : ('active' as const),
+        tone: entry === previous.state.placed[i] ? ('data' as const) : ('active' as const),
       },
   ),
 );
 
 const outcome = $derived.by(() => {
   const { key, quotient } = current;
-  if (!stage) return { text: `“${key}” is in slot ${placed.indexOf(current)}.` };
+  if (!phase) return { text: `“${key}” is in slot ${placed.indexOf(current)}.` };
   if (isSearching(frame.state))
     return {
       text:
-        stage === 'home'
+        phase === 'home'
           ? `Where is the run of home slot ${quotient}?`
           : `The lookup needs the cluster’s ${toOrdinal(run!.number)} run.`,
     };
@@ -205,14 +205,8 @@ const outcome = $derived.by(() => {
     />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
-      columns={1}
-      actions={[[{ type: 'search' }, 'Continue lookup']]}
-    />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} keepsActions />
+    <Moves columns={1} actions={[[{ type: 'search' }, 'Continue lookup']]} />
+    <ConfigMenus menus={MENUS} keepsActions />
     <p>
       The filter stores only the four rows of boxes. It does not store the keys or their home slots.
     </p>

@@ -2,10 +2,10 @@
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import KeyField from '../../kit/KeyField.svelte';
+import Moves from '../../kit/Moves.svelte';
 import Outcome from '../../kit/Outcome.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import {
@@ -22,9 +22,9 @@ import TreeView from './TreeView.svelte';
 import { getHeight, TREE_KINDS } from './tree.ts';
 
 /** A tree above a skip list, with each key in the same column of both. */
-const { frame, frames, scenario, controller }: StageProps<typeof skipListEngine> = $props();
+const stage = getStage<typeof skipListEngine>();
+const { frame, previous, controller } = $derived(stage);
 const { config, steps, towers, unlinked, search } = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 
 const NAMES = { avl: 'AVL tree', 'red-black': 'Red-black tree', unbalanced: 'Unbalanced tree' };
 const MENUS = { kind: ['Tree', TREE_KINDS.map((kind) => [kind, NAMES[kind]] as const)] } as const;
@@ -104,18 +104,15 @@ const getRows = (state: SkipListState) =>
     />
   {/snippet}
   {#snippet panel()}
-    <ActionButtons
-      {frame}
-      {scenario}
-      {controller}
+    <Moves
       columns={2}
       actions={[
         [getWriterAction(frame.state) ?? { type: 'link' }, 'Advance writer'],
         [{ type: 'read' }, 'Advance readers'],
       ]}
     />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} keepsActions />
-    <StateTable rows={getRows(frame.state)} previous={getRows(previous)} />
+    <ConfigMenus menus={MENUS} keepsActions />
+    <StateTable rows={getRows(frame.state)} previous={getRows(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend

@@ -4,7 +4,7 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import KeyField from '../../kit/KeyField.svelte';
 import Outcome from '../../kit/Outcome.svelte';
@@ -15,7 +15,8 @@ import { countComparisons, getInput, LIST_FORMAT, SORTS, type sortEngine } from 
 import { findUnstable, getLength, type Item, type Range } from './sorting.ts';
 
 /** The input, above the array as the sort has left it. */
-const { frame, scenario, controller }: StageProps<typeof sortEngine> = $props();
+const stage = getStage<typeof sortEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const { config, steps, shown, isCompared } = $derived(frame.state);
 
 const MENUS = {
@@ -150,7 +151,7 @@ const sortOwn = (input: 'own' | 'own-appended') => (own: readonly number[]) =>
     />
   {/snippet}
   {#snippet panel()}
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <ConfigMenus menus={MENUS} />
     <StateTable {rows} />
   {/snippet}
   {#snippet legend()}

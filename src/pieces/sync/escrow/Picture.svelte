@@ -5,17 +5,17 @@ import Packet from '#drawing/Packet.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
 import { type escrowEngine, getAllowance, getName, getPayload, sum } from './piece.ts';
 import Shop from './Shop.svelte';
 
 /** Replicas of the shops, the network with its messages in transit, and the seats. */
-const { frame, frames, scenario, controller }: StageProps<typeof escrowEngine> = $props();
+const stage = getStage<typeof escrowEngine>();
+const { frame, previous, scenario } = $derived(stage);
 const escrow = $derived(frame.state);
 const { config, sold, received } = $derived(escrow);
 const shops = $derived([...sold.keys()]);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 const action = $derived(frame.action);
 
 /** Space between two shops, as a fraction of the picture. */
@@ -63,7 +63,14 @@ const actions = $derived.by(() => {
   {#snippet picture()}
     {#each shops as shop (shop)}
       {@const isRejecting = action?.type === 'turn-away' && action.shop === shop}
-      <Shop {escrow} {previous} {shop} left={shop * pitch} width={pitch - GAP} {isRejecting} />
+      <Shop
+        {escrow}
+        previous={previous.state}
+        {shop}
+        left={shop * pitch}
+        width={pitch - GAP}
+        {isRejecting}
+      />
       {@const centre = toPercent((shop + 0.5) * pitch - GAP / 2)}
       <line class="link" data-shared-id="shop {shop}" x1={centre} x2={centre} y1="170" y2="180" />
       {#if shop > 0 && action?.type !== 'letter'}
@@ -114,13 +121,7 @@ const actions = $derived.by(() => {
       </g>
     {/each}
   {/snippet}
-  {#snippet panel()}<Moves
-      {frame}
-      {scenario}
-      {controller}
-      {actions}
-      columns={sold.length}
-    />{/snippet}
+  {#snippet panel()}<Moves {actions} columns={sold.length} />{/snippet}
   {#snippet legend()}
     <Legend
       colours={[

@@ -3,7 +3,7 @@ import DataCell from '#drawing/DataCell.svelte';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
 import {
@@ -18,9 +18,9 @@ import JoinGrid from './JoinGrid.svelte';
 import { addMatches, joinBlocks, listNewRows, recompute } from './join.ts';
 
 /** The join, above the maintained view and the result of running the whole query again. */
-const { frame, frames, scenario, controller }: StageProps<typeof viewEngine> = $props();
+const stage = getStage<typeof viewEngine>();
+const { frame, previous, frames } = $derived(stage);
 const now = $derived(frame.state);
-const previous = $derived((frames[frame.index - 1] ?? frame).state);
 const correct = $derived(recompute(now));
 const isWrong = $derived(findWrongCity(now) !== undefined);
 
@@ -58,7 +58,7 @@ const actions = $derived([
 
 function getTone(city: string) {
   if (now.view[city] !== correct[city]) return 'lost';
-  return now.view[city] === previous.view[city] ? 'data' : 'active';
+  return now.view[city] === previous.state.view[city] ? 'data' : 'active';
 }
 
 const MENUS = {
@@ -100,8 +100,8 @@ const MENUS = {
     {/each}
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} {actions} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves {actions} />
+    <ConfigMenus menus={MENUS} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -116,9 +116,3 @@ const MENUS = {
     </Legend>
   {/snippet}
 </Stage>
-
-<style>
-text.wrong {
-  fill: var(--danger-ink);
-}
-</style>

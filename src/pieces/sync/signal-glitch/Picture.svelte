@@ -4,14 +4,15 @@ import Legend from '#drawing/Legend.svelte';
 import Listing from '#drawing/Listing.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
 import { type glitchEngine, listShown } from './engine.ts';
 import { computeAll, createGraph } from './graph.ts';
 
 /** The dependency graph beside the order of evaluations, above the values that the screen has shown. */
-const { frame, scenario, controller }: StageProps<typeof glitchEngine> = $props();
+const stage = getStage<typeof glitchEngine>();
+const { frame } = $derived(stage);
 const { config, values, queue, evaluations } = $derived(frame.state);
 const graph = $derived(createGraph(config.series));
 const latest = $derived(evaluations.at(-1));
@@ -134,8 +135,8 @@ const MENUS = {
     {/each}
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} actions={ACTIONS} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} />
+    <ConfigMenus menus={MENUS} />
   {/snippet}
   {#snippet legend()}
     <Legend

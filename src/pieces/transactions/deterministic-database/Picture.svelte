@@ -2,7 +2,7 @@
 import DataCell from '#drawing/DataCell.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
 import { type calvinEngine, getName, hasDeadlock } from './engine.ts';
@@ -10,7 +10,8 @@ import ReplicaRows from './ReplicaRows.svelte';
 import { hasCommitted, LOG, ROWS, TRANSACTIONS } from './replica.ts';
 
 /** The input log, above the locks and rows of two replicas. */
-const { frame, scenario, controller }: StageProps<typeof calvinEngine> = $props();
+const stage = getStage<typeof calvinEngine>();
+const { frame } = $derived(stage);
 const { action, state: now } = $derived(frame);
 
 const REPLICAS = [0, 1];
@@ -71,8 +72,8 @@ const MENUS = {
     {/each}
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} actions={ACTIONS} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} />
+    <ConfigMenus menus={MENUS} />
   {/snippet}
   {#snippet legend()}
     <Legend

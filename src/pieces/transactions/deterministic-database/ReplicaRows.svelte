@@ -100,9 +100,6 @@ function listCells(row: number) {
 {/each}
 
 <style>
-text.wrong {
-  fill: var(--danger-ink);
-}
 @container (max-width: 559px) {
   .cells {
     --stage-label: 13px;

@@ -8,9 +8,9 @@ import { toPercent } from '#drawing/percent.ts';
 import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { locate } from '#drawing/span.ts';
-import type { StageProps } from '#player/stage.ts';
-import ActionButtons from '../../kit/ActionButtons.svelte';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
+import Moves from '../../kit/Moves.svelte';
 import {
   FULL_BATCH,
   formatOperation,
@@ -22,7 +22,8 @@ import {
 import { getAvailable, sumPending } from './ledger.ts';
 
 /** One lane per request, above the account's balance. */
-const { frame, scenario, controller }: StageProps<typeof ledgerEngine> = $props();
+const stage = getStage<typeof ledgerEngine>();
+const { frame } = $derived(stage);
 const { config, now, account, requests, results, collected } = $derived(frame.state);
 const hasPayments = $derived(config.clients > 0);
 
@@ -152,8 +153,8 @@ const balance = $derived(
   {/snippet}
   {#snippet panel()}
     {#if hasPayments}
-      <ActionButtons {frame} {scenario} {controller} actions={[COMMIT, SUBMIT[0]!]} columns={2} />
-      <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+      <Moves actions={[COMMIT, SUBMIT[0]!]} columns={2} />
+      <ConfigMenus menus={MENUS} />
       <CompareBars
         title="Transfers per second, {config.clients} clients"
         bars={LIMITS.map(([limit, name]) => ({
@@ -166,13 +167,7 @@ const balance = $derived(
         isCompact
       />
     {:else}
-      <ActionButtons
-        {frame}
-        {scenario}
-        {controller}
-        actions={[...SUBMIT, EXPIRE, COMMIT]}
-        columns={2}
-      />
+      <Moves actions={[...SUBMIT, EXPIRE, COMMIT]} columns={2} />
     {/if}
   {/snippet}
   {#snippet legend()}

@@ -3,13 +3,14 @@ import DataCell from '#drawing/DataCell.svelte';
 import Legend from '#drawing/Legend.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
 import { type enemyEngine, hasLeaked, isMemberAt, isReading, READ_STAGES } from './engine.ts';
 
 /** The relationships at both revisions, above the stored document and what Ben receives. */
-const { frame, scenario, controller }: StageProps<typeof enemyEngine> = $props();
+const stage = getStage<typeof enemyEngine>();
+const { frame } = $derived(stage);
 const now = $derived(frame.state);
 const { config, read } = $derived(now);
 const hasToken = $derived(config.consistency === 'token');
@@ -141,8 +142,8 @@ const MENUS = {
     </g>
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} {actions} columns={4} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves {actions} columns={4} />
+    <ConfigMenus menus={MENUS} />
   {/snippet}
   {#snippet legend()}
     <Legend

@@ -4,16 +4,16 @@ import Sequence from '#drawing/Sequence.svelte';
 import SequenceKey from '#drawing/SequenceKey.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { createDiagram } from './diagram.ts';
 import type { commitEngine } from './engine.ts';
 import NodeTable from './NodeTable.svelte';
 import { listNodeStates } from './node-states.ts';
 
 /** Sequence diagram of the coordinator and its participants, with the state of each. */
-const { frame, frames, controller }: StageProps<typeof commitEngine> = $props();
+const stage = getStage<typeof commitEngine>();
+const { frame, previous, frames, controller } = $derived(stage);
 const { hasCrashed } = $derived(frame.state);
-const previous = $derived(frames[frame.index - 1] ?? frame);
 const diagram = $derived(createDiagram(frames, frame.index));
 const getNow = interpolate(() => diagram.now);
 

@@ -6,7 +6,7 @@ import Stage from '#drawing/Stage.svelte';
 import TileButtons from '#drawing/TileButtons.svelte';
 import TileGrid from '#drawing/TileGrid.svelte';
 import type { TileChoices } from '#drawing/tile-grid.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
 import { rerun } from '../../kit/rerun.ts';
@@ -15,7 +15,8 @@ import { type conflictEngine, findSchedule, getName, getVerdict, WORKLOADS } fro
 import { getOperation, judge, SCHEDULES } from './history.ts';
 
 /** A timeline for each transaction, the two documents, and the outcomes of all schedules. */
-const { frame, scenario, controller }: StageProps<typeof conflictEngine> = $props();
+const stage = getStage<typeof conflictEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const { config, steps, documents, transactions } = $derived(frame.state);
 const programs = $derived(WORKLOADS[config.workload]);
 const selected = $derived(findSchedule(frame.state));
@@ -156,8 +157,8 @@ const MENUS = {
     />
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} actions={ACTIONS} columns={2} />
-    <ConfigMenus {frame} {scenario} {controller} menus={MENUS} />
+    <Moves actions={ACTIONS} columns={2} />
+    <ConfigMenus menus={MENUS} />
     <div class="counts"><StateTable {rows} /></div>
   {/snippet}
   {#snippet legend()}

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { withCustomConfig } from '#core/engine.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { toSingleLine } from '../engine/complaints/captions.ts';
 import { findCard } from '../engine/complaints/cards.ts';
 import type { complaintEngine } from '../engine/complaints/engine.ts';
@@ -15,7 +15,8 @@ import ResultRows from './complaint/ResultRows.svelte';
 import Verdict from './complaint/Verdict.svelte';
 
 /** Stage for a reported merge: the reader picks the expected text, and then sees the results. */
-const { frame, scenario, controller }: StageProps<typeof complaintEngine> = $props();
+const stage = getStage<typeof complaintEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const current = $derived(frame.state);
 const card = $derived(findCard(current.config.card));
 const isAsking = $derived(current.phase === 'wishes');

@@ -1,7 +1,7 @@
 <script lang="ts">
 import MoveButtons from '#drawing/MoveButtons.svelte';
 import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { type Id, isSameId } from '../engine/algorithm.ts';
 import { RULE_NAMES } from '../engine/deleting/captions.ts';
 import type { deletingEngine } from '../engine/deleting/engine.ts';
@@ -12,7 +12,8 @@ import TreePicture from './tree/TreePicture.svelte';
 import AuthorName from './writing/AuthorName.svelte';
 
 /** Stage with each replica’s tree under a deletion rule, and the guarantees that hold. */
-const { frame, frames, controller }: StageProps<typeof deletingEngine> = $props();
+const stage = getStage<typeof deletingEngine>();
+const { frame, frames, controller } = $derived(stage);
 const current = $derived(frame.state);
 /** Character that the reader has selected, with the frame to which the selection belongs. */
 let selection = $state.raw<{ readonly frame: typeof frame; readonly id: Id } | null>(null);

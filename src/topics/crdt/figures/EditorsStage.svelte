@@ -1,10 +1,11 @@
 <script lang="ts">
+import { getStage } from '#player/stage-context.ts';
+import type { sessionEngine } from '../engine/session/engine.ts';
 import { getReplica } from '../engine/session/references.ts';
 import { createFocusedTree, findFocus } from './session/focus.ts';
 import { deriveUnlessHeld } from './session/hold.svelte.ts';
 import IndexTable from './session/IndexTable.svelte';
 import Replicas from './session/Replicas.svelte';
-import type { SessionProps } from './session/scene.ts';
 import TreeLegend from './tree/TreeLegend.svelte';
 import TreePicture from './tree/TreePicture.svelte';
 import Invite from './writing/Invite.svelte';
@@ -15,7 +16,8 @@ import type { Sharing } from './writing/sharing.svelte.ts';
  * Two editors, and each replica's characters with their indexes and IDs. A run of one algorithm is
  * compared with merging by index; a run of several has larger editors and a choice of algorithm.
  */
-const { frame, frames, controller }: SessionProps = $props();
+const stage = getStage<typeof sessionEngine>();
+const { frame, frames, controller } = $derived(stage);
 const current = $derived(frame.state);
 const { authors } = $derived(current.config);
 const hasChoice = $derived(current.networks.length > 1);

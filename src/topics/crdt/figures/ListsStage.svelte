@@ -1,8 +1,10 @@
 <script lang="ts">
+import { getStage } from '#player/stage-context.ts';
+import type { sessionEngine } from '../engine/session/engine.ts';
 import { getReplica } from '../engine/session/references.ts';
 import type { SessionState } from '../engine/session/types.ts';
 import { contractLines } from './session/line-tree.ts';
-import { chooseAlgorithms, createScene, type SessionProps } from './session/scene.ts';
+import { chooseAlgorithms, createScene } from './session/scene.ts';
 import { listAuthorsByReplica } from './tree/authors.ts';
 import TreeLegend from './tree/TreeLegend.svelte';
 import TreePicture from './tree/TreePicture.svelte';
@@ -10,8 +12,8 @@ import AuthorName from './writing/AuthorName.svelte';
 import { listLines } from './writing/lines.ts';
 
 /** Two trees with a node for each line of a list, beside the list that each replica shows. */
-const props: SessionProps = $props();
-const current = $derived(props.frame.state);
+const stage = getStage<typeof sessionEngine>();
+const current = $derived(stage.frame.state);
 const drawn = $derived(chooseAlgorithms(current));
 const getLineTree = (state: SessionState, algorithm: number) =>
   contractLines(getReplica(state, algorithm, state.focusedAuthor).doc);
@@ -22,15 +24,15 @@ const sources = $derived(
     authors: listAuthorsByReplica(current),
   })),
 );
-const finalDocs = $derived(drawn.map((i) => getLineTree(props.frames.at(-1)!.state, i)));
+const finalDocs = $derived(drawn.map((i) => getLineTree(stage.frames.at(-1)!.state, i)));
 const MAX_LINES = 6;
 </script>
 
 <TreePicture
   {sources}
   {finalDocs}
-  corner={createScene(props, []).picture.corner}
-  controller={props.controller}
+  corner={createScene(stage, []).picture.corner}
+  controller={stage.controller}
   heights={[310, 286]}
   hasTagRow={false}
   minColumns={MAX_LINES}

@@ -1,18 +1,20 @@
 <script lang="ts">
 import LegendItem from '#drawing/LegendItem.svelte';
+import { getStage } from '#player/stage-context.ts';
 import { findBrokenPairs } from '../engine/broken-pairs.ts';
+import type { sessionEngine } from '../engine/session/engine.ts';
 import { findSeparatingAlgorithm, listOrderRows } from './session/id-orders.ts';
-import { chooseAlgorithms, createScene, type SessionProps } from './session/scene.ts';
+import { chooseAlgorithms, createScene } from './session/scene.ts';
 import TreeLegend from './tree/TreeLegend.svelte';
 import TreePicture from './tree/TreePicture.svelte';
 
 /** Two trees with the pairs that each separates, and all texts under other orders of replica IDs. */
-const props: SessionProps = $props();
-const { controller } = $derived(props);
-const current = $derived(props.frame.state);
+const stage = getStage<typeof sessionEngine>();
+const { controller } = $derived(stage);
+const current = $derived(stage.frame.state);
 const { authors } = $derived(current.config);
-const second = $derived(findSeparatingAlgorithm(props.frames));
-const scene = $derived(createScene(props, chooseAlgorithms(current, second)));
+const second = $derived(findSeparatingAlgorithm(stage.frames));
+const scene = $derived(createScene(stage, chooseAlgorithms(current, second)));
 const sources = $derived(
   scene.picture.sources.map((source) => ({
     ...source,

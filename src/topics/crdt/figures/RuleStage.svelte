@@ -1,14 +1,16 @@
 <script lang="ts">
+import { getStage } from '#player/stage-context.ts';
 import type { Id } from '../engine/algorithm.ts';
+import type { sessionEngine } from '../engine/session/engine.ts';
 import { findElement } from '../engine/session/references.ts';
 import { formatCharacter } from '../engine/session/step-captions.ts';
-import { createScene, type SessionProps } from './session/scene.ts';
+import { createScene } from './session/scene.ts';
 import TreeFooter from './session/TreeFooter.svelte';
 import TreePicture from './tree/TreePicture.svelte';
 
 /** A Fugue tree, beside Fugue's rule as it applies to the current character. */
-const props: SessionProps = $props();
-const scene = $derived(createScene(props, [0]));
+const stage = getStage<typeof sessionEngine>();
+const scene = $derived(createScene(stage, [0]));
 const { current, doc } = $derived(scene.picture.sources[0]!);
 const formatOrigin = (id: Id | null, boundary: string): string =>
   id ? formatCharacter(findElement(doc, id)!.value) : boundary;

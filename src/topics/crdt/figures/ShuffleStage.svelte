@@ -1,7 +1,7 @@
 <script lang="ts">
 import Letter from '#drawing/Letter.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { shuffleEngine } from '../engine/shuffle/engine.ts';
 import { isTyped } from '../engine/shuffle/typing.ts';
 import { listMergedTrees, listOfflineTrees } from './shuffle-view.ts';
@@ -10,7 +10,8 @@ import TreeLegend from './tree/TreeLegend.svelte';
 import TreePanel from './tree/TreePanel.svelte';
 
 /** Stage with each author's keys and causal tree; after the merge, the causal tree beside Fugue. */
-const { frame, controller }: StageProps<typeof shuffleEngine> = $props();
+const stage = getStage<typeof shuffleEngine>();
+const { frame, controller } = $derived(stage);
 const current = $derived(frame.state);
 const canMerge = $derived(shuffleEngine.refusalReason(current, { type: 'merge' }) === null);
 

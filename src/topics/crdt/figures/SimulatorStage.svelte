@@ -1,19 +1,21 @@
 <script lang="ts">
 import Panel from '#drawing/Panel.svelte';
+import { getStage } from '#player/stage-context.ts';
+import type { sessionEngine } from '../engine/session/engine.ts';
 import type { AlgorithmId } from '../engine/session/types.ts';
 import { deriveUnlessHeld } from './session/hold.svelte.ts';
 import Inspector from './session/Inspector.svelte';
 import Replicas from './session/Replicas.svelte';
-import { chooseAlgorithms, createScene, type SessionProps } from './session/scene.ts';
+import { chooseAlgorithms, createScene } from './session/scene.ts';
 import TreeFooter from './session/TreeFooter.svelte';
 import TreePicture from './tree/TreePicture.svelte';
 import Invite from './writing/Invite.svelte';
 import type { Sharing } from './writing/sharing.svelte.ts';
 
 /** Two editors, and the trees that two algorithms build from their edits. */
-const props: SessionProps = $props();
-const { controller } = $derived(props);
-const current = $derived(props.frame.state);
+const stage = getStage<typeof sessionEngine>();
+const { controller } = $derived(stage);
+const current = $derived(stage.frame.state);
 const { authors, algorithms } = $derived(current.config);
 
 // These choose a view of the run, so they neither restart it nor belong to its link.
@@ -28,7 +30,7 @@ const author = $derived(authors.includes(drawnAuthor) ? authors.indexOf(drawnAut
 let isBusy = $state(false);
 const held = deriveUnlessHeld(
   () => isBusy,
-  () => createScene(props, drawn, author),
+  () => createScene(stage, drawn, author),
 );
 const scene = $derived(held.current);
 const titles = $derived(current.networks.map((network) => network.algorithm.title));

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { withCustomConfig } from '#core/engine.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { mergingEngine } from '../engine/history/engine.ts';
 import type { MergingConfig } from '../engine/history/types.ts';
 import CustomEditsForm from './history/CustomEditsForm.svelte';
@@ -15,7 +15,8 @@ import TextBlock, { getLetterX as getBlockLetterX } from './history/TextBlock.sv
 import TransformSteps from './history/TransformSteps.svelte';
 
 /** Stage with an event graph, and a pane each for its merge by OT, a CRDT and Eg-walker. */
-const { frame, frames, scenario, controller }: StageProps<typeof mergingEngine> = $props();
+const stage = getStage<typeof mergingEngine>();
+const { frame, frames, scenario, controller } = $derived(stage);
 const view = $derived(createMergingView(frame));
 const paneCaptions = $derived(getPaneCaptions(frame));
 const isMerged = $derived(frame.events[0]?.kind === 'dropped');

@@ -6,14 +6,15 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { createXScale } from '#drawing/scale.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { getDocument, getSnapshot, type traceEngine } from '../engine/trace/engine.ts';
 import LongText from './LongText.svelte';
 import TraceExcerpt from './TraceExcerpt.svelte';
 import { createArea, getMetadataBytesPerCharacter } from './trace-view.ts';
 
 /** Stage with the size of a replica during a trace, beside its text, which is editable at the end. */
-const { frame, controller }: StageProps<typeof traceEngine> = $props();
+const stage = getStage<typeof traceEngine>();
+const { frame, controller } = $derived(stage);
 const current = $derived(frame.state);
 const { recording, snapshotIndex } = $derived(current);
 const snapshots = $derived(recording.snapshots);

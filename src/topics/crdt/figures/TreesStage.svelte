@@ -1,20 +1,22 @@
 <script lang="ts">
+import { getStage } from '#player/stage-context.ts';
+import type { sessionEngine } from '../engine/session/engine.ts';
 import { deriveUnlessHeld } from './session/hold.svelte.ts';
 import Inspector from './session/Inspector.svelte';
 import Replicas from './session/Replicas.svelte';
 import StepList from './session/StepList.svelte';
-import { chooseAlgorithms, createScene, type SessionProps } from './session/scene.ts';
+import { chooseAlgorithms, createScene } from './session/scene.ts';
 import TreeFooter from './session/TreeFooter.svelte';
 import TreePicture from './tree/TreePicture.svelte';
 
 /** The trees of a replica above their texts, beside the text of each replica. */
-const props: SessionProps = $props();
-const current = $derived(props.frame.state);
+const stage = getStage<typeof sessionEngine>();
+const current = $derived(stage.frame.state);
 const drawn = $derived(chooseAlgorithms(current));
 let isBusy = $state(false);
 const held = deriveUnlessHeld(
   () => isBusy,
-  () => createScene(props, drawn),
+  () => createScene(stage, drawn),
 );
 const scene = $derived(held.current);
 const hasSteps = $derived(current.config.detail === 'steps');
@@ -33,7 +35,7 @@ const hasSteps = $derived(current.config.detail === 'steps');
   <Replicas
     state={current}
     algorithm={0}
-    controller={props.controller}
+    controller={stage.controller}
     onbusy={(value) => (isBusy = value)}
   />
   {#if hasSteps}<StepList state={current} />{:else}<Inspector {scene} />{/if}

@@ -5,7 +5,7 @@ import { Cancelled } from '#core/slices.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { Job } from '#player/job.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { customEngine } from '../engine/custom/engine.ts';
 import { SEARCH_LIMITS } from '../engine/custom/limits.ts';
 import { createCustomScenario, templateScenarios } from '../scenarios/custom.ts';
@@ -15,7 +15,8 @@ import ProtocolEditor from './custom/ProtocolEditor.svelte';
 import SearchResult from './custom/SearchResult.svelte';
 
 /** Editor for a custom protocol, beside three processes that replay its counterexample. */
-const { frame, frames, scenario, controller }: StageProps<typeof customEngine> = $props();
+const stage = getStage<typeof customEngine>();
+const { frame, frames, scenario, controller } = $derived(stage);
 const current = $derived(frame.state);
 /** Edited source, with the scenario's source that it is based on. */
 let draft = $state.raw<{ readonly baseText: string; readonly text: string } | null>(null);

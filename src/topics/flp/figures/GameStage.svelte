@@ -1,7 +1,7 @@
 <script lang="ts">
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { flpEngine } from '../engine/run/engine.ts';
 import NetworkPicture from './configuration/NetworkPicture.svelte';
 import ExtensionTable from './ExtensionTable.svelte';
@@ -9,7 +9,8 @@ import EventPanel from './events/EventPanel.svelte';
 import { listEventOptions } from './events/event-options.ts';
 
 /** Processes, message buffer and enabled events, without valencies. */
-const { frame, controller }: StageProps<typeof flpEngine> = $props();
+const stage = getStage<typeof flpEngine>();
+const { frame, controller } = $derived(stage);
 const options = $derived(listEventOptions(frame.state, null));
 const act = $derived(controller?.act);
 </script>

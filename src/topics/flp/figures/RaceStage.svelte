@@ -5,7 +5,7 @@ import Axis from '#drawing/Axis.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { interpolatePercent } from '#drawing/scale.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   getMeasurement,
   type raceEngine,
@@ -14,7 +14,8 @@ import {
 } from '../engine/race/engine.ts';
 
 /** One bar for each of four schedulers, which grows until the first decision. */
-const { frame }: StageProps<typeof raceEngine> = $props();
+const stage = getStage<typeof raceEngine>();
+const { frame } = $derived(stage);
 
 const LANE_TEXTS: Readonly<Record<SchedulerName, readonly [name: string, rule: string]>> = {
   oldest: ['Oldest first', 'Each process in turn receives its oldest message.'],

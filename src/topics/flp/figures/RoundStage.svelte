@@ -1,10 +1,11 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { flpEngine } from '../engine/run/engine.ts';
 import NetworkPicture from './configuration/NetworkPicture.svelte';
 
 /** Board of the game, in which the reader only delivers messages. */
-const { frame, controller }: StageProps<typeof flpEngine> = $props();
+const stage = getStage<typeof flpEngine>();
+const { frame, controller } = $derived(stage);
 </script>
 
 <NetworkPicture {frame} act={controller?.act} />

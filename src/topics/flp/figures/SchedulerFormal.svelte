@@ -1,11 +1,12 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { flpEngine } from '../engine/run/engine.ts';
 import { readAnalysis } from './analysis-store.svelte.ts';
 import { createFormalView } from './formal-view.ts';
 
 /** The current configuration in the paper's notation, with its successors and predecessors. */
-const { frame, controller }: StageProps<typeof flpEngine> = $props();
+const stage = getStage<typeof flpEngine>();
+const { frame, controller } = $derived(stage);
 const view = $derived(
   createFormalView(frame, frame.state.config.hatch ? null : readAnalysis(frame.state)),
 );

@@ -1,17 +1,17 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { flpEngine } from '../engine/run/engine.ts';
 import { getProtocolTitle, listProtocolChoices } from '../engine/run/settings.ts';
 import GraphStage from './graph/GraphStage.svelte';
 
 /** The configuration graph with the choice of protocol and inputs. A change restarts the run. */
-const props: StageProps<typeof flpEngine> = $props();
-const { config, inputs } = $derived(props.frame.state);
-const choices = $derived(listProtocolChoices(props.scenario.config));
-const configure = $derived(props.controller?.configure);
+const stage = getStage<typeof flpEngine>();
+const { config, inputs } = $derived(stage.frame.state);
+const choices = $derived(listProtocolChoices(stage.scenario.config));
+const configure = $derived(stage.controller?.configure);
 </script>
 
-<GraphStage {...props}>
+<GraphStage>
   {#snippet settings()}
     <div class="rows">
       <label for="flp-protocol">Protocol</label>

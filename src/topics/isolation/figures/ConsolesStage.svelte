@@ -1,11 +1,12 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { isolationEngine } from '../engine/engine.ts';
 import { canSend } from '../engine/scheduler.ts';
 import DatabasePicture from './picture/DatabasePicture.svelte';
 
 /** Stage for one interleaving of two or more transactions at a fixed level, also in games. */
-const { frame, controller }: StageProps<typeof isolationEngine> = $props();
+const stage = getStage<typeof isolationEngine>();
+const { frame, controller } = $derived(stage);
 </script>
 
 <DatabasePicture

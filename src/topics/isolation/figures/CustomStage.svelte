@@ -2,7 +2,7 @@
 import { withCustomConfig } from '#core/engine.ts';
 import CodeEditor from '#drawing/CodeEditor.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { formatSystemAndLevel } from '../engine/display/level-names.ts';
 import { describeTile, type explorationEngine, exploreAll } from '../engine/exploration/engine.ts';
 import {
@@ -25,7 +25,8 @@ import Tiles from './picture/Tiles.svelte';
 import { SQL_TOKEN_PATTERN } from './sql-tokens.ts';
 
 /** Stage with two editors for custom transactions, the tiles of their interleavings, and fixes. */
-const { frame, frames, scenario, controller }: StageProps<typeof explorationEngine> = $props();
+const stage = getStage<typeof explorationEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const { exploration, revealedCount, replay } = $derived(frame.state);
 const customCase = $derived(exploration.own!);
 const result = $derived(exploreAll(exploration));
@@ -141,7 +142,7 @@ const isLong = $derived(customCase.texts.some((text) => text.split('\n').length 
 const grid = $derived(createGridView(result.config, result.tiles, [], revealedCount));
 </script>
 
-{#if replay}<OrdersStage {frame} {frames} {scenario} {controller} />{:else}
+{#if replay}<OrdersStage />{:else}
   <!-- The height is declared like a stage's, since it is reported to embedding pages. -->
   <div class="sheet yours" class:long={isLong} style:height="330px">
     <div class="texts">

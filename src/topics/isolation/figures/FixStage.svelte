@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { exploreAll } from '../engine/exploration/engine.ts';
 import { applyLatestFix, type fixEngine } from '../engine/fix-game/engine.ts';
 import { computeScore, listBestFixIds, listFixOptions } from '../engine/fix-game/options.ts';
@@ -12,7 +12,8 @@ import PictureLegend from './picture/PictureLegend.svelte';
  * Stage of the fix game: two transactions, the tiles of their interleavings, and the fixes to
  * choose from.
  */
-const { frame, controller }: StageProps<typeof fixEngine> = $props();
+const stage = getStage<typeof fixEngine>();
+const { frame, controller } = $derived(stage);
 const current = $derived(frame.state);
 const displayed = $derived(applyLatestFix(current));
 const { config, tiles } = $derived(exploreAll(displayed));

@@ -3,7 +3,7 @@ import { formatInteger } from '#core/format.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { ANOMALIES, type Anomaly } from '../engine/formal/anomalies.ts';
 import { HISTORY_COUNTS } from '../engine/formal/counts.ts';
 import { MODELS } from '../engine/formal/models.ts';
@@ -26,7 +26,8 @@ import {
  * Stage with the hierarchy of six consistency models, four axiom switches, and the anomalies
  * allowed.
  */
-const { frame, controller }: StageProps<typeof modelsEngine> = $props();
+const stage = getStage<typeof modelsEngine>();
+const { frame, controller } = $derived(stage);
 const current = $derived(frame.state);
 const model = $derived(findModel(current)?.id);
 const allowed = $derived(listAllowedAnomalies(current));

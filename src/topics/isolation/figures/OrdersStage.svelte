@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { getSupportedLevel } from '../engine/display/level-names.ts';
 import { type explorationEngine, exploreAll } from '../engine/exploration/engine.ts';
 import type { Exploration } from '../engine/exploration/setup.ts';
@@ -12,7 +12,8 @@ import DatabasePicture from './picture/DatabasePicture.svelte';
 import { createGridView } from './picture/grid-view.ts';
 
 /** Stage that reveals one interleaving per step, and shows its statements in the sessions. */
-const { frame, frames, scenario, controller }: StageProps<typeof explorationEngine> = $props();
+const stage = getStage<typeof explorationEngine>();
+const { frame, frames, scenario, controller } = $derived(stage);
 const { exploration, revealedCount, replay } = $derived(frame.state);
 const { config, tiles, tally } = $derived(exploreAll(exploration));
 const isComplete = $derived(revealedCount === tiles.length);

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   describeEnd,
   describeValues,
@@ -10,7 +10,8 @@ import { canSend } from '../engine/scheduler.ts';
 import DatabasePicture from './picture/DatabasePicture.svelte';
 
 /** Two sessions below the values that the rows have to end with. */
-const { frame, controller }: StageProps<typeof ruinEngine> = $props();
+const stage = getStage<typeof ruinEngine>();
+const { frame, controller } = $derived(stage);
 const game = $derived(frame.state);
 const { database, position } = $derived(game);
 const canRestart = $derived(controller && database.sendOrder.length > 0 && !isRuined(game));

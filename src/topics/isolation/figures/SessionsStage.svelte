@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { findOutcome, type simulatorEngine } from '../engine/simulator/engine.ts';
 import { analyzeSetup } from '../engine/simulator/setup.ts';
 import { changeSettings, replayOrder } from './commands.ts';
@@ -10,7 +10,7 @@ import DatabasePicture from './picture/DatabasePicture.svelte';
 import type { GridView } from './picture/grid-view.ts';
 
 /** Two sessions and their row versions, with the isolation levels and the invariant. */
-interface Props extends StageProps<typeof simulatorEngine> {
+interface Props {
   hasVersions?: boolean;
   /** Grid of all interleavings. With it, the levels show their counts. */
   grid?: GridView;
@@ -18,15 +18,9 @@ interface Props extends StageProps<typeof simulatorEngine> {
   /** Further content of the panel. */
   children?: Snippet;
 }
-const {
-  frame,
-  scenario,
-  controller,
-  hasVersions = true,
-  grid,
-  settings,
-  children,
-}: Props = $props();
+const stage = getStage<typeof simulatorEngine>();
+const { frame, scenario, controller } = $derived(stage);
+const { hasVersions = true, grid, settings, children }: Props = $props();
 const { setup, database } = $derived(frame.state);
 </script>
 

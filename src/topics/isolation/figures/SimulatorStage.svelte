@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { getLevelTitle } from '../engine/display/level-names.ts';
 import type { Exploration } from '../engine/exploration/setup.ts';
 import type { simulatorEngine } from '../engine/simulator/engine.ts';
@@ -16,15 +16,15 @@ import SessionsStage from './SessionsStage.svelte';
 import SqlEditor from './SqlEditor.svelte';
 
 /** Sessions, row versions and all interleavings, with every setting and the SQL editor. */
-const props: StageProps<typeof simulatorEngine> = $props();
-const { controller } = $derived(props);
-const { setup, database } = $derived(props.frame.state);
+const stage = getStage<typeof simulatorEngine>();
+const { controller } = $derived(stage);
+const { setup, database } = $derived(stage.frame.state);
 const { config, outcomes } = $derived(analyzeSetup(setup));
 const grid = $derived(createGridView(config, outcomes, database.sendOrder));
 
 /** State at which the editor was opened. Any other frame closes it. */
 let editedState = $state.raw<object | null>(null);
-const isEditing = $derived(editedState === props.frame.state);
+const isEditing = $derived(editedState === stage.frame.state);
 
 const change = (patch: Partial<Setup>) => controller && changeSettings(controller, setup, patch);
 const useSql = (exploration: Exploration) => controller?.configure?.(exploration);
@@ -36,7 +36,7 @@ function applyFix(fix: Setup['fix']): void {
 </script>
 
 <div class:covered={isEditing} inert={isEditing}>
-  <SessionsStage {...props} {grid} settings={controller && settings}>
+  <SessionsStage {grid} settings={controller && settings}>
     <div class="phone-grid">
       <svg width="100%" height={measureGrid(grid, 'narrow')} overflow="visible" aria-hidden="true">
         <Tiles view={grid} layout="narrow" top={0} />
@@ -52,7 +52,7 @@ function applyFix(fix: Setup['fix']): void {
   </SessionsStage>
 </div>
 {#if isEditing}
-  <SqlEditor current={props.frame.state} onapply={useSql} onclose={() => (editedState = null)} />
+  <SqlEditor current={stage.frame.state} onapply={useSql} onclose={() => (editedState = null)} />
 {/if}
 
 {#snippet settings()}
@@ -60,7 +60,7 @@ function applyFix(fix: Setup['fix']): void {
     <button
       type="button"
       aria-expanded={isEditing}
-      onclick={() => (editedState = isEditing ? null : props.frame.state)}
+      onclick={() => (editedState = isEditing ? null : stage.frame.state)}
     >
       Edit the SQL
     </button>

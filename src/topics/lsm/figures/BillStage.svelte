@@ -8,7 +8,7 @@ import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { formatUngroupedCount } from '../engine/sim/phrases.ts';
 import { getCurrentStep, type writeCostEngine } from '../engine/write-costs/engine.ts';
 import { deeperBillScenario } from '../scenarios/write-cost.ts';
@@ -26,7 +26,8 @@ import {
   TREE_WIDTH,
 } from './bill-view.ts';
 
-const { frame, scenario, controller }: StageProps<typeof writeCostEngine> = $props();
+const stage = getStage<typeof writeCostEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const costs = $derived(frame.state);
 const { config } = $derived(costs);
 const step = $derived(getCurrentStep(costs));

@@ -3,11 +3,12 @@ import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../engine/sim/engine.ts';
 import { buildDecisionView } from './decision-view.ts';
 
-const { frame, frames }: StageProps<typeof simEngine> = $props();
+const stage = getStage<typeof simEngine>();
+const { frame, frames } = $derived(stage);
 const view = $derived(buildDecisionView(frame, frames));
 
 const BAR_STEP_PX = 25;

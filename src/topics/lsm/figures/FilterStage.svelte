@@ -3,7 +3,7 @@ import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   type BloomFilter,
   createBloomFilter,
@@ -19,7 +19,8 @@ import {
   SAMPLE_KEYS,
 } from '../engine/filter/engine.ts';
 
-const { frame, controller }: StageProps<typeof filterEngine> = $props();
+const stage = getStage<typeof filterEngine>();
+const { frame, controller } = $derived(stage);
 const filterState = $derived(frame.state);
 const key = $derived(getLookupKey(filterState));
 const falsePositiveRate = $derived.by(() => {

@@ -5,7 +5,7 @@ import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   formatDecimalBytes,
   type GrowthTable,
@@ -15,7 +15,8 @@ import {
 } from '../engine/space-growth/engine.ts';
 import { createCustomGrowthScenario } from '../scenarios/space-growth.ts';
 
-const { frame, controller }: StageProps<typeof spaceGrowthEngine> = $props();
+const stage = getStage<typeof spaceGrowthEngine>();
+const { frame, controller } = $derived(stage);
 const growthState = $derived(frame.state);
 const keys = $derived(growthState.growth.rounds.length * growthState.growth.records);
 

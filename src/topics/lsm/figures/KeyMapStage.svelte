@@ -1,10 +1,11 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../engine/sim/engine.ts';
 import KeyMap from './KeyMap.svelte';
 import { buildSimView, getSimExtent } from './sim-view.ts';
 
-const { frame, frames }: StageProps<typeof simEngine> = $props();
+const stage = getStage<typeof simEngine>();
+const { frame, frames } = $derived(stage);
 const view = $derived(buildSimView(frame, frames));
 </script>
 

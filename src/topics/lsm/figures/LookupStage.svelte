@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../engine/sim/engine.ts';
 import { formatKey } from '../engine/sim/phrases.ts';
 import FlowStage from './store/FlowStage.svelte';
@@ -7,7 +7,8 @@ import { describeProbe } from './store/view.ts';
 import Tally from './Tally.svelte';
 
 /** The store, and the steps of its last lookup. */
-const { frame, frames }: StageProps<typeof simEngine> = $props();
+const stage = getStage<typeof simEngine>();
+const { frame, frames } = $derived(stage);
 const { config, lastRead } = $derived(frame.state);
 const isReading = $derived(frame.events.some(({ kind }) => kind === 'read'));
 const rows = $derived(

@@ -1,13 +1,14 @@
 <script lang="ts">
 import { sum } from 'd3-array';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../engine/sim/engine.ts';
 import type { SimState } from '../engine/sim/types.ts';
 import FlowStage from './store/FlowStage.svelte';
 import Tally from './Tally.svelte';
 
 /** The whole store, and the entries that it has written since the first frame. */
-const { frame, frames }: StageProps<typeof simEngine> = $props();
+const stage = getStage<typeof simEngine>();
+const { frame, frames } = $derived(stage);
 
 /** Counts entries by writer, unfinished tables included. Each entry of this store has size 1. */
 function countWrites({ counters, job }: SimState): readonly number[] {

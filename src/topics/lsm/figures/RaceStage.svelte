@@ -3,7 +3,7 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   getLaneSnapshots,
   type raceEngine,
@@ -16,7 +16,8 @@ import CustomRaceForm from './CustomRaceForm.svelte';
 import { formatStalls, layOutFiles, STORE_DESCRIPTIONS, summarizeWinners } from './race-view.ts';
 import { getMeanReadAmplification } from './read-amplification.ts';
 
-const { frame, controller }: StageProps<typeof raceEngine> = $props();
+const stage = getStage<typeof raceEngine>();
+const { frame, controller } = $derived(stage);
 const raceState = $derived(frame.state);
 const lanes = $derived(getLaneSnapshots(raceState));
 const captionLanes = $derived(selectCaptionLanes(raceState, lanes));

@@ -1,10 +1,11 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { windowEngine } from '../engine/real/window.ts';
 import KeyMap from './KeyMap.svelte';
 import { buildReplayView, getReplayExtent } from './replay-view.ts';
 
-const { frame, frames }: StageProps<typeof windowEngine> = $props();
+const stage = getStage<typeof windowEngine>();
+const { frame, frames } = $derived(stage);
 const view = $derived(buildReplayView(frame, frames));
 </script>
 

@@ -1,11 +1,11 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../engine/sim/engine.ts';
 import type { SimAction } from '../engine/sim/types.ts';
 import FlowStage from './store/FlowStage.svelte';
 
-const props: StageProps<typeof simEngine> = $props();
-const state = $derived(props.frame.state);
+const stage = getStage<typeof simEngine>();
+const state = $derived(stage.frame.state);
 
 const put: SimAction = {
   type: 'operate',
@@ -31,12 +31,12 @@ const offeredMoves = $derived(
       (name !== 'snapshot' || rules.ignoreSnapshots) && (name !== 'crash' || rules.skipLog),
   ),
 );
-const isLegal = (action: SimAction) => props.scenario.engine.refusalReason(state, action) === null;
+const isLegal = (action: SimAction) => stage.scenario.engine.refusalReason(state, action) === null;
 </script>
 
 <FlowStage
-  frame={props.frame}
-  frames={props.frames}
+  frame={stage.frame}
+  frames={stage.frames}
   minLevels={3}
   minSlots={6}
   panelPlace="below"
@@ -49,8 +49,8 @@ const isLegal = (action: SimAction) => props.scenario.engine.refusalReason(state
           type="button"
           class="button"
           data-name={name}
-          disabled={!props.controller || !isLegal(action)}
-          onclick={() => props.controller?.act(action)}
+          disabled={!stage.controller || !isLegal(action)}
+          onclick={() => stage.controller?.act(action)}
         >
           {label}
         </button>

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   clipSpans,
   countStallsByCause,
@@ -13,7 +13,8 @@ import {
 import type { Span } from '../engine/stalls/timeline.ts';
 import { STALL_ADVICE } from '../paste/advice.ts';
 
-const { frame, scenario }: StageProps<typeof stallEngine> = $props();
+const stage = getStage<typeof stallEngine>();
+const { frame, scenario } = $derived(stage);
 const state = $derived(frame.state);
 const { timeline } = $derived(state);
 const stall = $derived(getCurrentStall(state));

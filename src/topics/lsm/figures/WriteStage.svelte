@@ -1,12 +1,13 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../engine/sim/engine.ts';
 import { formatWrite } from '../engine/sim/phrases.ts';
 import FlowStage from './store/FlowStage.svelte';
 import Tally from './Tally.svelte';
 
 /** The store, and the client's latest writes with their acknowledgements. */
-const { frame, frames }: StageProps<typeof simEngine> = $props();
+const stage = getStage<typeof simEngine>();
+const { frame, frames } = $derived(stage);
 const MAX_WRITES = 4;
 
 /** Each write of the run, with the frames of its start and its acknowledgement. */

@@ -5,12 +5,13 @@ import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { type birthdayEngine, countFlows } from '../engine/birthday/engine.ts';
 import { createBirthdayView, type PortMark } from './birthday/view.ts';
 
 /** Strip of all ports with the open and guessed ones, and a histogram of guesses per trial. */
-const { frame, frames, controller }: StageProps<typeof birthdayEngine> = $props();
+const stage = getStage<typeof birthdayEngine>();
+const { frame, frames, controller } = $derived(stage);
 const ROWS = 4;
 const view = $derived(createBirthdayView(frames, frame.index, ROWS));
 /** The end of the run has the tallest bars: a scale for all its frames. */

@@ -3,13 +3,14 @@ import Legend from '#drawing/Legend.svelte';
 import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { inspectorEngine } from '../engine/inspector/engine.ts';
 import { createPastedMessageScenario } from '../scenarios/inspector.ts';
 import { createBytesView } from './bytes/view.ts';
 
 /** Hex dump of a STUN message, with the selected field's meaning and XOR mask. */
-const { frame, frames, controller }: StageProps<typeof inspectorEngine> = $props();
+const stage = getStage<typeof inspectorEngine>();
+const { frame, frames, controller } = $derived(stage);
 const view = $derived(createBytesView(frames[frame.index]!));
 /** The field under the pointer, else the one that is read. */
 let hoveredField = $state<number | null>(null);

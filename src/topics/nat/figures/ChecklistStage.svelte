@@ -2,7 +2,7 @@
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { checklistEngine } from '../engine/checklist/engine.ts';
 import { CONFIG_CHANGES, hasRoleConflict } from '../engine/checklist/settings.ts';
 import type { IcePairConfig } from '../engine/ice/pair.ts';
@@ -10,7 +10,8 @@ import { DEVICE_KINDS, type DeviceKindId } from '../engine/kinds.ts';
 import { createChecklistViews } from './checklist-view.ts';
 
 /** Both checklists, a row for each pair of addresses, the best on top. */
-const { frame, frames, controller }: StageProps<typeof checklistEngine> = $props();
+const stage = getStage<typeof checklistEngine>();
+const { frame, frames, controller } = $derived(stage);
 const currentFrame = $derived(frames[frame.index]!);
 const lists = $derived(createChecklistViews(currentFrame));
 /** Maximum over the run, so that the layout is stable. */

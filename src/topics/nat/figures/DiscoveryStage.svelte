@@ -6,7 +6,7 @@ import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { discoverClassic } from '../engine/discovery/classic.ts';
 import { getDiscoveryClient } from '../engine/discovery/discover.ts';
 import { type discoveryEngine, withKind } from '../engine/discovery/engine.ts';
@@ -17,7 +17,8 @@ import { DEVICE_KINDS, type DeviceKindId } from '../engine/kinds.ts';
 import { createPacketView, createTestRows, listExternalPorts } from './discovery-view.ts';
 
 /** NAT behavior discovery: a host, its router, two server addresses, and the table of tests. */
-const { frame, controller }: StageProps<typeof discoveryEngine> = $props();
+const stage = getStage<typeof discoveryEngine>();
+const { frame, controller } = $derived(stage);
 const config = $derived(frame.state.config);
 const doors = $derived(listExternalPorts(frame));
 const packet = $derived(createPacketView(frame));

@@ -7,7 +7,7 @@ import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   type DoorsAction,
   type doorsEngine,
@@ -22,7 +22,8 @@ import {
 import { suggestAction } from '../scenarios/door.ts';
 
 /** Two hosts behind firewalls, drawn as walls with doors; the reader sends the packets. */
-const { frame, scenario, controller }: StageProps<typeof doorsEngine> = $props();
+const stage = getStage<typeof doorsEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const now = $derived(frame.state);
 const { lastPacket } = $derived(now);
 /** Suggested action as JSON; empty in challenges, and while the story's button invites. */

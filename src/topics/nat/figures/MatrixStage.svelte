@@ -3,7 +3,7 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { type DeviceKindId, formatDeviceKind, getDeviceKind } from '../engine/kinds.ts';
 import { formatPath } from '../engine/matrix/captions.ts';
 import type { matrixEngine } from '../engine/matrix/engine.ts';
@@ -13,7 +13,8 @@ import MatrixSettings from './matrix/MatrixSettings.svelte';
 import Mix from './matrix/Mix.svelte';
 
 /** Connectivity matrix of device kinds; a cell can be predicted, simulated and inspected. */
-const { frame, frames, scenario, controller }: StageProps<typeof matrixEngine> = $props();
+const stage = getStage<typeof matrixEngine>();
+const { frame, frames, scenario, controller } = $derived(stage);
 const table = $derived(frames[frame.index]!.state);
 const { kinds } = $derived(table.config);
 const caption = $derived(scenario.engine.caption(frame.state, frame.events));

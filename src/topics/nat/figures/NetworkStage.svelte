@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
 import { toPercent } from '#drawing/percent.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { needsRemedy } from '../engine/connect.ts';
 import { PEER_IDS } from '../engine/pair.ts';
 import { getEndReason } from '../engine/traversal/action-rules.ts';
@@ -18,22 +18,16 @@ import { getStunResult } from './network/stun-result.ts';
 import { countTableRows, createTables, hasPortMismatch } from './network/tables.ts';
 
 /** The simulator's picture and tables, with only the parties that take part in the run. */
-interface Props extends StageProps<typeof traversalEngine> {
+interface Props {
   /** Snippets of an external device editor: controls over the picture, and content of the panel. */
   editorOverlay?: Snippet<[Layout]>;
   editorPanel?: Snippet;
   /** ID of the device being edited. */
   selectedDevice?: string | null;
 }
-const {
-  frame,
-  frames,
-  scenario,
-  controller,
-  editorOverlay,
-  editorPanel,
-  selectedDevice = null,
-}: Props = $props();
+const stage = getStage<typeof traversalEngine>();
+const { frame, frames, scenario, controller } = $derived(stage);
+const { editorOverlay, editorPanel, selectedDevice = null }: Props = $props();
 
 // Values of the whole run, which a step does not recompute.
 const run = $derived(frames);

@@ -5,13 +5,14 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { createXScale } from '#drawing/scale.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { isUdpAllowed, type pathEngine } from '../engine/path/engine.ts';
 import RouteMap from './path/RouteMap.svelte';
 import { createPathView } from './path/view.ts';
 
 /** Route map, and chart of message latencies over time, and of each peer's relayed and direct periods. */
-const { frame, frames, controller }: StageProps<typeof pathEngine> = $props();
+const stage = getStage<typeof pathEngine>();
+const { frame, frames, controller } = $derived(stage);
 const view = $derived(createPathView(frames, frame.index));
 const here = $derived(frames[frame.index]!.state);
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { PEER_IDS } from '../engine/pair.ts';
 import type { TraversalAction, traversalEngine } from '../engine/traversal/engine.ts';
 import type { TraversalConfig } from '../engine/traversal/types.ts';
@@ -15,8 +15,8 @@ import { press } from './simulator/controls.ts';
 import RulesPanel from './simulator/RulesPanel.svelte';
 
 /** The whole network with both mapping tables, and controls for everything that a reader can do. */
-const props: StageProps<typeof traversalEngine> = $props();
-const { frame, frames, controller } = $derived(props);
+const stage = getStage<typeof traversalEngine>();
+const { frame, frames, controller } = $derived(stage);
 
 /** One entry each for the STUN server, the other peer and the relay. */
 const ROW_COUNT = 3;
@@ -28,7 +28,7 @@ const tables = $derived(createTables(frames, frame.index, layout, ROW_COUNT));
 let showsRules = $state(false);
 
 function onpress(action: TraversalAction): void {
-  if (controller) press(controller, props, action);
+  if (controller) press(controller, stage, action);
 }
 const onchange = (config: TraversalConfig): void => controller?.configure?.(config);
 </script>

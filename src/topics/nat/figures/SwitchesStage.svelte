@@ -3,7 +3,7 @@ import Door from '#drawing/Door.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   getSetting,
   SETTING_LABELS,
@@ -12,7 +12,8 @@ import {
 } from '../engine/switches/engine.ts';
 
 /** Two routers that a reader sets up, and whether the machines behind them get through. */
-const { frame, controller }: StageProps<typeof switchesEngine> = $props();
+const stage = getStage<typeof switchesEngine>();
+const { frame, controller } = $derived(stage);
 const now = $derived(frame.state);
 const isConnected = $derived(now.path !== null && now.path !== 'relayed');
 

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { tick } from 'svelte';
 import { withCustomConfig } from '#core/engine.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   DEVICE_OPTIONS,
   type DeviceOption,
@@ -22,8 +22,8 @@ import NetworkStage from './NetworkStage.svelte';
 import type { Layout } from './network/layout.ts';
 
 /** Network figure with an editor for the chain of devices. */
-const props: StageProps<typeof traversalEngine> = $props();
-const { config } = $derived(props.frame.state);
+const stage = getStage<typeof traversalEngine>();
+const { config } = $derived(stage.frame.state);
 let picked = $state.raw<DeviceSlot | null>(null);
 const selectedDevice = $derived(picked && getDevice(config, picked) ? picked : null);
 let held = $state.raw<DeviceOption | null>(null);
@@ -33,8 +33,8 @@ let line = $state<HTMLElement>();
 /** Opens a configuration at its last frame, whose caption is the outcome. */
 async function applyConfig(config: PairConfig) {
   held = null;
-  await props.controller?.open(withCustomConfig(props.scenario, config));
-  props.controller?.playToEnd('end');
+  await stage.controller?.open(withCustomConfig(stage.scenario, config));
+  stage.controller?.playToEnd('end');
 }
 
 async function oninsert(gap: InsertionPoint) {
@@ -70,7 +70,7 @@ function drop(x: number, y: number) {
 }
 </script>
 
-<NetworkStage {...props} {selectedDevice} {editorOverlay} {editorPanel} />
+<NetworkStage {selectedDevice} {editorOverlay} {editorPanel} />
 
 {#snippet editorOverlay(layout: Layout)}
   <div bind:this={line}>

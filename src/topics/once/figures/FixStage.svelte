@@ -1,11 +1,12 @@
 <script lang="ts">
 import MoveButtons from '#drawing/MoveButtons.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { fixEngine } from '../games/fix-handler.ts';
 import CaseTable from './CaseTable.svelte';
 import { LineEditor, listTools, type Tool } from './line-editor.svelte.ts';
 
-const { frame, controller }: StageProps<typeof fixEngine> = $props();
+const stage = getStage<typeof fixEngine>();
+const { frame, controller } = $derived(stage);
 const game = $derived(frame.state);
 
 const editor = new LineEditor((edit) => controller?.act({ type: 'edit', edit }));

@@ -1,11 +1,11 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { boardEngine } from '../engine/board.ts';
 import { createBoardControls } from './board-controls.svelte.ts';
 import HandlerBoard from './HandlerBoard.svelte';
 
-const props: StageProps<typeof boardEngine> = $props();
-const controls = createBoardControls(() => props);
+const stage = getStage<typeof boardEngine>();
+const controls = createBoardControls(stage);
 </script>
 
-<HandlerBoard frame={props.frame} controls={props.controller && controls} />
+<HandlerBoard frame={stage.frame} controls={stage.controller && controls} />

@@ -1,13 +1,14 @@
 <script lang="ts">
 import MoveButtons from '#drawing/MoveButtons.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { WORKER_NAMES } from '../engine/lock.ts';
 import type { lockBoardEngine } from '../engine/lock-board.ts';
 import LockScene from './LockScene.svelte';
 import OrderStrip from './OrderStrip.svelte';
 
-const { frame, scenario, controller }: StageProps<typeof lockBoardEngine> = $props();
+const stage = getStage<typeof lockBoardEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const board = $derived(frame.state);
 const moves = $derived(
   WORKER_NAMES.map((name, worker) => {

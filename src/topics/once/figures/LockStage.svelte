@@ -6,7 +6,7 @@ import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import Tile from '#drawing/Tile.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { type lockBoardEngine, spellOrder } from '../engine/lock-board.ts';
 import {
   countVerdict,
@@ -18,7 +18,8 @@ import LockScene from './LockScene.svelte';
 import OrderStrip from './OrderStrip.svelte';
 
 /** One order of the two workers, above a tile for each order. */
-const { frame, controller }: StageProps<typeof lockBoardEngine> = $props();
+const stage = getStage<typeof lockBoardEngine>();
+const { frame, controller } = $derived(stage);
 const board = $derived(frame.state);
 const fence = $derived(board.lock.config.fence);
 const outcomes = $derived(runAllOrders(createOrderConfig(fence)));

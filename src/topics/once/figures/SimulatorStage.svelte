@@ -1,6 +1,6 @@
 <script lang="ts">
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { boardEngine } from '../engine/board.ts';
 import { createBoardControls } from './board-controls.svelte.ts';
 import { getShownRun, getTableMarks } from './board-view.ts';
@@ -15,8 +15,8 @@ import SimulatorControls from './SimulatorControls.svelte';
 import { createSequenceView, getDiagramHeight } from './sequence-view.ts';
 
 /** One run, the outcome of every failure case, and all controls. */
-const props: StageProps<typeof boardEngine> = $props();
-const boardControls = createBoardControls(() => props);
+const stage = getStage<typeof boardEngine>();
+const boardControls = createBoardControls(stage);
 let root: HTMLElement;
 const controls: typeof boardControls = {
   ...boardControls,
@@ -26,9 +26,9 @@ const controls: typeof boardControls = {
     root.scrollIntoView({ block: 'nearest' });
   },
 };
-const board = $derived(props.frame.state);
+const board = $derived(stage.frame.state);
 const { subject } = $derived(board);
-const shown = $derived(getShownRun(props.frame));
+const shown = $derived(getShownRun(stage.frame));
 const view = $derived(createSequenceView(subject, shown));
 /** The table's third row, for lost connections, takes its height from the diagram. */
 const height = $derived(getDiagramHeight(view, subject.faults.length > 2 ? 312 : 330));
@@ -39,8 +39,8 @@ const height = $derived(getDiagramHeight(view, subject.faults.length > 2 ? 312 :
     {subject}
     {isHorizontal}
     {...getTableMarks(board, shown)}
-    editor={props.controller && controls.editor}
-    onrun={props.controller && controls.run}
+    editor={stage.controller && controls.editor}
+    onrun={stage.controller && controls.run}
   />
 {/snippet}
 
@@ -54,7 +54,7 @@ const height = $derived(getDiagramHeight(view, subject.faults.length > 2 ? 312 :
       {/if}
     {/snippet}
     {#snippet panel()}
-      {#if props.controller}<SimulatorControls {subject} cuts={shown.run.cuts} {controls} />{/if}
+      {#if stage.controller}<SimulatorControls {subject} cuts={shown.run.cuts} {controls} />{/if}
       <div class="narrow">
         <div class="prompt"><EditPrompt editor={controls.editor} /></div>
         {@render table(false)}

@@ -1,6 +1,6 @@
 <script lang="ts">
 import { withCustomConfig } from '#core/engine.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { boardEngine } from '../engine/board.ts';
 import { listBadCuts } from '../engine/failures.ts';
 import {
@@ -17,15 +17,15 @@ import { createBoardControls } from './board-controls.svelte.ts';
 import EditMenu from './EditMenu.svelte';
 import HandlerBoard from './HandlerBoard.svelte';
 
-const props: StageProps<typeof boardEngine> = $props();
-const controls = createBoardControls(() => props);
-const board = $derived(props.frame.state);
+const stage = getStage<typeof boardEngine>();
+const controls = createBoardControls(stage);
+const board = $derived(stage.frame.state);
 const { program, client, faults } = $derived(board.subject);
 const config = $derived(board.config as YoursConfig);
 
 function open(lines: Program) {
   const opened = withRevelation({ program: lines, client, faults, locked: config.locked });
-  return props.controller?.open(withCustomConfig(props.scenario, opened.config), [], opened.frame);
+  return stage.controller?.open(withCustomConfig(stage.scenario, opened.config), [], opened.frame);
 }
 
 /** Menu entries that add a line with an effect before the response, or remove it. */
@@ -61,9 +61,9 @@ const fix = $derived.by(() => {
 </script>
 
 <HandlerBoard
-  frame={props.frame}
-  controls={props.controller && controls}
-  panel={props.controller && panel}
+  frame={stage.frame}
+  controls={stage.controller && controls}
+  panel={stage.controller && panel}
 />
 
 {#snippet panel()}

@@ -1,14 +1,14 @@
-import type { StageProps } from '#player/stage.ts';
+import type { StageContext } from '#player/stage.ts';
 import type { BoardAction, boardEngine } from '../engine/board.ts';
 import type { Cut } from '../engine/failures.ts';
 import { LineEditor, listTools } from './line-editor.svelte.ts';
 
 /** Creates the editor and the commands of a stage. Call it while the stage is initialized. */
-export function createBoardControls(getProps: () => StageProps<typeof boardEngine>) {
-  const act = (action: BoardAction) => getProps().controller?.act(action);
+export function createBoardControls(stage: StageContext<typeof boardEngine>) {
+  const act = (action: BoardAction) => stage.controller?.act(action);
   const editor = new LineEditor((edit) => act({ type: 'edit', edit }));
   $effect(() => {
-    void getProps().frame;
+    void stage.frame;
     editor.pending = null;
   });
   return {
@@ -16,12 +16,12 @@ export function createBoardControls(getProps: () => StageProps<typeof boardEngin
     editor,
     run(cuts: readonly Cut[]) {
       act({ type: 'watch', cuts });
-      const { controller, frames } = getProps();
+      const { controller, frames } = stage;
       controller?.playTo?.(frames.length - 1);
     },
     /** Lists menu entries: the edits that are not excluded by name, then the given actions. */
     listEntries(actions: readonly BoardAction[], excluded: readonly string[] = []) {
-      const { frame, scenario } = getProps();
+      const { frame, scenario } = stage;
       return [
         ...listTools(frame.state.subject.program)
           .filter(({ name }) => !excluded.includes(name))

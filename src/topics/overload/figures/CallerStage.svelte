@@ -5,14 +5,15 @@ import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import { createXScale } from '#drawing/scale.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { type callerEngine, FOLLOWED } from '../scenarios/stop.ts';
 import AttemptLegend from './AttemptLegend.svelte';
 import AttemptTile from './AttemptTile.svelte';
 import ServerLane from './ServerLane.svelte';
 
 /** The queue of a slow server, above a timeline of one request's attempts. */
-const { frame }: StageProps<typeof callerEngine> = $props();
+const stage = getStage<typeof callerEngine>();
+const { frame } = $derived(stage);
 const { traces, now } = $derived(frame.state);
 const trace = $derived(traces[0]!);
 const getTime = interpolate(() => now);

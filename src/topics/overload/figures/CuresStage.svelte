@@ -6,13 +6,14 @@ import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import { createXScale } from '#drawing/scale.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { CURE_IDS, CURE_STOP, CURES } from '../engine/cures.ts';
 import { type curesEngine, describeOutcome, MAX_ROWS, SHOWN_SECONDS } from '../scenarios/cure.ts';
 import CohortColumns from './CohortColumns.svelte';
 import SettingsRow from './SettingsRow.svelte';
 
-const { frame, controller }: StageProps<typeof curesEngine> = $props();
+const stage = getStage<typeof curesEngine>();
+const { frame, controller } = $derived(stage);
 const { rows, pickCount } = $derived(frame.state);
 const getPickCount = interpolate(() => pickCount);
 

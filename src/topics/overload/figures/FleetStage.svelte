@@ -6,7 +6,7 @@ import { toPercent } from '#drawing/percent.ts';
 import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { COPY_CAP, type FleetConfig, type fleetEngine, SERVER_COUNT } from '../engine/fleet.ts';
 import { formatLatency, formatShare } from '../engine/latency.ts';
 import { LOAD_RANGE } from '../scenarios/tail.ts';
@@ -15,7 +15,8 @@ import AttemptTile from './AttemptTile.svelte';
 import PictureSettings from './PictureSettings.svelte';
 
 /** Twenty servers above their queues, the share of copies by second, and the response times. */
-const { frame, scenario, controller }: StageProps<typeof fleetEngine> = $props();
+const stage = getStage<typeof fleetEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const { config, samples, position } = $derived(frame.state);
 const sample = $derived(samples[position]!);
 
@@ -51,7 +52,7 @@ async function rerun(change: Partial<FleetConfig>) {
 
 <Stage height={326} settings={controller && switches}>
   {#snippet picture()}
-    <text class="heading" y="14">{config.load}% utilization</text>
+    <text class="bold" y="14">{config.load}% utilization</text>
     <text x="100%" y="14" text-anchor="end">
       {formatInteger(sample.queuedCount)} queued
     </text>
@@ -165,9 +166,6 @@ async function rerun(change: Partial<FleetConfig>) {
 {/snippet}
 
 <style>
-.heading {
-  font-weight: 700;
-}
 .copies {
   fill: var(--danger);
 }

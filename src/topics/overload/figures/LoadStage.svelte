@@ -4,14 +4,15 @@ import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { LOADS, type LoadPoint, type loadEngine, STEP_MS } from '../engine/load-steps.ts';
 import { toRate } from '../engine/presets.ts';
 import AttemptLegend from './AttemptLegend.svelte';
 import ServerLane from './ServerLane.svelte';
 import SettingsRow from './SettingsRow.svelte';
 
-const { frame, controller }: StageProps<typeof loadEngine> = $props();
+const stage = getStage<typeof loadEngine>();
+const { frame, controller } = $derived(stage);
 const { points, trace } = $derived(frame.state);
 const current = $derived(points.at(-1)!);
 

@@ -7,7 +7,7 @@ import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   estimateFatalStop,
   getHealingLoad,
@@ -20,7 +20,9 @@ import {
 import { formatSeconds, SMALL_SERVER } from '../engine/presets.ts';
 import { isRecovering, MAP_VIEWS, type mapEngine, tileScenario } from '../scenarios/map.ts';
 
-const { frame, controller, height }: StageProps<typeof mapEngine> & { height: number } = $props();
+const { height }: { height: number } = $props();
+const stage = getStage<typeof mapEngine>();
+const { frame, controller } = $derived(stage);
 const view = $derived(MAP_VIEWS[frame.state.view]!);
 const { policy } = $derived(view);
 /** The first map is shown without the boundaries, which the next frame adds. */

@@ -1,16 +1,16 @@
 <script lang="ts">
-import type { AnyStageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { mapScenario } from '../scenarios/map.ts';
 import MapGrid from './MapGrid.svelte';
 import MapTile from './MapTile.svelte';
 
 // The map and its tiles have different engines. The views below are typed by one each.
-const props: AnyStageProps = $props();
+const stage = getStage();
 const HEIGHT_PX = 342;
 </script>
 
-{#if props.scenario.id === mapScenario.id}
-  <MapGrid {...props} height={HEIGHT_PX} />
+{#if stage.scenario.id === mapScenario.id}
+  <MapGrid height={HEIGHT_PX} />
 {:else}
-  <MapTile {...props} height={HEIGHT_PX} />
+  <MapTile height={HEIGHT_PX} />
 {/if}

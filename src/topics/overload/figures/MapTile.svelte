@@ -1,13 +1,15 @@
 <script lang="ts">
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { MAP_POLICIES } from '../engine/map.ts';
 import { formatSeconds } from '../engine/presets.ts';
 import { MAP_VIEWS, mapScenario, type tileEngine } from '../scenarios/map.ts';
 import ChartedServer from './ChartedServer.svelte';
 import ChartLegend from './service/ChartLegend.svelte';
 
-const { frame, controller, height }: StageProps<typeof tileEngine> & { height: number } = $props();
+const { height }: { height: number } = $props();
+const stage = getStage<typeof tileEngine>();
+const { frame, controller } = $derived(stage);
 const { traces, config, now } = $derived(frame.state);
 const mapFrame = $derived(MAP_VIEWS.findIndex(({ policy }) => policy === config.policy));
 const HEADER_PX = 50;

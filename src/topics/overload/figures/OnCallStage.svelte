@@ -2,7 +2,7 @@
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { LEVER_IDS, LEVERS, type LeverId } from '../engine/levers.ts';
 import { countCohorts } from '../engine/measure.ts';
 import {
@@ -19,7 +19,8 @@ import AttemptLegend from './AttemptLegend.svelte';
 import CohortColumns from './CohortColumns.svelte';
 import ServerLane from './ServerLane.svelte';
 
-const { frame, controller }: StageProps<typeof onCallEngine> = $props();
+const stage = getStage<typeof onCallEngine>();
+const { frame, controller } = $derived(stage);
 const game = $derived(frame.state);
 const getTime = interpolate(() => game.now);
 const now = $derived(getTime());

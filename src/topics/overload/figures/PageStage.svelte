@@ -8,14 +8,15 @@ import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { createXScale } from '#drawing/scale.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { countSlowPages, type fanOutEngine, getMedianPage } from '../engine/fan-out.ts';
 import { formatLatency } from '../engine/latency.ts';
 import { MAX_CALLS } from '../scenarios/tail.ts';
 import PictureSettings from './PictureSettings.svelte';
 
 /** The calls of one page as dots on a time axis, above the histogram of all pages. */
-const { frame, scenario, controller }: StageProps<typeof fanOutEngine> = $props();
+const stage = getStage<typeof fanOutEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const state = $derived(frame.state);
 const { config, callSummary, firstCalls, pageTimes, pageCount } = $derived(state);
 const getTime = interpolate(() => state.now);
@@ -55,7 +56,7 @@ async function setCalls(calls: number) {
 
 <Stage height={334}>
   {#snippet picture()}
-    <text class="heading" y="16">
+    <text class="bold" y="16">
       One page, {config.calls === 1 ? 'one request' : `${config.calls} requests`}
     </text>
     <text x="100%" y="16" text-anchor="end">
@@ -97,7 +98,7 @@ async function setCalls(calls: number) {
       />
     {/each}
     {#if pageCount > 0}
-      <text class="heading" x="100%" y={PAGES.y - 4} text-anchor="end">
+      <text class="bold" x="100%" y={PAGES.y - 4} text-anchor="end">
         {pageCount === 1 ? '1 page' : `${formatInteger(pageCount)} pages`}
       </text>
       {#if pageCount > 1}<text class="slow-count" x="100%" y={PAGES.y + 16} text-anchor="end">
@@ -115,7 +116,7 @@ async function setCalls(calls: number) {
     {/each}
     {#each marks as { name, time, y } (name)}
       <text class="halo" x={scale(time)} dx="6" {y}>
-        {name}: <tspan class="heading">{formatLatency(time)}</tspan>
+        {name}: <tspan class="bold">{formatLatency(time)}</tspan>
       </text>
     {/each}
     <line class="rule" x2="100%" y1={PAGES.y + PAGES.height} y2={PAGES.y + PAGES.height} />
@@ -152,9 +153,6 @@ async function setCalls(calls: number) {
 </Stage>
 
 <style>
-.heading {
-  font-weight: 700;
-}
 .call {
   fill: var(--card);
   stroke: var(--ink);

@@ -1,12 +1,13 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { formatLatency } from '../engine/latency.ts';
 import { getContents } from '../engine/measure.ts';
 import { isOverloaded } from '../engine/overload-signal.ts';
 import { DELAY_TARGET, QUEUE_POLICIES, type queueDelayEngine } from '../scenarios/queue-delay.ts';
 import ServerPair from './ServerPair.svelte';
 
-const { frame }: StageProps<typeof queueDelayEngine> = $props();
+const stage = getStage<typeof queueDelayEngine>();
+const { frame } = $derived(stage);
 const { label } = $derived(QUEUE_POLICIES[frame.state.config.policy]);
 </script>
 

@@ -1,12 +1,13 @@
 <script lang="ts">
 import { withCustomConfig } from '#core/engine.ts';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { RaceConfig, raceEngine } from '../scenarios/tail.ts';
 import HedgeTimeline from './HedgeTimeline.svelte';
 import SettingsRow from './SettingsRow.svelte';
 
-const { frame, scenario, controller }: StageProps<typeof raceEngine> = $props();
+const stage = getStage<typeof raceEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const CAUSES = [
   ['server', 'the server'],
   ['question', 'the request'],

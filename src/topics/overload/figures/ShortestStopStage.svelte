@@ -6,14 +6,15 @@ import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { createXScale } from '#drawing/scale.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { countCohorts } from '../engine/measure.ts';
 import { formatSeconds } from '../engine/presets.ts';
 import { LAST_MOMENT, MAX_TENTHS, MOMENTS, type stopGameEngine } from '../games/shortest-stop.ts';
 import AttemptLegend from './AttemptLegend.svelte';
 import ServerLane from './ServerLane.svelte';
 
-const { frame, controller }: StageProps<typeof stopGameEngine> = $props();
+const stage = getStage<typeof stopGameEngine>();
+const { frame, controller } = $derived(stage);
 const game = $derived(frame.state);
 const getTime = interpolate(() => game.now);
 const draft = $state({ at: 6000, tenths: 10 });

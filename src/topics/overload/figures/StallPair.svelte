@@ -2,13 +2,14 @@
 import { withCustomConfig } from '#core/engine.ts';
 import Slider from '#drawing/Slider.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { formatSeconds } from '../engine/presets.ts';
 import { MAX_STOP_MS, type StopsConfig, type stopsEngine, TRY_COUNTS } from '../scenarios/stop.ts';
 import ServerPair from './ServerPair.svelte';
 import SettingsRow from './SettingsRow.svelte';
 
-const { frame, scenario, controller }: StageProps<typeof stopsEngine> = $props();
+const stage = getStage<typeof stopsEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const { config } = $derived(frame.state);
 
 async function rerun(change: Partial<StopsConfig>) {

@@ -1,14 +1,14 @@
 <script lang="ts">
-import type { AnyStageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import QueueDelayPair from './QueueDelayPair.svelte';
 import StallPair from './StallPair.svelte';
 
 // The two comparisons have different engines. The views below are typed by one each.
-const props: AnyStageProps = $props();
+const stage = getStage();
 </script>
 
-{#if 'stops' in props.frame.state.config}
-  <StallPair {...props} />
+{#if 'stops' in stage.frame.state.config}
+  <StallPair />
 {:else}
-  <QueueDelayPair {...props} />
+  <QueueDelayPair />
 {/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
 import { withCustomConfig } from '#core/engine.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { formatAmount, formatDuration } from '../engine/quantities.ts';
 import { isEmergency, REMEDIES, type RemedyId } from '../engine/remedies.ts';
 import { MODEL_TIMEOUT, toModel } from '../engine/service.ts';
@@ -8,7 +8,8 @@ import type { yoursEngine } from '../scenarios/yours.ts';
 import ServerPair from './ServerPair.svelte';
 import SettingsRow from './SettingsRow.svelte';
 
-const { frame, scenario, controller }: StageProps<typeof yoursEngine> = $props();
+const stage = getStage<typeof yoursEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const { config } = $derived(frame.state);
 const { scale } = $derived(toModel(config.service));
 const time = $derived(config.service.timeout / MODEL_TIMEOUT);

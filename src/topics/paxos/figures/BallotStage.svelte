@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { gameEngine } from '../engine/game/engine.ts';
 import { MESSAGE_NAMES } from '../engine/game/message-text.ts';
 import BoardLegend from './BoardLegend.svelte';
@@ -16,7 +16,8 @@ import { listMessages } from './messages/message-view.ts';
 import { createMessageBoardView, getCurrentBallot } from './simulator/simulator-view.ts';
 
 /** One ballot, with a lane for each of its four messages. A what-if with more ballots has no lanes. */
-const { frame, frames, controller }: StageProps<typeof gameEngine> = $props();
+const stage = getStage<typeof gameEngine>();
+const { frame, frames, controller } = $derived(stage);
 
 const LANE_ROOM = { parts: 4, reservedPx: 2 };
 const gameState = $derived(frame.state);

@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { gameEngine } from '../engine/game/engine.ts';
 import type { GameAction } from '../engine/game/types.ts';
 import { checkAgreement } from '../engine/spec/invariants.ts';
@@ -19,7 +19,7 @@ import ProposerPanel from './board/ProposerPanel.svelte';
 import BallotGrid from './grid/BallotGrid.svelte';
 import { createGridLayout } from './grid/grid-layout.ts';
 
-interface Props extends StageProps<typeof gameEngine> {
+interface Props {
   /** Content at the end of the panel. */
   more?: Snippet;
   settings?: Snippet;
@@ -28,7 +28,9 @@ interface Props extends StageProps<typeof gameEngine> {
 }
 
 /** The board without messages: promises, accepted values and each ballot's outcome. */
-const { frame, frames, controller, more, settings, maxRowHeight = 76 }: Props = $props();
+const stage = getStage<typeof gameEngine>();
+const { frame, frames, controller } = $derived(stage);
+const { more, settings, maxRowHeight = 76 }: Props = $props();
 
 /** Height that the rows share, in CSS pixels. */
 const ROWS_HEIGHT = 240;

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { gameEngine } from '../engine/game/engine.ts';
 import { getRecipient } from '../engine/game/messages.ts';
 import { memberName } from '../engine/game/names.ts';
@@ -17,7 +17,8 @@ import { listMessages } from './messages/message-view.ts';
 import { createMessageBoardView, getCurrentBallot } from './simulator/simulator-view.ts';
 
 /** The board with its messages, whole or as far as one node knows it. */
-const { frame, frames, controller }: StageProps<typeof gameEngine> = $props();
+const stage = getStage<typeof gameEngine>();
+const { frame, frames, controller } = $derived(stage);
 
 const gameState = $derived(frame.state);
 const rows = $derived(gameState.config.board.acceptors);

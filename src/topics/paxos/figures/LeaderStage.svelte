@@ -1,7 +1,7 @@
 <script lang="ts">
 import { hasPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
 import Value from '#drawing/Value.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { leaderEngine } from '../engine/leader/engine.ts';
 import { MODEL } from '../engine/leader/position.ts';
 import { valueName } from '../engine/spec/names.ts';
@@ -11,18 +11,15 @@ import BallotGrid from './grid/BallotGrid.svelte';
 import { createGridLayout } from './grid/grid-layout.ts';
 import { createLeaderView, describeRow } from './leader/leader-view.ts';
 
-interface Props extends StageProps<typeof leaderEngine> {
+interface Props {
   /** Handler of the value buttons. Default: the action `choose`. */
   onchoose?: (value: number) => void;
 }
 
 /** R3's partial view of the board and a button per value. A proposal reveals the hidden votes. */
-const {
-  frame,
-  scenario,
-  controller,
-  onchoose = (value) => controller?.act({ type: 'choose', value }),
-}: Props = $props();
+const stage = getStage<typeof leaderEngine>();
+const { frame, scenario, controller } = $derived(stage);
+const { onchoose = (value) => controller?.act({ type: 'choose', value }) }: Props = $props();
 const leaderState = $derived(frame.state);
 const view = $derived(createLeaderView(leaderState));
 const proposed = $derived(leaderState.triedValues.at(-1) ?? null);

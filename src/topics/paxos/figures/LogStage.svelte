@@ -7,7 +7,8 @@ import Machine from '#drawing/Machine.svelte';
 import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { RefusedAction, StageProps } from '#player/stage.ts';
+import type { RefusedAction } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { logEngine } from '../engine/log/engine.ts';
 import { memberName, slotName } from '../engine/log/names.ts';
 import { rules } from '../engine/log/rules.ts';
@@ -26,7 +27,8 @@ import { createLogView, type LogFrame } from './log/log-view.ts';
 import ReasonMark from './ReasonMark.svelte';
 
 /** A row for each member's copy of the log, a column for each slot. */
-const { frame, controller }: StageProps<typeof logEngine> = $props();
+const stage = getStage<typeof logEngine>();
+const { frame, controller } = $derived(stage);
 const logState = $derived(frame.state);
 const view = $derived(createLogView(frame));
 const leader = $derived(view.rows.find((row) => row.isLeader)?.member ?? null);

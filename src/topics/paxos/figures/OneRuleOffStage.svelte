@@ -4,7 +4,7 @@ import Machine from '#drawing/Machine.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Value from '#drawing/Value.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { gameEngine } from '../engine/game/engine.ts';
 import { getLeader } from '../engine/game/messages.ts';
 import { memberName, valueName } from '../engine/game/names.ts';
@@ -19,7 +19,8 @@ import type { GridCell } from './grid/grid-view.ts';
  * Board of the one-rule challenges, for newcomers: each legal move is a labelled button, and there
  * are no hints.
  */
-const { frame, controller }: StageProps<typeof gameEngine> = $props();
+const stage = getStage<typeof gameEngine>();
+const { frame, controller } = $derived(stage);
 const gameState = $derived(frame.state);
 const view = $derived(
   createBoardView(frame, { columns: gameState.config.board.ballots, focusedBallot: null }),

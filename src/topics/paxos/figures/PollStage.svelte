@@ -3,7 +3,7 @@ import { range } from 'd3-array';
 import { capitalize } from '#core/format.ts';
 import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
 import Value from '#drawing/Value.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { memberName, valueName } from '../engine/game/names.ts';
 import type { pollEngine } from '../engine/majority-vote/poll.ts';
 import { NONE } from '../engine/spec/types.ts';
@@ -14,7 +14,8 @@ import { createGridLayout } from './grid/grid-layout.ts';
 import { createPollView, listTallies } from './poll/poll-view.ts';
 
 /** One ballot without a proposer: each acceptor picks a value, and the panel counts them. */
-const { frame, controller }: StageProps<typeof pollEngine> = $props();
+const stage = getStage<typeof pollEngine>();
+const { frame, controller } = $derived(stage);
 const pollState = $derived(frame.state);
 const members = $derived(range(pollState.members));
 const values = $derived(range(pollState.values));

@@ -1,20 +1,20 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { leaderEngine } from '../engine/leader/engine.ts';
 import LeaderStage from './LeaderStage.svelte';
 
 /** The leader's board outside a challenge: each value is played from the first frame to its end. */
-const props: StageProps<typeof leaderEngine> = $props();
+const stage = getStage<typeof leaderEngine>();
 
 function playProposal(value: number): void {
-  const { controller } = props;
+  const { controller } = stage;
   controller?.goToFrame(0);
   controller?.act({ type: 'choose', value });
   controller?.playToEnd('story');
 }
 </script>
 
-<LeaderStage {...props} onchoose={playProposal} />
+<LeaderStage onchoose={playProposal} />
 
 <style>
 /* The caption states the violation itself; a second notice would change the figure's height. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { saboteurEngine } from '../engine/saboteur/engine.ts';
 import RuleQuestion from './saboteur/RuleQuestion.svelte';
 import SaboteurPanel, { type Tool } from './saboteur/SaboteurPanel.svelte';
@@ -7,7 +7,8 @@ import { createSaboteurView } from './saboteur/saboteur-view.ts';
 import MessageTable from './table/MessageTable.svelte';
 
 /** Figure in which the reader delivers messages and finally guesses the disabled rule. */
-const { frame, controller }: StageProps<typeof saboteurEngine> = $props();
+const stage = getStage<typeof saboteurEngine>();
+const { frame, controller } = $derived(stage);
 const saboteurState = $derived(frame.state);
 const view = $derived(createSaboteurView(saboteurState, frame.events));
 const hasDisagreement = $derived(view.winners.length > 1);

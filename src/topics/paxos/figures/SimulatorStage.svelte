@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { gameEngine } from '../engine/game/engine.ts';
 import BoardLegend from './BoardLegend.svelte';
 import CellButtons from './board/CellButtons.svelte';
@@ -25,7 +25,8 @@ import {
 } from './simulator/simulator-view.ts';
 
 /** The board with every control: ballots, proposals, the network, crashes, quorums and rules. */
-const { frame, frames, controller }: StageProps<typeof gameEngine> = $props();
+const stage = getStage<typeof gameEngine>();
+const { frame, frames, controller } = $derived(stage);
 
 /** Height that the rows share, and width of an acceptor's button, in CSS pixels. */
 const ROWS_HEIGHT = 185;

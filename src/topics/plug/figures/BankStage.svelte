@@ -4,7 +4,7 @@ import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { bankEngine } from '../engine/bank.ts';
 import { describeBankDisk } from '../engine/bank-captions.ts';
 import {
@@ -17,7 +17,8 @@ import {
 import BankCalls from './BankCalls.svelte';
 import ControlRow from './ControlRow.svelte';
 
-const { frame, controller }: StageProps<typeof bankEngine> = $props();
+const stage = getStage<typeof bankEngine>();
+const { frame, controller } = $derived(stage);
 const { recording, callCount } = $derived(frame.state);
 const analysis = $derived(analyzeRecording(recording));
 const disks = $derived(analysis.disks[callCount]!);

@@ -5,11 +5,12 @@ import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { type checkpointsEngine, RECORD_BYTES, VOLUMES } from '../engine/checkpoints.ts';
 import ControlRow from './ControlRow.svelte';
 
-const { frame, controller }: StageProps<typeof checkpointsEngine> = $props();
+const stage = getStage<typeof checkpointsEngine>();
+const { frame, controller } = $derived(stage);
 const index = $derived(frame.state);
 
 const BASELINE = 196;

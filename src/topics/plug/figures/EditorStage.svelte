@@ -1,7 +1,7 @@
 <script lang="ts">
 import MoveButtons from '#drawing/MoveButtons.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { formatCall } from '../engine/calls.ts';
 import { CALL_IDS, CALLS } from '../engine/examples.ts';
 import { analyzeCalls, canFollow, type editorEngine } from '../games/editor.ts';
@@ -10,7 +10,8 @@ import TileGrid from './tiles/TileGrid.svelte';
 import TileLegend from './tiles/TileLegend.svelte';
 import { listTiles } from './tiles/tile-view.ts';
 
-const { frame, controller }: StageProps<typeof editorEngine> = $props();
+const stage = getStage<typeof editorEngine>();
+const { frame, controller } = $derived(stage);
 const { calls, config } = $derived(frame.state);
 const { outcomes, execution } = $derived(analyzeCalls(calls, config.fileSystem));
 

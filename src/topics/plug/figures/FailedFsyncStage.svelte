@@ -2,11 +2,12 @@
 import Legend from '#drawing/Legend.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { type CacheState, type failedFsyncEngine, isReadFromDisk } from '../engine/failed-fsync.ts';
 
 /** One column for each step: the system call and its result, then the page in the cache and on the disk. */
-const { frame, frames }: StageProps<typeof failedFsyncEngine> = $props();
+const stage = getStage<typeof failedFsyncEngine>();
+const { frame, frames } = $derived(stage);
 
 /** Number of steps that the picture has room for. */
 const MAX_COLUMNS = 7;

@@ -1,13 +1,14 @@
 <script lang="ts">
 import MoveButtons from '#drawing/MoveButtons.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { describeOp } from '../engine/captions.ts';
 import { saveEngine } from '../engine/save.ts';
 import { getAnalysis } from '../engine/save-state.ts';
 import type { powerCutEngine } from '../games/power-cut.ts';
 import SaveBoard from './save/SaveBoard.svelte';
 
-const { frame, frames, controller }: StageProps<typeof powerCutEngine> = $props();
+const stage = getStage<typeof powerCutEngine>();
+const { frame, frames, controller } = $derived(stage);
 const { save } = $derived(frame.state);
 const { execution } = $derived(getAnalysis(save));
 

@@ -1,6 +1,6 @@
 <script lang="ts">
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { FILE_SYSTEM_IDS, FILE_SYSTEMS } from '../engine/file-systems.ts';
 import type { saveEngine } from '../engine/save.ts';
 import { getAnalysis } from '../engine/save-state.ts';
@@ -9,7 +9,8 @@ import Guarantees from './save/Guarantees.svelte';
 import SaveBoard from './save/SaveBoard.svelte';
 
 /** The board with its crash states, for a fixed program. */
-const { frame, frames, scenario, controller }: StageProps<typeof saveEngine> = $props();
+const stage = getStage<typeof saveEngine>();
+const { frame, frames, scenario, controller } = $derived(stage);
 const save = $derived(frame.state);
 const act = $derived(createAct(frame, controller));
 const isBeforeFailure = $derived(

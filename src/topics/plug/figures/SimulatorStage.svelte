@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { saveEngine } from '../engine/save.ts';
 import { createAct } from './save/act.ts';
 import FileSystemTable from './save/FileSystemTable.svelte';
@@ -7,7 +7,8 @@ import SaveBoard from './save/SaveBoard.svelte';
 import SimulatorPanel from './save/SimulatorPanel.svelte';
 
 /** The board with every control: writeback, the power failure, the program and the file system. */
-const { frame, frames, controller }: StageProps<typeof saveEngine> = $props();
+const stage = getStage<typeof saveEngine>();
+const { frame, frames, controller } = $derived(stage);
 const save = $derived(frame.state);
 const act = $derived(createAct(frame, controller));
 

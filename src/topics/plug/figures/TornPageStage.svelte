@@ -5,7 +5,7 @@ import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { HALVES, PROTECTIONS, type RedoSettings, sumAccounts } from '../engine/redo.ts';
 import {
   getServer,
@@ -17,7 +17,8 @@ import {
 import ControlRow from './ControlRow.svelte';
 import SplitPage from './SplitPage.svelte';
 
-const { frame, controller }: StageProps<typeof tornPageEngine> = $props();
+const stage = getStage<typeof tornPageEngine>();
+const { frame, controller } = $derived(stage);
 const { settings } = $derived(frame.state);
 const server = $derived(getServer(frame.state));
 const { phase, memory, disk, committed, log, replays } = $derived(server);
@@ -45,16 +46,16 @@ function change(changes: Partial<RedoSettings>): void {
   {#snippet picture()}
     {@const y = SHELF.diskTop + SHELF.pageTop}
     <rect class="well" width="100%" height={SHELF.height} rx="5" />
-    <text class="heading" x="12" y="20">Page in memory</text>
+    <text class="bold" x="12" y="20">Page in memory</text>
     <rect class="well" y={SHELF.diskTop} width="100%" height={SHELF.height + 18} rx="5" />
-    <text class="heading" x="12" y={SHELF.diskTop + 20}>Page on disk</text>
+    <text class="bold" x="12" y={SHELF.diskTop + 20}>Page on disk</text>
     <line class="wire" x1="45%" x2="45%" y1={SHELF.diskTop + 8} y2={y + 92} />
-    <text class="heading" x="45%" dx="8" y={SHELF.diskTop + 20}>WAL on disk</text>
-    <text class="heading middle" x="72.5%" y="52">
+    <text class="bold" x="45%" dx="8" y={SHELF.diskTop + 20}>WAL on disk</text>
+    <text class="bold middle" x="72.5%" y="52">
       committed: {formatInteger(sumAccounts(committed))} ¢
     </text>
     {#if isCut}
-      <text class="heading middle bad" x={PAGE.x} y="70">lost in the crash</text>
+      <text class="bold middle bad" x={PAGE.x} y="70">lost in the crash</text>
     {:else}
       <SplitPage
         place="memory"
@@ -67,7 +68,7 @@ function change(changes: Partial<RedoSettings>): void {
     {/if}
     <SplitPage place="disk" page={disk} {newestLsn} {...PAGE} {y} from="memory" />
     {#if disk.head.lsn !== disk.rows.lsn}
-      <text class="heading middle bad" data-shared-id="torn" x={PAGE.x} y={y + 93}>torn page</text>
+      <text class="bold middle bad" data-shared-id="torn" x={PAGE.x} y={y + 93}>torn page</text>
     {/if}
     {#if log.length === 0}
       <text class="soft middle" x="72.5%" y={y + 42}>no new records</text>
@@ -93,12 +94,12 @@ function change(changes: Partial<RedoSettings>): void {
             height="74"
             rx="3"
           />
-          <text class="heading middle" y="-5">record {lsn}</text>
+          <text class="bold middle" y="-5">record {lsn}</text>
           <text class="middle" y="16">set to {balance} ¢</text>
         </SharedElement>
       {/if}
       {#if replays[i]}
-        <text class="heading middle" data-shared-id="{replays[i]} {i}" x={getRecordX(i)} y={y + 93}>
+        <text class="bold middle" data-shared-id="{replays[i]} {i}" x={getRecordX(i)} y={y + 93}>
           {replays[i]}
         </text>
       {/if}
@@ -139,9 +140,6 @@ function change(changes: Partial<RedoSettings>): void {
 </Stage>
 
 <style>
-.heading {
-  font-weight: 700;
-}
 .middle {
   text-anchor: middle;
 }

@@ -7,7 +7,7 @@ import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import Toggle from '#drawing/Toggle.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   countImages,
   countRedoRecords,
@@ -19,7 +19,8 @@ import {
 } from '../engine/wal-recovery.ts';
 
 /** Four pages in memory and on the disk, above the WAL with its redo point. */
-const { frame, controller }: StageProps<typeof walEngine> = $props();
+const stage = getStage<typeof walEngine>();
+const { frame, controller } = $derived(stage);
 const wal = $derived(frame.state);
 
 const ZONE = { pitch: 77, height: 72, pageTop: 24, pageHeight: 42 };

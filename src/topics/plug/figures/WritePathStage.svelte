@@ -1,10 +1,11 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { saveEngine } from '../engine/save.ts';
 import SaveBoard from './save/SaveBoard.svelte';
 
 /** The board without crash states, for the normal run of a write. */
-const { frame, frames }: StageProps<typeof saveEngine> = $props();
+const stage = getStage<typeof saveEngine>();
+const { frame, frames } = $derived(stage);
 </script>
 
 <SaveBoard

@@ -1,7 +1,7 @@
 <script lang="ts">
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { type Call, formatCall } from '../engine/calls.ts';
 import { FILE_SYSTEM_IDS, FILE_SYSTEMS } from '../engine/file-systems.ts';
 import { findHarmfulCall, type RemedyId } from '../engine/remedies.ts';
@@ -17,7 +17,8 @@ import RemedyTable from './RemedyTable.svelte';
 import TileGrid from './tiles/TileGrid.svelte';
 import TileLegend from './tiles/TileLegend.svelte';
 
-const { frame, controller }: StageProps<typeof yoursEngine> = $props();
+const stage = getStage<typeof yoursEngine>();
+const { frame, controller } = $derived(stage);
 const yours = $derived(frame.state);
 const { save, analysis } = $derived(getShown(yours));
 const cause = $derived(yours.isCut ? findHarmfulCall(save, analysis, yours.fileSystem) : -1);

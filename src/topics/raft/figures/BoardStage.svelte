@@ -2,7 +2,7 @@
 import type { Snippet } from 'svelte';
 import type { PlayableEngine } from '#core/engine.ts';
 import { hasPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { boardEngine } from '../engine/board/board-engine.ts';
 import { listOffers, type Offer } from '../engine/board/offers.ts';
 import type { RaftAction, RaftConfig, RaftEvent, RaftState } from '../engine/types.ts';
@@ -16,12 +16,14 @@ import LogLegend from './rows/LogLegend.svelte';
 import ServerRows from './rows/ServerRows.svelte';
 
 /** Servers and logs without messages in flight: a request and its reply are one step. */
-interface Props extends StageProps<PlayableEngine<RaftConfig, State, RaftAction, RaftEvent>> {
+interface Props {
   settings?: Snippet | undefined;
   /** Returns the action buttons of each server. Default: `listOffers`. */
   getOffers?: (state: State) => readonly (readonly Offer[])[];
 }
-const { frame, frames, scenario, controller, settings, getOffers = listOffers }: Props = $props();
+const stage = getStage<PlayableEngine<RaftConfig, State, RaftAction, RaftEvent>>();
+const { frame, frames, scenario, controller } = $derived(stage);
+const { settings, getOffers = listOffers }: Props = $props();
 const past = $derived(frames.slice(0, frame.index + 1));
 const state = $derived(frame.state);
 const event = $derived(frame.events[0]);

@@ -3,12 +3,13 @@ import { formatInteger } from '#core/format.ts';
 import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { type clusterEngine, getCurrentFinding } from '../engine/status/engine.ts';
 import { getShortNames } from '../engine/status/members.ts';
 
 /** Members of an etcd cluster, with one finding per frame. */
-const { frame, controller }: StageProps<typeof clusterEngine> = $props();
+const stage = getStage<typeof clusterEngine>();
+const { frame, controller } = $derived(stage);
 const now = $derived(frame.state);
 const { members, findings, shownCount } = $derived(now);
 const finding = $derived(getCurrentFinding(now));

@@ -7,7 +7,7 @@ import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { type disruptiveServerEngine, isLeader } from '../engine/etcd/disruptive-server.ts';
 import { getMessageTag } from './runs-view.ts';
 
@@ -15,7 +15,8 @@ import { getMessageTag } from './runs-view.ts';
  * Three machines on one wire. Pressing a cable toggles it; pressing a machine fires its election
  * timer.
  */
-const { frame, scenario, controller }: StageProps<typeof disruptiveServerEngine> = $props();
+const stage = getStage<typeof disruptiveServerEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const now = $derived(frame.state);
 const { config, nodes, disconnected, lastDelivery } = $derived(now);
 

@@ -3,14 +3,15 @@ import Hat from '#drawing/Hat.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { raftVsPaxosEngine } from '../engine/raft-vs-paxos/engine.ts';
 import Entry from './Entry.svelte';
 import EntryLegend from './EntryLegend.svelte';
 import { createSideViews } from './raft-vs-paxos-view.ts';
 
 /** Two boards: a row for each machine, a column for each term. On a phone one is above the other. */
-const { frame, frames }: StageProps<typeof raftVsPaxosEngine> = $props();
+const stage = getStage<typeof raftVsPaxosEngine>();
+const { frame, frames } = $derived(stage);
 const sides = $derived(createSideViews(frames.slice(0, frame.index + 1)));
 const terms = $derived(Array.from({ length: frame.state.config.terms }, (_, i) => i + 1));
 </script>

@@ -8,7 +8,7 @@ import Stage from '#drawing/Stage.svelte';
 import { createXScale } from '#drawing/scale.ts';
 import Value from '#drawing/Value.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { rivalMayCommit } from '../engine/lease/engine.ts';
 import { type ReadAction, type readEngine, ticksToSeconds } from '../engine/lease/read.ts';
 import LameDuckPanel from './LameDuckPanel.svelte';
@@ -25,7 +25,8 @@ import {
 } from './reads-view.ts';
 
 /** Timeline of the old and the new leader, each with its own clock. */
-const { frame, frames, scenario, controller }: StageProps<typeof readEngine> = $props();
+const stage = getStage<typeof readEngine>();
+const { frame, frames, scenario, controller } = $derived(stage);
 const past = $derived(frames.slice(0, frame.index + 1));
 const now = $derived(past.at(-1)!.state);
 const { config, lease, answer } = $derived(now);

@@ -1,5 +1,4 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
 import { listOffers } from '../engine/board/offers.ts';
 import {
   isSafelyCommitted,
@@ -10,7 +9,6 @@ import {
 import BoardStage from './BoardStage.svelte';
 
 /** Board of the rival challenge: buttons for A’s legal actions, and none during E’s turn. */
-const props: StageProps<typeof rivalEngine> = $props();
 
 function getOffers(state: RivalState) {
   const isPlayerTurn = state.turn === LEADER && !isSafelyCommitted(state);
@@ -20,7 +18,7 @@ function getOffers(state: RivalState) {
 }
 </script>
 
-<div style:--offers-height="62px"><BoardStage {...props} {getOffers} /></div>
+<div style:--offers-height="62px"><BoardStage {getOffers} /></div>
 
 <style>
 div {

@@ -6,14 +6,15 @@ import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { formatMessage } from '../engine/etcd/format.ts';
 import { getCurrentStep, type recordingEngine } from '../engine/etcd/recording-engine.ts';
 import type { Message } from '../engine/etcd/types.ts';
 import { countColumns, createRows, getFirstVisibleIndex, getRowOrder } from './runs-view.ts';
 
 /** One row per log, with the message just delivered. */
-const { frame }: StageProps<typeof recordingEngine> = $props();
+const stage = getStage<typeof recordingEngine>();
+const { frame } = $derived(stage);
 const now = $derived(frame.state);
 const { run } = $derived(now);
 const runStep = $derived(getCurrentStep(now));

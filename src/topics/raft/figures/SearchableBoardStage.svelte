@@ -1,27 +1,27 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { boardEngine } from '../engine/board/board-engine.ts';
 import { boardScenarios } from '../scenarios/board.ts';
 import { getDisabledRule } from '../workers/search-config.ts';
 import BoardStage from './BoardStage.svelte';
 
 /** The board, with an exhaustive search that is loaded on demand. */
-const props: StageProps<typeof boardEngine> = $props();
+const stage = getStage<typeof boardEngine>();
 let isSearchOpen = $state(false);
 /** Whether the search is offered; challenges have none. */
 const canSearch = $derived(
-  props.controller && boardScenarios.some(({ id }) => id === props.scenario.id),
+  stage.controller && boardScenarios.some(({ id }) => id === stage.scenario.id),
 );
 </script>
 
-<BoardStage {...props} settings={canSearch ? search : undefined} />
+<BoardStage settings={canSearch ? search : undefined} />
 
 {#snippet search()}
   {#if isSearchOpen}
     {#await import('./SearchPanel.svelte') then { default: SearchPanel }}
       <SearchPanel
-        initialRule={getDisabledRule(props.scenario.config)}
-        open={props.controller!.open}
+        initialRule={getDisabledRule(stage.scenario.config)}
+        open={stage.controller!.open}
       />
     {/await}
   {:else}

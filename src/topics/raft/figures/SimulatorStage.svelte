@@ -1,7 +1,7 @@
 <script lang="ts">
 import { on } from 'svelte/events';
 import { handlesKeyItself } from '#player/keys.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { parseServer } from '../engine/format.ts';
 import type { networkEngine } from '../engine/network/engine.ts';
 import { findLeader } from '../engine/network/state.ts';
@@ -11,9 +11,9 @@ import { getShortcutActions } from './network/shortcuts.ts';
 import Toolbar from './network/Toolbar.svelte';
 
 /** The cluster with every control: timeouts, requests, crashes, partitions, timers and rules. */
-const props: StageProps<typeof networkEngine> = $props();
-const { controller } = $derived(props);
-const network = $derived(props.frame.state);
+const stage = getStage<typeof networkEngine>();
+const { controller } = $derived(stage);
+const network = $derived(stage.frame.state);
 
 /** The reader's choice of server. Until there is one, the selection follows the leader. */
 let chosen = $state<number | null>(null);
@@ -37,7 +37,7 @@ function onclick({ target }: MouseEvent): void {
   {@attach (root) => on(root.closest<HTMLElement>('.figure') ?? root, 'keydown', onkeydown)}
   {@attach (root) => on(root, 'click', onclick)}
 >
-  <NetworkPicture {...props} selected={controller && selected}>
+  <NetworkPicture selected={controller && selected}>
     {#snippet toolbar()}
       {#if controller}
         <Toolbar {network} {selected} onselect={(server) => (chosen = server)} {controller} />

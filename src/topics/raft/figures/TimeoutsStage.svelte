@@ -6,13 +6,14 @@ import Machine from '#drawing/Machine.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { createXScale } from '#drawing/scale.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { estimateOutage, formatDuration } from '../engine/tuning/advice.ts';
 import { getElapsedMs, PHASES, type Phase, type tuningEngine } from '../engine/tuning/engine.ts';
 import TuningPanel from './TuningPanel.svelte';
 
 /** Timeline of a leader failover; time 0 is the last heartbeat. */
-const { frame, scenario, controller }: StageProps<typeof tuningEngine> = $props();
+const stage = getStage<typeof tuningEngine>();
+const { frame, scenario, controller } = $derived(stage);
 const now = $derived(frame.state);
 const { tuning } = $derived(now);
 const outage = $derived(estimateOutage(tuning));

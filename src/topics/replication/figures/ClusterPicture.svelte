@@ -2,7 +2,7 @@
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { clusterEngine } from '../engine/engine.ts';
 import { NODE_IDS, type NodeId } from '../engine/types.ts';
 import ClientRow from './ClientRow.svelte';
@@ -15,7 +15,7 @@ import NodeRow from './NodeRow.svelte';
  * The client above the three logs. The SVG spans only the logs. Machines and notes overflow into
  * its margins, or move above the logs if the figure is narrow.
  */
-interface Props extends StageProps<typeof clusterEngine>, StageParts {
+interface Props extends StageParts {
   selected?: NodeId;
   /** Number of columns for which there is always room. */
   minColumns?: number;
@@ -24,11 +24,9 @@ interface Props extends StageProps<typeof clusterEngine>, StageParts {
   /** Whether a standby's next entry has a button that sends it. */
   hasSendButtons?: boolean;
 }
+const stage = getStage<typeof clusterEngine>();
+const { frame, frames, controller } = $derived(stage);
 const {
-  frame,
-  frames,
-  scenario: _,
-  controller,
   selected,
   minColumns = 1,
   isLegendBelow = false,

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { clusterEngine } from '../engine/engine.ts';
 import ActionButton from './ActionButton.svelte';
 import ClusterPicture from './ClusterPicture.svelte';
@@ -7,23 +7,23 @@ import ConfigSummary from './ConfigSummary.svelte';
 import SafetyList from './SafetyList.svelte';
 
 /** The cluster with its settings, and the choice of the standby to promote. */
-const props: StageProps<typeof clusterEngine> = $props();
-const cluster = $derived(props.frame.state);
+const stage = getStage<typeof clusterEngine>();
+const cluster = $derived(stage.frame.state);
 </script>
 
-<ClusterPicture {...props} panelWidth={320}>
+<ClusterPicture panelWidth={320}>
   {#snippet panel()}
     <div class="columns">
       <div><ConfigSummary config={cluster.config} hasFailover /></div>
       <SafetyList config={cluster.config} />
-      {#if props.controller}
+      {#if stage.controller}
         <div class="by-hand">
           {#each ['B', 'C'] as const as node (node)}
             <ActionButton
               {cluster}
               action={{ type: 'promote', node }}
               label="Promote {node}"
-              act={props.controller.act}
+              act={stage.controller.act}
             />
           {/each}
         </div>

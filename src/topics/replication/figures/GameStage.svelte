@@ -1,6 +1,6 @@
 <script lang="ts">
 import Panel from '#drawing/Panel.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { clusterEngine } from '../engine/engine.ts';
 import type { NodeId } from '../engine/types.ts';
 import ClusterControls from './ClusterControls.svelte';
@@ -8,24 +8,24 @@ import ClusterPicture from './ClusterPicture.svelte';
 import ConfigSummary from './ConfigSummary.svelte';
 
 /** The cluster with the moves of a game, and the settings that the player is up against. */
-const props: StageProps<typeof clusterEngine> = $props();
-const cluster = $derived(props.frame.state);
+const stage = getStage<typeof clusterEngine>();
+const cluster = $derived(stage.frame.state);
 let selected = $state<NodeId>('B');
 
 const canCancel = $derived(
-  props.scenario.engine.enabled(cluster).some(({ type }) => type === 'cancel'),
+  stage.scenario.engine.enabled(cluster).some(({ type }) => type === 'cancel'),
 );
 </script>
 
 <div class="game-stage">
-  <div class="picture"><ClusterPicture {...props} {selected} isLegendBelow /></div>
+  <div class="picture"><ClusterPicture {selected} isLegendBelow /></div>
   <div class="panels">
     <Panel>
       <ClusterControls
         {cluster}
         bind:selected
         disabledTypes={cluster.writes.length > 0 ? ['write'] : []}
-        act={props.controller?.act}
+        act={stage.controller?.act}
         hiddenTypes={canCancel ? ['read', 'degrade'] : ['read', 'degrade', 'cancel']}
       />
     </Panel>

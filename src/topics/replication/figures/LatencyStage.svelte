@@ -4,7 +4,7 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { createXScale } from '#drawing/scale.ts';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   computeCosts,
   type LatencyState,
@@ -15,7 +15,8 @@ import {
 import LatencyControls from './LatencyControls.svelte';
 
 /** One write and the standbys' replies on a time axis, above the three costs of the delay. */
-const { frame, frames, controller }: StageProps<typeof latencyEngine> = $props();
+const stage = getStage<typeof latencyEngine>();
+const { frame, frames, controller } = $derived(stage);
 const settings = $derived(frame.state);
 const { commitMs, staleMs, readMs } = $derived(computeCosts(settings));
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { listDatabaseSettings } from '../engine/config.ts';
 import type { clusterEngine } from '../engine/engine.ts';
 import { computeLevelRow, FAILURES, type Failure } from '../engine/levels.ts';
@@ -7,9 +7,9 @@ import { LEVELS, type Level } from '../engine/types.ts';
 import ClusterPicture from './ClusterPicture.svelte';
 
 /** One write's path, beside the failures that each level of `synchronous_commit` survives. */
-const props: StageProps<typeof clusterEngine> = $props();
-const { controller } = $derived(props);
-const { config } = $derived(props.frame.state);
+const stage = getStage<typeof clusterEngine>();
+const { controller } = $derived(stage);
+const { config } = $derived(stage.frame.state);
 const count = $derived(Math.min(config.count, 1));
 const rows = $derived(LEVELS.map((level) => ({ level, ...computeLevelRow(level, count) })));
 
@@ -31,7 +31,7 @@ function showFailure(level: Level, commitFrame: number, failure: Failure): void 
 }
 </script>
 
-<ClusterPicture {...props} panelWidth={400} hasSendButtons={false} isLegendBelow>
+<ClusterPicture panelWidth={400} hasSendButtons={false} isLegendBelow>
   {#snippet panel()}
     <div class="columns">
       <h3>A crashes just after the commit. Is the write kept?</h3>

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { clusterEngine } from '../engine/engine.ts';
 import { NODE_IDS } from '../engine/types.ts';
 import ActionButton from './ActionButton.svelte';
@@ -7,21 +7,21 @@ import ClusterPicture from './ClusterPicture.svelte';
 import ConfigSummary from './ConfigSummary.svelte';
 
 /** The cluster with the results of the client's latest reads. */
-const props: StageProps<typeof clusterEngine> = $props();
-const cluster = $derived(props.frame.state);
+const stage = getStage<typeof clusterEngine>();
+const cluster = $derived(stage.frame.state);
 
 const ROW_COUNT = 6;
 const MODE_TEXTS = { local: 'local', token: 'with token', majority: 'majority' } as const;
 
 const reads = $derived(
-  props.frames
-    .slice(0, props.frame.index + 1)
+  stage.frames
+    .slice(0, stage.frame.index + 1)
     .filter(({ action }) => action?.type === 'read')
     .slice(-ROW_COUNT),
 );
 </script>
 
-<ClusterPicture {...props} panelWidth={320}>
+<ClusterPicture panelWidth={320}>
   {#snippet panel()}
     <div class="columns">
       <div><ConfigSummary config={cluster.config} /></div>
@@ -34,7 +34,7 @@ const reads = $derived(
               {@const { node, mode, result, ids } = read.events[0]!}
               {@const isStale = read.state.missedIds !== ''}
               <tr
-                class:current={read.index === props.frame.index}
+                class:current={read.index === stage.frame.index}
                 data-current={read === reads.at(-1) || undefined}
               >
                 <td>{node}</td>
@@ -51,14 +51,14 @@ const reads = $derived(
           {/each}
         </tbody>
       </table>
-      {#if props.controller}
+      {#if stage.controller}
         <div class="by-hand">
           {#each NODE_IDS as node (node)}
             <ActionButton
               {cluster}
               action={{ type: 'read', node, mode: 'local' }}
               label="Read from {node}"
-              act={props.controller.act}
+              act={stage.controller.act}
             />
           {/each}
         </div>

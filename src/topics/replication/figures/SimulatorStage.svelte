@@ -1,6 +1,6 @@
 <script lang="ts">
 import { on } from 'svelte/events';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { clusterEngine } from '../engine/engine.ts';
 import type { NodeId } from '../engine/types.ts';
 import ClusterControls from './ClusterControls.svelte';
@@ -9,8 +9,8 @@ import ClusterSettings from './ClusterSettings.svelte';
 import SafetyList from './SafetyList.svelte';
 
 /** The cluster with every action and setting. */
-const props: StageProps<typeof clusterEngine> = $props();
-const cluster = $derived(props.frame.state);
+const stage = getStage<typeof clusterEngine>();
+const cluster = $derived(stage.frame.state);
 let selected = $state<NodeId>('B');
 
 /** Selects the node whose row was clicked. The panel offers the same to keyboards. */
@@ -21,12 +21,12 @@ function onclick({ target }: MouseEvent): void {
 </script>
 
 <div {@attach (root) => on(root, 'click', onclick)}>
-  <ClusterPicture {...props} {selected} minColumns={3} panelWidth={336} isLegendBelow isPanelBrief>
+  <ClusterPicture {selected} minColumns={3} panelWidth={336} isLegendBelow isPanelBrief>
     {#snippet panel()}
-      <ClusterControls {cluster} bind:selected act={props.controller?.act} />
+      <ClusterControls {cluster} bind:selected act={stage.controller?.act} />
     {/snippet}
     {#snippet settings()}
-      <ClusterSettings config={cluster.config} configure={props.controller?.configure} />
+      <ClusterSettings config={cluster.config} configure={stage.controller?.configure} />
       <SafetyList config={cluster.config} />
     {/snippet}
   </ClusterPicture>

@@ -1,11 +1,12 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { formatSeat } from '../engine/wording.ts';
 import { type gameEngine, MAX_BEN_BOOKINGS } from '../games/rules.ts';
 import PhonesPicture from './picture/PhonesPicture.svelte';
 
 /** The phones with a network that the player operates, and the player's progress. */
-const { frame, frames, controller }: StageProps<typeof gameEngine> = $props();
+const stage = getStage<typeof gameEngine>();
+const { frame, frames, controller } = $derived(stage);
 const { shownSeats, clients } = $derived(frame.state);
 </script>
 

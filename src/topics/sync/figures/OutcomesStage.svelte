@@ -1,18 +1,20 @@
 <script lang="ts">
+import { getStage } from '#player/stage-context.ts';
+import type { syncEngine } from '../engine/engine.ts';
 import { listLostBookings } from '../engine/invariants.ts';
 import { runTwoBookings } from '../engine/outcomes.ts';
 import { createConfig, SYSTEM_TABLE } from '../engine/systems.ts';
 import { CLIENT_IDS, SYSTEMS } from '../engine/types.ts';
 import { NAMES } from '../engine/wording.ts';
-import { Operator, type SyncStageProps } from './operator.ts';
+import { Operator } from './operator.ts';
 import PhonesPicture from './picture/PhonesPicture.svelte';
 
 /** The phones, beside the results of the same two bookings in all six systems. */
-const props: SyncStageProps = $props();
-const operator = new Operator(() => props);
-const history = $derived(props.frames.slice(0, props.frame.index + 1));
-const currentSystem = $derived(props.frame.state.config.system);
-const currentRun = $derived(JSON.stringify(props.frames.slice(1).map(({ action }) => action)));
+const stage = getStage<typeof syncEngine>();
+const operator = new Operator(stage);
+const history = $derived(stage.frames.slice(0, stage.frame.index + 1));
+const currentSystem = $derived(stage.frame.state.config.system);
+const currentRun = $derived(JSON.stringify(stage.frames.slice(1).map(({ action }) => action)));
 
 const ROWS = SYSTEMS.map((system) => ({
   system,
@@ -27,8 +29,8 @@ const ROWS = SYSTEMS.map((system) => ({
 
 <PhonesPicture
   {history}
-  isPlaying={props.controller?.isPlaying}
-  act={props.controller && ((action) => operator.act(action, true))}
+  isPlaying={stage.controller?.isPlaying}
+  act={stage.controller && ((action) => operator.act(action, true))}
 >
   {#snippet panel()}
     <div class="results">
@@ -53,7 +55,7 @@ const ROWS = SYSTEMS.map((system) => ({
                     class:lost={isLost}
                     aria-label="{name}, {NAMES[first]} syncs first: {text}"
                     aria-pressed={system === currentSystem && JSON.stringify(script) === currentRun}
-                    disabled={!props.controller}
+                    disabled={!stage.controller}
                     onclick={() => operator.replay(createConfig({ system }), script)}
                   >
                     <span>{text}</span>

@@ -1,5 +1,7 @@
 <script lang="ts">
-import { Operator, type SyncStageProps } from './operator.ts';
+import { getStage } from '#player/stage-context.ts';
+import type { syncEngine } from '../engine/engine.ts';
+import { Operator } from './operator.ts';
 import Checks from './panels/Checks.svelte';
 import MechanismPanel from './panels/MechanismPanel.svelte';
 import PayloadChoice from './panels/PayloadChoice.svelte';
@@ -7,16 +9,16 @@ import ShapePanel from './panels/ShapePanel.svelte';
 import PhonesPicture from './picture/PhonesPicture.svelte';
 
 /** The phones, beside the mechanism of the scenario's system. */
-const props: SyncStageProps = $props();
-const operator = new Operator(() => props);
-const sync = $derived(props.frame.state);
-const history = $derived(props.frames.slice(0, props.frame.index + 1));
+const stage = getStage<typeof syncEngine>();
+const operator = new Operator(stage);
+const sync = $derived(stage.frame.state);
+const history = $derived(stage.frames.slice(0, stage.frame.index + 1));
 </script>
 
 <PhonesPicture
   {history}
-  isPlaying={props.controller?.isPlaying}
-  act={props.controller && ((action) => operator.act(action, true))}
+  isPlaying={stage.controller?.isPlaying}
+  act={stage.controller && ((action) => operator.act(action, true))}
 >
   {#snippet panel()}
     <div class="columns">

@@ -1,6 +1,8 @@
 <script lang="ts">
+import { getStage } from '#player/stage-context.ts';
+import type { syncEngine } from '../engine/engine.ts';
 import type { SyncConfig } from '../engine/types.ts';
-import { Operator, type SyncStageProps } from './operator.ts';
+import { Operator } from './operator.ts';
 import Checks from './panels/Checks.svelte';
 import MechanismPanel from './panels/MechanismPanel.svelte';
 import PayloadChoice from './panels/PayloadChoice.svelte';
@@ -9,10 +11,10 @@ import SystemSettings from './panels/SystemSettings.svelte';
 import PhonesPicture from './picture/PhonesPicture.svelte';
 
 /** The phones with every setting. A change of settings repeats the reader's presses. */
-const props: SyncStageProps = $props();
-const operator = new Operator(() => props);
-const sync = $derived(props.frame.state);
-const history = $derived(props.frames.slice(0, props.frame.index + 1));
+const stage = getStage<typeof syncEngine>();
+const operator = new Operator(stage);
+const sync = $derived(stage.frame.state);
+const history = $derived(stage.frames.slice(0, stage.frame.index + 1));
 const rebases = $derived(!sync.protocol.ordersByClock && !sync.protocol.ignoresStaleUpdate);
 let deliversMessages = $state(true);
 const configure = (config: SyncConfig): void => operator.replay(config);
@@ -20,8 +22,8 @@ const configure = (config: SyncConfig): void => operator.replay(config);
 
 <PhonesPicture
   {history}
-  isPlaying={props.controller?.isPlaying}
-  act={props.controller && ((action) => operator.act(action, deliversMessages))}
+  isPlaying={stage.controller?.isPlaying}
+  act={stage.controller && ((action) => operator.act(action, deliversMessages))}
 >
   {#snippet panel()}
     <MechanismPanel {history} />

@@ -1,4 +1,4 @@
-import type { StageProps } from '#player/stage.ts';
+import type { StageContext } from '#player/stage.ts';
 import type { SyncAction, SyncFrame, syncEngine } from '../engine/engine.ts';
 import { listLostBookings } from '../engine/invariants.ts';
 import {
@@ -11,7 +11,7 @@ import {
 import { createState } from '../engine/state.ts';
 import type { SyncConfig } from '../engine/types.ts';
 
-export type SyncStageProps = StageProps<typeof syncEngine>;
+type SyncStage = StageContext<typeof syncEngine>;
 
 const MESSAGE_MS = 650;
 /** Display time of a rebase or an overwrite, whose caption the reader should have time to read. */
@@ -23,21 +23,17 @@ const isKeyFrame = (frames: readonly SyncFrame[], { index, events, state }: Sync
 
 /** Turns a reader's presses into commands for the player. */
 export class Operator {
-  readonly #getProps: () => SyncStageProps;
+  readonly #stage: SyncStage;
   /** Index of the frame at which the latest automatic delivery ends. */
   #deliveryEnd = 0;
 
-  constructor(getProps: () => SyncStageProps) {
-    this.#getProps = getProps;
-  }
-
-  get #props(): SyncStageProps {
-    return this.#getProps();
+  constructor(stage: SyncStage) {
+    this.#stage = stage;
   }
 
   /** Takes an action. After a user's action, `deliversMessages` plays on until the system settles. */
   act(action: SyncAction, deliversMessages: boolean): void {
-    const controller = this.#props.controller!;
+    const controller = this.#stage.controller!;
     if (!deliversMessages || !isUserAction(action)) {
       controller.act(action);
       return;
@@ -45,7 +41,7 @@ export class Operator {
     this.#finishDelivery();
     controller.act(action);
     if (controller.refusedAction) return;
-    const { index, state } = this.#props.frame;
+    const { index, state } = this.#stage.frame;
     this.#take(runScript(state, ['settle']));
     this.#playFrom(index);
   }
@@ -56,7 +52,7 @@ export class Operator {
    */
   replay(config: SyncConfig, script?: Script): void {
     this.#finishDelivery();
-    const { frame, frames, controller } = this.#props;
+    const { frame, frames, controller } = this.#stage;
     const steps = runScript(
       createState(config),
       script ?? toScript(frames.slice(0, frame.index + 1)),
@@ -64,14 +60,14 @@ export class Operator {
     controller?.configure?.(config);
     this.#take(steps);
     if (script) return;
-    const replayed = this.#props.frames.slice(0, steps.length + 1);
+    const replayed = this.#stage.frames.slice(0, steps.length + 1);
     const keyFrame = replayed.find((each) => isKeyFrame(replayed, each));
     if (keyFrame) this.#playFrom(keyFrame.index - 1);
   }
 
   /** Goes back to a frame, and plays from there to the current frame. */
   #playFrom(start: number): void {
-    const { controller, frame, frames } = this.#props;
+    const { controller, frame, frames } = this.#stage;
     this.#deliveryEnd = frame.index;
     const durations = frames
       .slice(start + 1, frame.index + 1)
@@ -81,12 +77,12 @@ export class Operator {
   }
 
   #take(steps: readonly ScriptStep[]): void {
-    for (const { action } of steps) this.#props.controller?.act(action);
+    for (const { action } of steps) this.#stage.controller?.act(action);
   }
 
   /** Skips to the end of a delivery that is playing, so that a quick press does not fork the run. */
   #finishDelivery(): void {
-    const { controller, frame } = this.#props;
+    const { controller, frame } = this.#stage;
     if (controller?.isPlaying && frame.index < this.#deliveryEnd)
       controller.goToFrame(this.#deliveryEnd);
     this.#deliveryEnd = 0;

@@ -2,10 +2,10 @@
 import { getText } from '../../engine/algorithm.ts';
 import { getReplica, isFullySynced } from '../../engine/session/references.ts';
 import { replayByIndex } from './by-index.ts';
-import type { SessionProps } from './scene.ts';
+import type { SessionStage } from './scene.ts';
 
 /** Both replicas' texts if operations refer to indexes, and if they refer to character IDs. */
-const { frame, frames }: Pick<SessionProps, 'frame' | 'frames'> = $props();
+const { frame, frames }: Pick<SessionStage, 'frame' | 'frames'> = $props();
 const { authors } = $derived(frame.state.config);
 const rows = $derived([
   { name: 'Indexes', texts: replayByIndex(frames, frame.index) },

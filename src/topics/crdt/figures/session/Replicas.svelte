@@ -5,14 +5,14 @@ import type { SessionState } from '../../engine/session/types.ts';
 import AuthorName from '../writing/AuthorName.svelte';
 import EditorPair from '../writing/EditorPair.svelte';
 import type { Sharing } from '../writing/sharing.svelte.ts';
-import type { SessionProps } from './scene.ts';
+import type { SessionStage } from './scene.ts';
 
 /** Each replica's text: in an editor if there are two and the figure is interactive. */
 interface Props {
   state: SessionState;
   /** Index of the algorithm whose texts are displayed. */
   algorithm: number;
-  controller: SessionProps['controller'];
+  controller: SessionStage['controller'];
   sharing?: Sharing | undefined;
   /** Lines of text that an editor shows. */
   rows?: number;

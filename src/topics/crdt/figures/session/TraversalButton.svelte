@@ -1,9 +1,9 @@
 <script lang="ts">
-import type { SessionProps } from './scene.ts';
+import type { SessionStage } from './scene.ts';
 
 /** Steps the traversal that reads a tree into its text, one node per press. */
 interface Props {
-  controller: NonNullable<SessionProps['controller']>;
+  controller: NonNullable<SessionStage['controller']>;
   /** Number of nodes. */
   length: number;
 }

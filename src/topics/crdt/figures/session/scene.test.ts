@@ -9,13 +9,13 @@ import { layOutPanels } from '../tree/picture-layout.ts';
 import { getStructure } from '../tree/source.ts';
 import { replayByIndex } from './by-index.ts';
 import { contractLines } from './line-tree.ts';
-import { createScene, type SessionProps } from './scene.ts';
+import { createScene, type SessionStage } from './scene.ts';
 
 function play(id: string) {
   const scenario = scenarios.find((each) => each.id === id)!;
   const frames = computeFrames(scenario, createMainRun(scenario)) as readonly SessionFrame[];
   const getPicture = (index: number) => {
-    const props = { scenario, frames, frame: frames[index]! } as SessionProps;
+    const props = { scenario, frames, frame: frames[index]! } as SessionStage;
     return createScene(props, [...frames[0]!.state.networks.keys()]).picture;
   };
   return { frames, labels: labelFrames(scenario, frames), getPicture };

@@ -1,11 +1,11 @@
-import type { StageProps } from '#player/stage.ts';
+import type { StageContext } from '#player/stage.ts';
 import type { Doc, ListElement } from '../../engine/algorithm.ts';
 import type { sessionEngine } from '../../engine/session/engine.ts';
 import { getReplica, isFullySynced } from '../../engine/session/references.ts';
 import type { SessionState } from '../../engine/session/types.ts';
 import { createFocusedTree, type Focus, type FocusedTree, findFocus } from './focus.ts';
 
-export type SessionProps = StageProps<typeof sessionEngine>;
+export type SessionStage = StageContext<typeof sessionEngine>;
 
 /** One replica's trees at a frame, with the props of the `TreePicture` that draws them. */
 export interface Scene {
@@ -14,7 +14,7 @@ export interface Scene {
     readonly sources: readonly FocusedTree[];
     readonly finalDocs: readonly Doc[];
     readonly corner: string;
-    readonly controller: SessionProps['controller'];
+    readonly controller: SessionStage['controller'];
     readonly onpick: (element: ListElement) => void;
   };
 }
@@ -30,7 +30,7 @@ export function chooseAlgorithms({ config }: SessionState, second?: string): rea
 
 /** Creates the scene of an author's replica; by default of the one that the frame changes. */
 export function createScene(
-  { frame, frames, controller }: SessionProps,
+  { frame, frames, controller }: SessionStage,
   algorithms: readonly number[],
   author = frame.state.focusedAuthor,
 ): Scene {

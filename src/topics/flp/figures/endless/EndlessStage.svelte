@@ -3,7 +3,7 @@ import { formatCount } from '#core/format.ts';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { describeViolation } from '../../engine/lasso.ts';
 import type { flpEngine } from '../../engine/run/engine.ts';
 import { readAnalysis, requestAnalysis } from '../analysis-store.svelte.ts';
@@ -15,7 +15,8 @@ import RoundPicture from './RoundPicture.svelte';
 import { listRounds, VISIBLE_ROUNDS } from './rounds-view.ts';
 
 /** A run of majority rounds with one row per round, so that a repetition shows as equal rows. */
-const { frame, frames, controller }: StageProps<typeof flpEngine> = $props();
+const stage = getStage<typeof flpEngine>();
+const { frame, frames, controller } = $derived(stage);
 
 /** CSS pixels. */
 const ROW_HEIGHT = 88;

@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { getStoppedProcess } from '../../engine/run/analysis-queries.ts';
 import type { flpEngine } from '../../engine/run/engine.ts';
 import { readAnalysis, requestAnalysis } from '../analysis-store.svelte.ts';
@@ -16,11 +16,13 @@ import { createNeighbourhood } from './neighbourhood.ts';
 import { createWholeGraph } from './whole-graph.ts';
 
 /** The current configuration above its graph, with the enabled events beside them. */
-interface Props extends StageProps<typeof flpEngine> {
+interface Props {
   /** Present in the simulator. */
   settings?: Snippet;
 }
-const { frame, frames, controller, settings }: Props = $props();
+const stage = getStage<typeof flpEngine>();
+const { frame, frames, controller } = $derived(stage);
+const { settings }: Props = $props();
 
 const analysis = $derived(readAnalysis(frame.state));
 $effect(() => {

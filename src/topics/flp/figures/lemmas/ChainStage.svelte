@@ -1,7 +1,7 @@
 <script lang="ts">
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   describeLinkOutcome,
   FIRST_CRASH_STEP,
@@ -15,7 +15,8 @@ import InputTiles from './InputTiles.svelte';
 import Placed from './Placed.svelte';
 
 /** Lemma 2: a chain of initial configurations, and below each link the run in which it is hidden. */
-const { frame }: StageProps<typeof inputChainEngine> = $props();
+const stage = getStage<typeof inputChainEngine>();
+const { frame } = $derived(stage);
 const { step, facts, captions } = $derived(frame.state);
 const { chain, links } = $derived(facts);
 

@@ -1,6 +1,6 @@
 <script lang="ts">
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { commutingEngine } from '../../engine/lemmas/commuting.ts';
 import Arrow from '../Arrow.svelte';
 import ValencyLegend from '../ValencyLegend.svelte';
@@ -8,7 +8,8 @@ import ConfigurationCard from './ConfigurationCard.svelte';
 import Placed from './Placed.svelte';
 
 /** Lemma 1 as a diamond: C at the top, and one order of two events down each side. */
-const { frame }: StageProps<typeof commutingEngine> = $props();
+const stage = getStage<typeof commutingEngine>();
+const { frame } = $derived(stage);
 const { step, facts } = $derived(frame.state);
 const { corners, commutes } = $derived(facts);
 

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { delayEngine } from '../../engine/lemmas/delay.ts';
 import Arrow from '../Arrow.svelte';
 import Glyph from '../Glyph.svelte';
@@ -11,7 +11,8 @@ import { formatValency, getValencyColours } from '../valency-style.ts';
 import Placed from './Placed.svelte';
 
 /** Lemma 3: configurations reached without the event e, and below each the result of applying e. */
-const { frame }: StageProps<typeof delayEngine> = $props();
+const stage = getStage<typeof delayEngine>();
+const { frame } = $derived(stage);
 const { step, facts } = $derived(frame.state);
 const { stops, eventName, holds, p } = $derived(facts);
 

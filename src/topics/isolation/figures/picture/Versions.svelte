@@ -38,7 +38,7 @@ function formatLock({ holders, waiters }: VersionView): string {
 }
 </script>
 
-<text class="heading" y={top + 16}>
+<text class="bold" y={top + 16}>
   {truncate(view.title, isWide ? 44 : 40)}{#if isWide && view.title.length < 20}<tspan dx="5">
       with every row version
     </tspan>{/if}
@@ -93,7 +93,6 @@ function formatLock({ holders, waiters }: VersionView): string {
 text {
   font-size: 13.5px;
 }
-.heading,
 .key,
 .dependencies {
   font-weight: 700;

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../../engine/sim/engine.ts';
 import { formatKey } from '../../engine/sim/phrases.ts';
 import KeyMap from '../KeyMap.svelte';
@@ -10,7 +10,8 @@ import { hasPendingFrame, parseKey, planPlayback } from './commands.ts';
 import SettingsForm from './SettingsForm.svelte';
 
 /** The store with all controls. One that has too many keys for cells is drawn as key ranges. */
-const { frame, frames, scenario, controller }: StageProps<typeof simEngine> = $props();
+const stage = getStage<typeof simEngine>();
+const { frame, frames, scenario, controller } = $derived(stage);
 const config = $derived(frame.state.config);
 const firstKey = $derived(formatKey(config, config.trackedKey ?? 0));
 const scenarioId = $derived(scenario.id);

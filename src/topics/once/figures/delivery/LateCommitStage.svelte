@@ -1,6 +1,6 @@
 <script lang="ts">
 import LegendItem from '#drawing/LegendItem.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   type lateCommitEngine,
   lateCommitModel,
@@ -9,12 +9,11 @@ import {
 import OutboxScene, { SCENE_HEIGHT, STEP_AREAS } from './OutboxScene.svelte';
 import ScheduleBoard from './ScheduleBoard.svelte';
 
-const props: StageProps<typeof lateCommitEngine> = $props();
-const board = $derived(props.frame.state);
+const stage = getStage<typeof lateCommitEngine>();
+const board = $derived(stage.frame.state);
 </script>
 
 <ScheduleBoard
-  {...props}
   model={lateCommitModel}
   verdicts={listOutboxVerdicts(board)}
   grid={[0, SCENE_HEIGHT + 6, 1, 102]}
@@ -23,7 +22,7 @@ const board = $derived(props.frame.state);
   switchLabel="How the relay reads"
   tileMeaning="Each tile is one interleaving"
 >
-  <OutboxScene {board} showsCommands={props.controller !== undefined} />
+  <OutboxScene {board} showsCommands={stage.controller !== undefined} />
   {#snippet marks()}
     <LegendItem meaning="relay’s position">
       <rect x="-9" y="-3" width="18" height="6" rx="3" fill="var(--accent)" />

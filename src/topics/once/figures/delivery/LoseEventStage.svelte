@@ -1,11 +1,12 @@
 <script lang="ts">
 import MoveButtons from '#drawing/MoveButtons.svelte';
 import Stage from '#drawing/Stage.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import { type lateCommitEngine, lateCommitModel } from '../../engine/delivery/late-commit.ts';
 import OutboxScene, { SCENE_HEIGHT, STEP_AREAS } from './OutboxScene.svelte';
 
-const { frame, controller }: StageProps<typeof lateCommitEngine> = $props();
+const stage = getStage<typeof lateCommitEngine>();
+const { frame, controller } = $derived(stage);
 const board = $derived(frame.state);
 const moves = $derived(
   Object.keys(STEP_AREAS).map((step) => ({

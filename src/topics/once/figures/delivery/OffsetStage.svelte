@@ -2,7 +2,7 @@
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   listQueueVerdicts,
   MOMENTS,
@@ -14,8 +14,8 @@ import { CRASH, MESSAGES, RESTART, runQueue } from '../../engine/delivery/queue.
 import EventCard from './EventCard.svelte';
 import ScheduleBoard, { type Area } from './ScheduleBoard.svelte';
 
-const props: StageProps<typeof offsetEngine> = $props();
-const board = $derived(props.frame.state);
+const stage = getStage<typeof offsetEngine>();
+const board = $derived(stage.frame.state);
 const queue = $derived(runQueue(board.mode, board.steps));
 const isCrashed = $derived(board.steps.endsWith(CRASH));
 const isRestarted = $derived(board.steps.endsWith(RESTART));
@@ -45,7 +45,6 @@ function getWorkStatus(message: string) {
 </script>
 
 <ScheduleBoard
-  {...props}
   model={offsetModel}
   verdicts={listQueueVerdicts(board)}
   grid={GRID}
@@ -67,7 +66,7 @@ function getWorkStatus(message: string) {
     <Machine width={28} isHeadOnly gaze={[1, 0]} isSilent={isCrashed} />
   </SharedElement>
   <text class="lane" x={toPercent(LEFT / 2)} y={WORKER_Y + 44}>Consumer</text>
-  {#if props.controller && !isRestarted}
+  {#if stage.controller && !isRestarted}
     <text class="command" x={toPercent(LEFT / 2)} y={WORKER_Y + 65}>
       {isCrashed ? 'restart' : 'crash'}
     </text>
@@ -92,7 +91,7 @@ function getWorkStatus(message: string) {
         y={WORKER_Y}
       />
     {/key}
-    {#if props.controller && !board.steps.includes(CRASH) && !queue.completed.includes(message)}
+    {#if stage.controller && !board.steps.includes(CRASH) && !queue.completed.includes(message)}
       <text class="command" x={toPercent(LEFT + (i + 0.5) * PITCH)} y={WORKER_Y + 65}>
         finish
       </text>

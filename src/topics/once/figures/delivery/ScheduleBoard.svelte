@@ -11,7 +11,7 @@ import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import Tile from '#drawing/Tile.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   describeSchedule,
   type ScheduleAction,
@@ -22,9 +22,7 @@ import {
 } from '../../engine/delivery/schedule-engine.ts';
 
 /** A scene, a tile for each schedule below it, and a switch for the mode. */
-interface Props extends StageProps<
-  PlayableEngine<Config, ScheduleState<Config>, ScheduleAction, ScheduleEvent>
-> {
+interface Props {
   model: Pick<ScheduleModel<ScheduleConfig<string>>, 'modes' | 'schedules' | 'describeStep'>;
   verdicts: readonly (keyof typeof FACES)[];
   /** Area of all tiles, and their number in a row. */
@@ -39,9 +37,10 @@ interface Props extends StageProps<
   /** Legend entries for the scene. */
   marks?: Snippet;
 }
+const stage =
+  getStage<PlayableEngine<Config, ScheduleState<Config>, ScheduleAction, ScheduleEvent>>();
+const { frame, controller } = $derived(stage);
 const {
-  frame,
-  controller,
   model,
   verdicts,
   grid,

@@ -1,9 +1,10 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { liveEngine } from '../../engine/live.ts';
 import ServicePicture from './ServicePicture.svelte';
 
-const { frame }: StageProps<typeof liveEngine> = $props();
+const stage = getStage<typeof liveEngine>();
+const { frame } = $derived(stage);
 </script>
 
 <ServicePicture state={frame.state} />

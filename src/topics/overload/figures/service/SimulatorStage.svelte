@@ -2,7 +2,7 @@
 import { capitalize } from '#core/format.ts';
 import Slider from '#drawing/Slider.svelte';
 import Toggle from '#drawing/Toggle.svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import {
   isEnabled,
   MITIGATION_IDS,
@@ -21,7 +21,8 @@ import ServicePicture from './ServicePicture.svelte';
 import TimeChart from './TimeChart.svelte';
 
 /** The service with all controls. A change applies from the current time. */
-const { frame, frames, controller }: StageProps<typeof liveEngine> = $props();
+const stage = getStage<typeof liveEngine>();
+const { frame, frames, controller } = $derived(stage);
 const { trace, now, marks } = $derived(frame.state);
 const policy = $derived(getPolicyAt(trace, afterChanges(now)));
 const sample = $derived(getSample(trace, now));

@@ -1,10 +1,11 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { gameEngine } from '../../engine/game/engine.ts';
 import { createFormalPage } from './formal-view.ts';
 import LogFormalPage from './LogFormalPage.svelte';
 
-const { frame, frames, controller }: StageProps<typeof gameEngine> = $props();
+const stage = getStage<typeof gameEngine>();
+const { frame, frames, controller } = $derived(stage);
 const before = $derived(frames[frame.index - 1] ?? null);
 const page = $derived(createFormalPage(before, frame, controller?.refusedAction?.action ?? null));
 </script>

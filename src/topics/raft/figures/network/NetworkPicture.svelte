@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
-import type { StageProps } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { networkEngine } from '../../engine/network/engine.ts';
 import { NETWORK_INVARIANTS } from '../../engine/network/invariants.ts';
 import Checks from '../rows/Checks.svelte';
@@ -19,12 +19,14 @@ import {
 import TallyTable from './TallyTable.svelte';
 
 /** Servers with their logs and the messages in flight to each. The simulator adds its controls. */
-interface Props extends StageProps<typeof networkEngine> {
+interface Props {
   selected?: number | undefined;
   toolbar?: Snippet;
   settings?: Snippet;
 }
-const { frame, frames, controller, selected, toolbar, settings }: Props = $props();
+const stage = getStage<typeof networkEngine>();
+const { frame, frames, controller } = $derived(stage);
+const { selected, toolbar, settings }: Props = $props();
 
 const network = $derived(frame.state);
 const event = $derived(frame.events[0]);
