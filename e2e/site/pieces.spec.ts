@@ -12,6 +12,7 @@ import {
   SCREENS,
 } from '../support/first-sight.ts';
 import { loadRun } from '../support/runs.ts';
+import { expectRunToSurviveSettings } from '../support/settings.ts';
 import { expect, FigureView, simulateReader, sharedPageTest as test } from '../support/site.ts';
 import { expectSteps } from '../support/stepping.ts';
 import { tagPage } from '../support/tags.ts';
@@ -76,6 +77,7 @@ for (const piece of pieces) {
       expect(distance).toBeLessThanOrEqual(MAX_MOVES_DISTANCE_PX);
       await expectSteps(figure, await loadRun(topic, scenarios[0]!));
       await expectSteadyHeights(page);
+      if (scenarios[0]!.configSchema) await expectRunToSurviveSettings(figure);
 
       const entry = pageTable.get(id)!;
       const game = piece.games.slice(0, 1).map(({ id }) => ({ href: `/play/pieces/${id}/` }));

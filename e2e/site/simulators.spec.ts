@@ -2,6 +2,7 @@ import { topics } from '#catalog/topics.ts';
 import { getSimulatorPath } from '#core/topic.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expectBarWithPicture, expectWholeAtFirstSight } from '../support/first-sight.ts';
+import { expectRunToSurviveSettings } from '../support/settings.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 import { tagPage } from '../support/tags.ts';
 
@@ -33,6 +34,10 @@ for (const { id, simulator } of topics.filter((topic) => topic.simulator)) {
       await expect(figure.root).not.toHaveCSS('scale', '1');
       await expect(figure.root).toBeInViewport({ ratio: 0.99 });
       await expect(page.locator('body > footer')).not.toBeInViewport();
+
+      await menu.selectOption(simulator!.presets[0]!);
+      await figure.expectFrame(0);
+      await expectRunToSurviveSettings(figure);
     },
   );
 }

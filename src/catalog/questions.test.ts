@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadConfig } from '#core/engine.ts';
 import { formatQuestion, listScenarioQuestions, parseQuestion } from '#player/ask/question.ts';
+import { listChoices } from '#player/frame/choices.ts';
 import { Player } from '#player/player.svelte.ts';
 import { topics } from './topics.ts';
 
@@ -18,7 +19,7 @@ test.each(withQuestions)('every question of $id can be asked', async (definition
 test('a scenario’s question is not asked on a what-if, where its text may be false', () => {
   const player = new Player({ scenario: late, frame: 'a-sends' });
   expect(parse(player, {}).answer).toBe(1);
-  player.choices[0]!.take();
+  listChoices(player)[0]!.take();
   player.goto('a-sends');
   expect(parse(player, {})).toMatchObject({ text: 'What happens next?', answer: null });
 });

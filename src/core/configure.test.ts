@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { selectConfig } from './configure.ts';
 import type { AnyScenario } from './engine.ts';
 import { createLinkParameters, encodeRun, openLink } from './link.ts';
 import { jugsScenario } from './testing/jugs.ts';
+import { selectConfig } from './testing/select-config.ts';
 import { createMainRun, forkBranch, getBranch, openTimeline } from './timeline.ts';
 
 const FILL = { do: 'fill', jug: 'large' };
@@ -29,15 +29,15 @@ describe('the run of another configuration', () => {
     const { timeline, branch } = selectConfig(main, { forbidden: 4 });
     expect(getBranch(timeline, branch)).toMatchObject({ parent: null, title: 'Never 4 units' });
     expect(timeline.branches[0]).toBe(main.branches[0]);
-    expect(selectConfig(timeline, { forbidden: 4 })).toEqual({ timeline, branch });
-    expect(selectConfig(timeline, { forbidden: null })).toEqual({ timeline, branch: 0 });
+    expect(selectConfig(timeline, { forbidden: 4 })).toMatchObject({ timeline, branch });
+    expect(selectConfig(timeline, { forbidden: null })).toMatchObject({ timeline, branch: 0 });
     const forked = forkBranch(timeline, branch, 3, FILL);
     const { run } = forked.branches.at(-1)!;
     expect(run).toMatchObject({ config: { forbidden: 4 }, deviations: [{ at: 3, action: FILL }] });
     const link = createLinkParameters(forked.branches.at(-1)!, 4, scenario.seed);
     const opened = await openLink(scenario, link);
     expect(opened).toMatchObject({ frame: 4, notice: null });
-    expect(opened.timeline.branches).toEqual(forked.branches);
+    expect(forked.branches).toMatchObject(opened.timeline.branches);
   });
 
   test('that has a name of its own takes the place of the main line in a link', async () => {

@@ -20,6 +20,11 @@ export interface Engine<Config, State, Action, Event extends LabEvent> {
   refusalReason(state: State, action: Action): string | null;
   /** Applies an action without mutating the state. Throws `IllegalAction` if it is illegal. */
   step(state: State, action: Action): Step<State, Event>;
+  /**
+   * Next step of the operation in progress; `null` if there is none. An action that is refused only
+   * because of that operation finishes it first. Omit it where the reader schedules the steps.
+   */
+  pendingAction?(state: State): Action | null;
   /** One or two plain sentences: what happened and why. */
   caption(state: State, events: readonly Event[]): string;
   /** Text of an action in the what-if menu: "Take a snapshot". */
@@ -151,12 +156,22 @@ export interface Scenario<Config, State, Action, Event extends LabEvent> {
   /** Title, summary and optional phases for a custom configuration; `null` keeps the scenario's own. */
   describeConfig?(config: Config): Pick<AnyScenario, 'title' | 'summary' | 'phases'> | null;
   /**
-   * Describes each setting of a configuration. If present, a custom configuration gets a root
-   * branch beside the main line, for comparison.
+   * Describes each setting of a configuration, for the titles of branches. If present without
+   * `describeConfig`, a link with a custom configuration opens beside the main line.
    */
   describeSettings?(config: Config): readonly string[];
   /** Configurations that the what-if menu offers instead of the given one. */
   alternatives?(config: Config): readonly Config[];
+  /**
+   * Whether a run is one order of deliveries and faults. A change of setting then repeats the
+   * default actions before the reader's as well, and adds none.
+   */
+  readonly isSchedule?: true;
+  /**
+   * Returns the action that means in state `to`, under other settings, what `action` meant in state
+   * `from`. Needed if an action names something by an ID that depends on the settings.
+   */
+  translateAction?(action: Action, from: State, to: State): Action;
   /** Whether `config` is a reader's, so that links have to store it. */
   readonly hasCustomConfig?: boolean;
   /**
@@ -177,7 +192,10 @@ export interface Scenario<Config, State, Action, Event extends LabEvent> {
    * Default: the labels.
    */
   readonly phases?: Readonly<Record<string, string | number>>;
-  /** Whether a stage takes the action for the reader, so that it should not name a branch's tab. */
+  /**
+   * Whether a stage takes the action for the reader. It does not name a branch's tab, and a change
+   * of setting that makes it illegal leaves it out.
+   */
   isAutomatic?(action: Action): boolean;
   /** Names of the invariants that the main run violates on purpose. */
   readonly expectedViolations?: readonly string[];

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { addRootBranchSliced } from './configure.ts';
 import {
   type AnyScenario,
   IllegalAction,
@@ -11,7 +12,6 @@ import { packText, unpackText } from './packed-text.ts';
 import { runInSlices } from './slices.ts';
 import {
   type AnyFrame,
-  addRootBranchSliced,
   type Branch,
   type Deviation,
   getBranch,

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
+import { getLastDeviation, replaceLastAction } from './branch-edits.ts';
 import {
   type AnyScenario,
   createScriptedCourse,
@@ -17,12 +18,10 @@ import {
   createMainRun,
   forkBranch,
   getBranch,
-  getLastDeviation,
   labelFrames,
   openRun,
   openTimeline,
   type Run,
-  replaceLastAction,
   takeAction,
 } from './timeline.ts';
 

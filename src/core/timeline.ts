@@ -5,7 +5,6 @@ import {
   IllegalAction,
   type LabEvent,
   type Scenario,
-  withCustomConfig,
 } from './engine.ts';
 import { runToEnd, type SlicedTask } from './slices.ts';
 
@@ -33,7 +32,7 @@ export type AnyFrame = Frame<any, any, any>;
 /** Run with its computed frames. Frames up to `forkAt` are shared with the parent. */
 export interface Branch {
   readonly id: number;
-  /** ID of the parent branch; `null` for the main line and the root of another configuration. */
+  /** ID of the parent branch; `null` for the main line and a run with other settings. */
   readonly parent: number | null;
   /** Index of the last frame shared with the parent; 0 if there is no parent. */
   readonly forkAt: number;
@@ -41,6 +40,13 @@ export interface Branch {
   readonly title: string;
   readonly run: Run;
   readonly frames: readonly AnyFrame[];
+  /** ID of the branch that the reader saw when they chose this one's settings. */
+  readonly origin?: number;
+  /**
+   * Present if the frames end because these settings forbid one of the reader's actions. `source`
+   * is the ID of the branch that has all actions, and `frame` the index that the reader saw there.
+   */
+  readonly stop?: { readonly message: string; readonly source: number; readonly frame: number };
 }
 
 /** The main line, and every what-if that was tried from it and not closed. */
@@ -49,6 +55,16 @@ export interface Timeline {
   readonly branches: readonly Branch[];
   readonly nextId: number;
 }
+
+/** Serialises a value independently of the order of its keys. */
+const toCanonicalJson = (value: unknown): string =>
+  JSON.stringify(value, (_, part) =>
+    part instanceof Object ? Object.fromEntries(Object.entries(part).toSorted()) : part,
+  );
+
+/** Tests whether two actions, configurations or runs are equal. */
+export const isSameValue = (a: unknown, b: unknown): boolean =>
+  toCanonicalJson(a) === toCanonicalJson(b);
 
 /** Creates the run of a scenario without deviations. */
 export function createMainRun(scenario: AnyScenario, seed: number = scenario.seed): Run {
@@ -138,32 +154,6 @@ export function* openTimelineSliced(
   return { scenario, branches: [main], nextId: 1 };
 }
 
-/** Adds the run of another configuration as a branch without a parent. */
-export function* addRootBranchSliced(
-  timeline: Timeline,
-  config: unknown,
-): SlicedTask<void, Timeline> {
-  const { scenario, branches, nextId: id } = timeline;
-  const opened = yield* openTimelineSliced(
-    withCustomConfig(scenario, config),
-    branches[0]!.run.seed,
-  );
-  const title = describeConfigChange(scenario, config, scenario.config);
-  const root: Branch = { ...opened.branches[0]!, id, title };
-  return { ...timeline, branches: [...branches, root], nextId: id + 1 };
-}
-
-/** Describes the settings in which `config` differs from `from`. */
-export function describeConfigChange(
-  { describeSettings }: AnyScenario,
-  config: unknown,
-  from: unknown,
-): string {
-  const before = describeSettings!(from);
-  const changed = describeSettings!(config).filter((each) => !before.includes(each));
-  return changed.join('; ') || 'Other settings';
-}
-
 /** Timeline with the ID of the branch to show next. */
 export interface BranchSelection {
   readonly timeline: Timeline;
@@ -232,7 +222,7 @@ export function takeAction(
     (b) => b.parent === from && b.forkAt === at && takesAction(b),
   );
   if (existing) return { timeline, branch: existing.id };
-  if (branch.parent === null || at < branch.frames.length - 1) {
+  if (branch.run.deviations.length === 0 || at < branch.frames.length - 1) {
     return { timeline: forkBranch(timeline, from, at, action), branch: timeline.nextId };
   }
   return { timeline: runToEnd(extendBranchSliced(timeline, branch, action)), branch: from };
@@ -249,56 +239,9 @@ function* extendBranchSliced(
   assertLegalAt(scenario, branch.frames[at]!.state, action, at);
   const run: Run = { ...branch.run, deviations: [...branch.run.deviations, { at, action }] };
   const frames = yield* computeFramesSliced(scenario, run, branch.frames);
-  const longer: Branch = { ...branch, run, frames };
+  const { stop: _, ...unstopped } = branch;
+  const longer: Branch = { ...unstopped, run, frames };
   const branches = timeline.branches.map((b) => (b.id === branch.id ? longer : b));
-  return { ...timeline, branches };
-}
-
-/** Returns the last deviation of branch `from` if it precedes frame `at`; else `null`. */
-export function getLastDeviation(timeline: Timeline, from: number, at: number): Deviation | null {
-  const { parent, run } = getBranch(timeline, from);
-  const last = parent === null ? undefined : run.deviations.at(-1);
-  return last && last.at < at ? last : null;
-}
-
-/**
- * Replaces the last deviation of a branch, as when a typed word grows, and recomputes the frames
- * after it. Throws `IllegalAction` like `forkBranch`.
- */
-export function replaceLastAction(timeline: Timeline, from: number, action: unknown): Timeline {
-  const { deviations } = getBranch(timeline, from).run;
-  const { at } = deviations.at(-1)!;
-  return replaceDeviations(timeline, from, [...deviations.slice(0, -1), { at, action }]);
-}
-
-/**
- * Replaces the deviations of a branch after its fork. Frames before the first difference are
- * reused. Throws `IllegalAction` like `forkBranch`.
- */
-export function replaceDeviations(
-  timeline: Timeline,
-  from: number,
-  deviations: readonly Deviation[],
-): Timeline {
-  const branch = getBranch(timeline, from);
-  const { scenario } = timeline;
-  const before = branch.run.deviations;
-  const mismatch = deviations.findIndex(
-    ({ at, action }, i) =>
-      at !== before[i]?.at || JSON.stringify(action) !== JSON.stringify(before[i].action),
-  );
-  const commonLength = mismatch < 0 ? deviations.length : mismatch;
-  const at = Math.min(
-    deviations[commonLength]?.at ?? Infinity,
-    before[commonLength]?.at ?? Infinity,
-  );
-  if (at === Infinity) return timeline;
-  const run: Run = { ...branch.run, deviations };
-  const frames = computeFrames(scenario, run, branch.frames.slice(0, at + 1));
-  const { state } = frames[branch.forkAt]!;
-  const first = frames[branch.forkAt + 1]!.action;
-  const updated = { ...branch, title: scenario.engine.describe(state, first), run, frames };
-  const branches = timeline.branches.map((b) => (b.id === branch.id ? updated : b));
   return { ...timeline, branches };
 }
 

@@ -6,6 +6,8 @@ import type { AnyFrame } from '#core/timeline.ts';
  */
 export class ActedFrames {
   readonly #frames = new WeakSet<AnyFrame>();
+  /** The same, with every frame of a press. */
+  readonly #pressed = new WeakSet<AnyFrame>();
   /** Latest frame of the press that is being handled. */
   #pending: AnyFrame | null = null;
 
@@ -15,8 +17,20 @@ export class ActedFrames {
     else queueMicrotask(() => (this.#pending = null));
     this.#pending = frame;
     this.#frames.add(frame);
+    this.#pressed.add(frame);
   }
 
+  /** Adds the frames at which a change of setting has repeated the reader's actions. */
+  addRepeated(frames: readonly AnyFrame[]): void {
+    for (const frame of frames) this.#pressed.add(frame);
+  }
+
+  /** Whether the reader has chosen the frame's action, alone or among others. */
+  isPressed(frame: AnyFrame): boolean {
+    return this.#pressed.has(frame);
+  }
+
+  /** Whether a press has ended at the frame. */
   has(frame: AnyFrame): boolean {
     return this.#frames.has(frame);
   }

@@ -50,7 +50,7 @@ export class Navigation {
 
   async followLink(scenario: AnyScenario, link: URLSearchParams): Promise<void> {
     const { player } = this.#options;
-    const base = scenario === player.scenario ? player.timeline : undefined;
+    const base = scenario === player.timeline.scenario ? player.timeline : undefined;
     // Fetched only where there is a link to follow.
     const { FILE_LIMITS, LINK_LIMITS, openLink } = await import('#core/link.ts');
     const limits = isOfflinePage() ? FILE_LIMITS : LINK_LIMITS;

@@ -1,20 +1,23 @@
 import { type Actor, createActor } from 'xstate';
-import { getBranchConfig, selectConfig } from '#core/configure.ts';
+import { getLastDeviation, replaceLastAction } from '#core/branch-edits.ts';
+import {
+  changeConfig,
+  getBranchConfig,
+  getConfiguredScenario,
+  type SettingOptions,
+} from '#core/configure.ts';
 import type { AnyEngine, AnyScenario } from '#core/engine.ts';
 import { findViolation, IllegalAction } from '#core/engine.ts';
 import { capitalize } from '#core/format.ts';
 import type { OpenedLink } from '#core/link.ts';
+import { prepareAction } from '#core/pending.ts';
 import {
   type AnyFrame,
   type Branch,
   closeBranch,
-  continuesGroup,
-  describeConfigChange,
   getBranch,
-  getLastDeviation,
   labelFrames,
   openTimeline,
-  replaceLastAction,
   resolveFrame,
   type Timeline,
   takeAction,
@@ -22,10 +25,10 @@ import {
 import { ActedFrames } from './acted-frames.ts';
 import { getPlaybackRate, type PlayerEvent, type PlayerMode, playerMachine } from './machine.ts';
 import type { RefusedAction } from './stage.ts';
+import { type Bounds, listStops } from './stops.ts';
 import { MAX_NARRATED_STEPS, planPassage, type Story, TIME_LAPSE_CAPTION } from './story.ts';
 
-/** Frames that play after a what-if in an engine with continuous time. */
-const FOLLOW_UP_FRAMES = 100;
+const NEW_RUN_NOTICE = 'This setting starts a new run. Your actions stay on their branch.';
 
 export interface PlayerOptions {
   readonly scenario: AnyScenario;
@@ -62,6 +65,8 @@ export class Player {
   refusedAction = $state.raw<RefusedAction<AnyEngine> | null>(null);
   #selection = $state.raw<{ readonly at: AnyFrame; readonly indices: Selection } | null>(null);
   #story = $state.raw<Story | null>(null);
+  /** Index at which the playback of the reader's latest press ends; `null` after any other command. */
+  #consequencesEnd: number | null = null;
 
   constructor(start: PlayerOptions) {
     const opened = Player.#open(start);
@@ -88,9 +93,12 @@ export class Player {
     return { timeline, branch: 0, frame: index, notice: null };
   }
 
-  get scenario(): AnyScenario {
-    return this.timeline.scenario;
-  }
+  readonly #baseScenario: AnyScenario = $derived.by(() => this.timeline.scenario);
+  readonly #config: unknown = $derived.by(() => getBranchConfig(this.timeline, this.branch));
+  /** Scenario with the settings of the current branch. */
+  readonly scenario: AnyScenario = $derived(
+    getConfiguredScenario(this.#baseScenario, this.#config),
+  );
   get branch(): Branch {
     return getBranch(this.timeline, this.branchId);
   }
@@ -176,35 +184,6 @@ export class Player {
     return Object.keys(this.labels).filter((label) => this.labels[label] === this.index);
   }
 
-  /**
-   * Entries of the what-if menu: legal actions other than the next, and alternative configurations.
-   */
-  get choices(): readonly { readonly label: string; take(): void }[] {
-    const { engine, alternatives } = this.scenario;
-    const config = getBranchConfig(this.timeline, this.branch);
-    const { state } = this.frame;
-    const nextAction = this.frames[this.index + 1]?.action;
-    const nextActionJson = JSON.stringify(nextAction ?? null);
-    const actions = engine
-      .enabled(state)
-      .filter((action: unknown) => JSON.stringify(action) !== nextActionJson)
-      .map((action: unknown) => ({
-        label: engine.describe(state, action),
-        take: () => {
-          this.act(action);
-          // In continuous time, an action has no visible effect until the clock advances.
-          if (!engine.isContinuous || this.index === this.last) return;
-          const frame = Math.min(this.last, this.index + FOLLOW_UP_FRAMES);
-          this.send({ type: 'PLAY_TO', frame, delayFirstStep: true });
-        },
-      }));
-    const others = (alternatives?.(config) ?? []).map((other: unknown) => ({
-      label: describeConfigChange(this.scenario, other, config),
-      take: () => this.configure(other),
-    }));
-    return [...actions, ...others];
-  }
-
   /** Story whose key frame is still ahead; `null` after any other command. */
   get story(): Story | null {
     return this.#story && this.index < this.#story.to ? this.#story : null;
@@ -255,7 +234,7 @@ export class Player {
   }
 
   send(event: PlayerEvent): void {
-    if (event.type !== 'SPEED') this.#story = null;
+    if (event.type !== 'SPEED') this.#story = this.#consequencesEnd = null;
     this.isUntouched = false;
     this.notice = null;
     this.refusedAction = null;
@@ -285,27 +264,79 @@ export class Player {
     this.#load(this.branchId, this.index);
   }
 
-  /** Takes an action at the current frame. An illegal one sets `refusedAction`. */
+  /**
+   * Takes an action, after any operation in progress that it has to wait for. An illegal one sets
+   * `refusedAction`.
+   */
   act(action: unknown): void {
+    const prepare = (index: number) =>
+      prepareAction(this.scenario, this.frames[index]!.state, action);
+    // A press while the previous one is still playing comes after it, if it is possible there.
+    const end = this.#queuedIndex;
+    if (end !== null && prepare(end).refusal === null) this.send({ type: 'GOTO', frame: end });
+    const { steps, refusal } = prepare(this.index);
+    if (refusal === null) this.actInTurn([...steps, action]);
+    else this.#refuse(action, refusal);
+  }
+
+  /** Takes several actions, and plays them frame by frame. */
+  actInTurn(actions: readonly unknown[]): void {
+    const first = this.index + 1;
+    if (!actions.every((action) => this.#take(action)) || this.index <= first) return;
+    const end = this.index;
+    this.send({ type: 'GOTO', frame: first });
+    this.playConsequences(end);
+  }
+
+  /** Plays the frames that follow from the reader's press, up to a later index or the end. */
+  playConsequences(to: number, durationsMs?: Readonly<Record<number, number>>): void {
+    const frame = Math.min(to, this.last);
+    if (frame <= this.index) return;
+    this.send({
+      type: 'PLAY_TO',
+      frame,
+      ...(durationsMs && { durationsMs }),
+      delayFirstStep: true,
+    });
+    this.#consequencesEnd = frame;
+  }
+
+  /** End of the consequences that are playing; `null` if none are. */
+  get #queuedIndex(): number | null {
+    return this.mode === 'playing' ? this.#consequencesEnd : null;
+  }
+
+  /** Returns whether the action was legal. */
+  #take(action: unknown): boolean {
     try {
       const result = takeAction(this.timeline, this.branchId, this.index, action);
       this.timeline = result.timeline;
       this.#load(result.branch, this.index + 1);
       this.actedFrames.add(this.frame);
+      return true;
     } catch (error) {
       if (!(error instanceof IllegalAction)) throw error;
-      this.#actor.send({ type: this.mode === 'playing' ? 'PAUSE' : 'DISMISS' });
       const reason = this.scenario.engine.refusalReason(this.frame.state, action);
-      if (reason === null) this.notice = error.message;
-      else this.refusedAction = { action, reason };
+      this.#refuse(action, reason ?? error.message);
+      return false;
     }
   }
 
-  /** Shows the root branch of another configuration, from its first frame. */
-  configure(config: unknown): void {
-    const { timeline, branch } = selectConfig(this.timeline, config);
-    this.timeline = timeline;
-    this.#load(branch, 0);
+  #refuse(action: unknown, reason: string): void {
+    this.#actor.send({ type: this.mode === 'playing' ? 'PAUSE' : 'DISMISS' });
+    this.refusedAction = { action, reason };
+  }
+
+  /** Repeats the reader's run under another configuration, and shows the corresponding frame. */
+  configure(config: unknown, options: SettingOptions = {}): void {
+    const { actedFrames, branchId: branch } = this;
+    const frame = this.#queuedIndex ?? this.index;
+    const isPressed = (each: AnyFrame) => actedFrames.isPressed(each);
+    const result = changeConfig(this.timeline, { ...options, config, branch, frame, isPressed });
+    actedFrames.addRepeated(result.pressed);
+    this.timeline = result.timeline;
+    this.#load(result.branch, result.frame);
+    if (result.hasLeftActions) this.notice = NEW_RUN_NOTICE;
   }
 
   /** The reader's latest action on this branch; `null` at frames before it. */
@@ -332,10 +363,10 @@ export class Player {
   }
 
   closeBranch(branch: number): void {
-    const { parent } = getBranch(this.timeline, branch);
+    const { parent, origin } = getBranch(this.timeline, branch);
     const timeline = closeBranch(this.timeline, branch);
-    const keepsCurrent = timeline.branches.some((b) => b.id === this.branchId);
-    const target = keepsCurrent ? this.branchId : (parent ?? 0);
+    const isOpen = (id: unknown): id is number => timeline.branches.some((b) => b.id === id);
+    const target = [this.branchId, parent, origin].find(isOpen) ?? 0;
     const index = this.index;
     this.branchId = target;
     this.timeline = timeline;
@@ -370,7 +401,7 @@ export class Player {
   }
 
   #load(branch: number, frame: number): void {
-    this.#story = null;
+    this.#story = this.#consequencesEnd = null;
     this.isUntouched = false;
     this.isUnannounced = false;
     this.revision = {};
@@ -388,25 +419,3 @@ export class Player {
 }
 
 type Selection = Readonly<Record<string, number>>;
-
-interface Bounds {
-  readonly first: number;
-  readonly last: number;
-}
-
-function listStops(
-  scenario: AnyScenario,
-  frames: readonly AnyFrame[],
-  stepSize: number,
-  { first, last }: Bounds,
-): readonly number[] {
-  const { engine } = scenario;
-  const labelled = engine.frameGroup ? Object.values(labelFrames(scenario, frames)) : [];
-  const isStop = (frame: AnyFrame) =>
-    engine.stepSize(frame.events) >= stepSize &&
-    (labelled.includes(frame.index) || !continuesGroup(scenario, frame, frames[frame.index + 1]));
-  return frames
-    .slice(first, last + 1)
-    .filter((f) => f.index === first || f.index === last || isStop(f))
-    .map((f) => f.index);
-}

@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { type JugEvent, jugsScenario as scenario } from '#core/testing/jugs.ts';
+import { listChoices } from './frame/choices.ts';
 import { Player } from './player.svelte.ts';
 import { SharedBranch } from './shared-branch.ts';
 import { createStageController } from './stage-controller.ts';
@@ -23,7 +24,7 @@ test('a refused move keeps the selection, and a legal one clears it', () => {
   player.act({ do: 'empty', jug: 'huge' });
   expect(player.refusedAction?.reason).toBe('There is no huge jug.');
   expect(player.selection).toEqual({ jug: 1 });
-  player.choices[0]!.take();
+  listChoices(player)[0]!.take();
   expect(player.selection).toEqual({});
 });
 

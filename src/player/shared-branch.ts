@@ -1,10 +1,5 @@
-import {
-  type AnyFrame,
-  addBranch,
-  type Branch,
-  type Deviation,
-  replaceDeviations,
-} from '#core/timeline.ts';
+import { replaceDeviations } from '#core/branch-edits.ts';
+import { type AnyFrame, addBranch, type Branch, type Deviation } from '#core/timeline.ts';
 import type { Player } from './player.svelte.ts';
 
 /**

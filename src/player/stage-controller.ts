@@ -1,13 +1,26 @@
 import type { Player } from './player.svelte.ts';
-import type { AnyStageController, OpenScenario } from './stage.ts';
+import type { AnyStageController, OpenScenario, Pace } from './stage.ts';
 
 /** Creates the controller through which a stage operates its player. */
 export function createStageController(player: Player, open: OpenScenario): AnyStageController {
+  function playToEnd(pace: Pace): void {
+    // Playing would clear the reason of a refusal, and restart a branch that is at its end.
+    if (player.refusedAction !== null || player.index === player.last) return;
+    if (pace === 'story') player.narrate(player.last, { delayFirstStep: true });
+    else if (pace === 'through') player.playTimeLapse(player.last);
+    else player.send({ type: 'LAST' });
+  }
+
   return {
     act: (action) => player.act(action),
-    configure: (config) => player.configure(config),
-    get deviations() {
-      return player.branch.run.deviations;
+    actInTurn: (actions) => player.actInTurn(actions),
+    configure(config, { pace, ...options } = {}) {
+      player.configure(config, options);
+      if (!pace) return;
+      const { notice } = player;
+      player.send({ type: 'FIRST' });
+      playToEnd(pace);
+      player.notice = notice;
     },
     get lastAction() {
       return player.lastAction;
@@ -23,17 +36,8 @@ export function createStageController(player: Player, open: OpenScenario): AnySt
     select: (category, index) => player.select(category, index),
     open,
     createSharedBranch: async () => new (await import('./shared-branch.ts')).SharedBranch(player),
-    playToEnd: (mode) => {
-      // Playing would clear the reason of a refusal, and restart a branch that is at its end.
-      if (player.refusedAction !== null || player.index === player.last) return;
-      if (mode === 'story') player.narrate(player.last, { delayFirstStep: true });
-      else if (mode === 'through') player.playTimeLapse(player.last);
-      else player.send({ type: 'LAST' });
-    },
-    playTo: (frame, durationsMs) => {
-      const passage = { frame, ...(durationsMs && { durationsMs }) };
-      if (frame > player.index) player.send({ type: 'PLAY_TO', ...passage, delayFirstStep: true });
-    },
+    playToEnd,
+    playTo: (frame, durationsMs) => player.playConsequences(frame, durationsMs),
     get isPlaying() {
       return player.mode === 'playing';
     },

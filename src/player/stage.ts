@@ -1,4 +1,5 @@
 import type { Component } from 'svelte';
+import type { SettingOptions } from '#core/configure.ts';
 import type {
   AnyEngine,
   AnyScenario,
@@ -31,14 +32,23 @@ export interface RefusedAction<E extends AnyEngine> {
   readonly reason: string;
 }
 
+/** Way to advance to the end of a run: at reading pace, as a time-lapse, or at once. */
+export type Pace = 'story' | 'through' | 'end';
+
 /** Commands and interaction state that the player provides to a stage. */
 export interface StageController<E extends AnyEngine> {
   /** Takes an action: steps along the branch, forks a what-if, or sets `refusedAction`. */
   readonly act: (action: EngineAction<E>) => void;
-  /** Plays another configuration of the scenario, from the first frame and on a branch of its own. */
-  readonly configure?: (config: ConfigOf<E>) => void;
-  /** All of the reader's actions on this branch, each with its frame index. */
-  readonly deviations?: readonly Deviation[];
+  /** Takes several actions, such as all deliveries, and plays them frame by frame. */
+  readonly actInTurn: (actions: readonly EngineAction<E>[]) => void;
+  /**
+   * Repeats the reader's run under another configuration, on a branch of its own. It shows the
+   * corresponding frame, or with `pace` advances from the first frame to the end.
+   */
+  readonly configure?: (
+    config: ConfigOf<E>,
+    options?: SettingOptions & { readonly pace?: Pace },
+  ) => void;
   /** The reader's latest action on this branch; `null` at frames before it. */
   readonly lastAction?: EngineAction<E> | null;
   /** Replaces `lastAction`, as when a typed word grows by a letter. */
@@ -54,11 +64,12 @@ export interface StageController<E extends AnyEngine> {
   readonly open: OpenScenario;
   /** Starts a branch at this frame that other tabs or devices edit as well. */
   readonly createSharedBranch?: () => Promise<SharedBranch>;
-  /** Advances to the branch's end: at reading pace, as a time-lapse, or at once. */
-  readonly playToEnd: (mode: 'story' | 'through' | 'end') => void;
+  /** Advances to the branch's end. */
+  readonly playToEnd: (pace: Pace) => void;
   /**
    * Plays to a later frame index, with the caption of each frame: within seconds, or with the given
-   * display time for each frame index.
+   * display time for each frame index. An action during that playback is taken at its end, if it is
+   * legal there.
    */
   readonly playTo?: (frame: number, durationsMs?: Readonly<Record<number, number>>) => void;
   readonly isPlaying?: boolean;

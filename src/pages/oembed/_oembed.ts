@@ -46,6 +46,7 @@ const SHEET_HEIGHT = /class="sheet[^>]*height: ?([\d.]+)px/;
 /** Controller for measuring: an embedded picture is interactive, and then may be taller. */
 const INERT_CONTROLLER: AnyStageController = {
   act: () => {},
+  actInTurn: () => {},
   refusedAction: null,
   selection: {},
   select: () => {},

@@ -1,35 +1,40 @@
 <script lang="ts">
-import type { AnyStageController } from '#player/stage.ts';
 import { getStage } from '#player/stage-context.ts';
-import { carryOver } from './carry-over.ts';
-import { reconfigure } from './rerun.ts';
 
-/** Menus for fields of a piece's configuration. A choice shows its run at the same frame. */
+/** Menus for fields of a piece's configuration. A choice repeats the reader's run under it. */
 interface Props {
-  frame?: { readonly index: number; readonly state: { readonly config: object } };
-  controller?: Pick<AnyStageController, 'open' | 'deviations'> | undefined;
-  menus: Readonly<Record<string, Menu<unknown>>>;
-  /** Whether the changed run repeats the reader's actions, such as inserts of their own keys. */
-  keepsActions?: boolean;
+  menus: Readonly<Record<string, Menu>>;
+  /** Fields under whose other values the reader's actions would mean something else. */
+  startNewRun?: readonly string[];
+  /** Values that any choice gives to other fields. */
+  resets?: Config;
 }
-type Menu<Value> = readonly [label: string, options: readonly (readonly [Value, string])[]];
+type Config = Readonly<Record<string, unknown>>;
+type Menu = readonly [label: string, options: readonly (readonly [value: unknown, text: string])[]];
+const { menus, startNewRun = [], resets }: Props = $props();
 const stage = getStage();
-const {
-  frame = stage.frame,
-  controller = stage.controller,
-  menus,
-  keepsActions = false,
-}: Props = $props();
-const { scenario } = $derived(stage);
+const { frame, controller } = $derived(stage);
 
-const config = $derived(frame.state.config as Record<string, unknown>);
+const config: Config = $derived(frame.state.config);
 const entries = $derived(Object.entries(menus));
 
-function choose(field: string, value: unknown) {
-  const changed = reconfigure(scenario, { ...config, [field]: value });
-  const taken = keepsActions ? controller?.deviations?.filter(({ at }) => at < frame.index) : [];
-  const kept = carryOver(changed, taken ?? []);
-  controller?.open(changed, kept, Math.max(frame.index, (kept.at(-1)?.at ?? -1) + 1));
+// The context does not give the configuration a type, so the build checks the fields.
+// svelte-ignore state_referenced_locally
+const unknownField = import.meta.env.SSR && entries.find(([field]) => !(field in config));
+if (unknownField) throw new Error(`The configuration has no field “${unknownField[0]}”.`);
+
+const describeSettings = (settings: Config): readonly string[] =>
+  entries.map(
+    ([field, [label, options]]) =>
+      `${label}: ${options.find(([value]) => value === settings[field])?.[1]}`,
+  );
+
+function choose(field: string, value: unknown): void {
+  const startsNewRun = startNewRun.includes(field);
+  controller?.configure?.(
+    { ...config, ...resets, [field]: value },
+    { startsNewRun, describeSettings },
+  );
 }
 </script>
 

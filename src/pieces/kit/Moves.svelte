@@ -1,9 +1,10 @@
 <script lang="ts">
 import { parse } from 'valibot';
+import { prepareAction } from '#core/pending.ts';
 import MoveButtons from '#drawing/MoveButtons.svelte';
 import { getStage } from '#player/stage-context.ts';
 
-/** Buttons for a piece's actions. Each is disabled while the engine refuses its action. */
+/** Buttons for a piece's actions. Each is disabled while the player would refuse its action. */
 interface Props {
   /** Actions, each with its text if that is not the engine's. */
   actions: readonly (readonly [action: object, label?: string])[];
@@ -17,7 +18,7 @@ const { frame, scenario, controller } = $derived(stage);
 
 const moves = $derived(
   actions.map(([action, label]) => {
-    const isLegal = scenario.engine.refusalReason(frame.state, action) === null;
+    const isLegal = prepareAction(scenario, frame.state, action).refusal === null;
     // The context does not give the actions a type, so the build checks them.
     if (import.meta.env.SSR && isLegal) parse(scenario.engine.actions, action);
     return {

@@ -75,6 +75,8 @@ export function createPieceTables<Config, State, Kind extends string = never>() 
     ...rest
   }: TableOptions<State> & {
     init(config: Config, seed: number): State;
+    /** Next step of the operation in progress, which another action finishes first. */
+    pendingAction?(state: State): { readonly type: string } | null;
     /** Caption of frame 0. */
     introduction(state: State): string;
     readonly actions: Rows;

@@ -18,9 +18,12 @@ const STEP_DEBOUNCE_MS = 80;
 let announcement = $state('');
 let isFirstRun = true;
 const text = $derived(player.story?.heldCaption ?? player.caption);
+const notice = $derived(
+  player.notice ?? (player.index === player.last ? player.branch.stop?.message : null),
+);
 const isPrompting = $derived(prompt !== undefined && player.isUntouched && !player.refusedAction);
 
-const scenario = $derived(player.scenario);
+const scenario = $derived(player.timeline.scenario);
 const mainFrames = $derived(player.timeline.branches[0]!.frames);
 const ownFrames = $derived(player.branchId === 0 ? null : player.frames);
 const longestOfMain = $derived(listLongestCaptions(scenario, mainFrames));
@@ -58,8 +61,8 @@ $effect(() => {
     {#if player.violation}
       <p class="notice"><strong>Violation:</strong> {player.violation}</p>
     {/if}
-    {#if player.notice}
-      <p class="notice" role="alert">{player.notice}</p>
+    {#if notice && !player.refusedAction}
+      <p class="notice" role="alert">{notice}</p>
     {/if}
     {#if player.refusedAction}
       <p class="notice" role="alert">{player.refusedAction.reason}</p>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { Component } from 'svelte';
+import { getBranchConfig, getConfiguredScenario } from '#core/configure.ts';
 import type { Branch } from '#core/timeline.ts';
 import { PanelOutlet, setPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
 import type { Player } from '../player.svelte.ts';
@@ -14,11 +15,19 @@ interface Props {
 const { player, branch, stage }: Props = $props();
 // A separate outlet discards this stage's panel: only the current branch shows one.
 setPanelOutlet(new PanelOutlet());
-const frame = $derived(branch.frames[Math.min(player.index, branch.frames.length - 1)]!);
+const config = $derived(getBranchConfig(player.timeline, branch));
+const scenario = $derived(getConfiguredScenario(player.timeline.scenario, config));
+/** Under other settings the same events take more or fewer frames, so the ends are compared. */
+const showsEnd = $derived(
+  player.index === player.last &&
+    !player.branch.stop &&
+    config !== getBranchConfig(player.timeline, player.branch),
+);
+const frame = $derived((!showsEnd && branch.frames[player.index]) || branch.frames.at(-1)!);
 </script>
 
 <div class="opposite">
-  <StageFrame {stage} {frame} frames={branch.frames} scenario={player.scenario} />
+  <StageFrame {stage} {frame} frames={branch.frames} {scenario} />
   <p>
     <b class="which">
       {branch.title}, at {frame.index === player.index ? 'the same' : 'its last'} frame

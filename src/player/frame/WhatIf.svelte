@@ -2,9 +2,10 @@
 import { onMount } from 'svelte';
 import type { Player } from '../player.svelte.ts';
 import { groupChoices } from './choice-groups.ts';
+import { listChoices } from './choices.ts';
 
 const { player }: { player: Player } = $props();
-const choices = $derived(player.choices);
+const choices = $derived(listChoices(player));
 let box: HTMLElement;
 
 onMount(() => box.querySelector<HTMLElement>('button')?.focus());

@@ -5,7 +5,7 @@ import { type Branch, openTimeline, type Timeline } from '#core/timeline.ts';
 const FOREIGN_BRANCH_ID = -1;
 
 /**
- * Lists the branches other than `id`, first the one that it forked from, and then the main line of
+ * Lists the branches other than `id`, first the one that it came from, and then the main line of
  * the scenario's `compareWith`.
  */
 export function getComparableBranches(
@@ -13,10 +13,11 @@ export function getComparableBranches(
   id: number,
   scenarios: readonly AnyScenario[],
 ): readonly Branch[] {
-  const { parent } = branches.find((branch) => branch.id === id)!;
+  const { parent, origin } = branches.find((branch) => branch.id === id)!;
+  const first = origin ?? parent;
   const others = branches
     .filter((branch) => branch.id !== id)
-    .toSorted((a, b) => Number(b.id === parent) - Number(a.id === parent));
+    .toSorted((a, b) => Number(b.id === first) - Number(a.id === first));
   const counterpart = scenarios.find((each) => each.id === scenario.compareWith);
   if (!counterpart) return others;
   return [

@@ -68,7 +68,8 @@ export class FigureState {
   isDocked = $state(false);
   drawer = $state<Drawer | null>(null);
   showsFormalView = $state(false);
-  #comparedId = $state<number | null>(null);
+  /** ID of the compared branch, and of the branch that was shown when it was chosen. */
+  #compared = $state.raw<{ readonly id: number; readonly beside: number } | null>(null);
 
   constructor(options: FigureOptions) {
     this.options = options;
@@ -120,7 +121,8 @@ export class FigureState {
     const { scenario, timeline } = this.player;
     if (!invitation) return undefined;
     if (scenario.id === this.#initialScenarioId && !scenario.hasCustomConfig) return invitation;
-    const last = timeline.branches[0]!.frames.length - 1;
+    const { frames } = scenario === timeline.scenario ? timeline.branches[0]! : this.player.branch;
+    const last = frames.length - 1;
     // The labels and the question of a scenario need not fit a reader's own configuration.
     if (scenario.hasCustomConfig || !this.scenarios.some(({ id }) => id === scenario.id))
       return { prompt: scenario.summary, buttonLabel: 'Play to the end', from: 0, to: last };
@@ -131,11 +133,16 @@ export class FigureState {
     getComparableBranches(this.player.timeline, this.player.branchId, this.scenarios),
   );
   get comparedBranch(): Branch | null {
-    return this.comparableBranches.find(({ id }) => id === this.#comparedId) ?? null;
+    const compared = this.#compared;
+    if (!compared) return null;
+    // A new branch is compared with the one that it came from.
+    if (compared.beside !== this.player.branchId) return this.comparableBranches[0] ?? null;
+    return this.comparableBranches.find(({ id }) => id === compared.id) ?? null;
   }
   readonly compareNext = (): void => {
-    const after = this.comparableBranches.findIndex(({ id }) => id === this.#comparedId) + 1;
-    this.#comparedId = this.comparableBranches[after]?.id ?? null;
+    const after = this.comparableBranches.findIndex(({ id }) => id === this.comparedBranch?.id) + 1;
+    const next = this.comparableBranches[after];
+    this.#compared = next ? { id: next.id, beside: this.player.branchId } : null;
   };
 
   readonly open: OpenScenario = (...scenario) => this.navigation.open(...scenario);
@@ -151,7 +158,7 @@ export class FigureState {
   };
 
   #switchScenario(open: () => void): void {
-    this.#comparedId = null;
+    this.#compared = null;
     const focused = this.root.contains(document.activeElement) && document.activeElement;
     open();
     // If the focused button was removed, the figure takes the focus.
@@ -170,7 +177,7 @@ export class FigureState {
     if (!this.isTeaching) return;
     this.drawer = null;
     this.showsFormalView = false;
-    this.#comparedId = null;
+    this.#compared = null;
   }
 
   readonly toggleFormalView = (): void => {

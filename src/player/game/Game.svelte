@@ -74,6 +74,9 @@ const controller: AnyStageController = {
     isDemonstrating = false;
     player.act(action);
   },
+  actInTurn: (actions) => {
+    for (const action of actions) controller.act(action);
+  },
   refusedAction: null,
   open: async () => {},
   selection: {},

@@ -8,7 +8,6 @@ import type { TileChoices } from '#drawing/tile-grid.ts';
 import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
-import { rerun } from '../../kit/rerun.ts';
 import StateTable from '../../kit/StateTable.svelte';
 import type { simulationEngine } from './engine.ts';
 import Network from './Network.svelte';
@@ -17,7 +16,7 @@ import { isBookedTwice, listEvents } from './system.ts';
 
 /** The system under test, the simulator's choice of event, and the result of every seed. */
 const stage = getStage<typeof simulationEngine>();
-const { frame, scenario, controller } = $derived(stage);
+const { frame, controller } = $derived(stage);
 const { config, system, draws } = $derived(frame.state);
 const { seed, dedupes, disconnects } = $derived(config);
 const events = $derived(hasEnded(frame.state) ? [] : listEvents(system, disconnects));
@@ -115,7 +114,11 @@ const MENUS = {
   {#snippet overlay()}
     <TileButtons
       {choices}
-      onselect={(index) => rerun({ scenario, controller }, { ...config, seed: index + 1 })}
+      onselect={(index) =>
+        controller?.configure?.(
+          { ...config, seed: index + 1 },
+          { pace: 'through', startsNewRun: true },
+        )}
     />
   {/snippet}
   {#snippet panel()}

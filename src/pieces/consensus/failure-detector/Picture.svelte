@@ -6,7 +6,6 @@ import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
-import { rerun } from '../../kit/rerun.ts';
 import StateTable from '../../kit/StateTable.svelte';
 import {
   type DetectorConfig,
@@ -22,7 +21,7 @@ import Timer from './Timer.svelte';
 
 /** The real state of the server beside the registry's opinion, and the registry's timer. */
 const stage = getStage<typeof detectorEngine>();
-const { frame, previous, frames, scenario, controller } = $derived(stage);
+const { frame, previous, frames, controller } = $derived(stage);
 const detector = $derived(frame.state);
 const { config, now, timeout, isRemoved, crashedAt } = $derived(detector);
 const hasCrashed = $derived(crashedAt !== null);
@@ -51,7 +50,7 @@ function listRows(state: DetectorState): readonly (readonly [string, string])[] 
 }
 
 const configure = (change: Partial<DetectorConfig>) =>
-  rerun({ scenario, controller }, { ...config, ...change });
+  controller?.configure?.({ ...config, ...change }, { pace: 'through' });
 </script>
 
 <Stage height={280} isPanelBrief>

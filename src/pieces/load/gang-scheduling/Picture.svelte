@@ -192,8 +192,7 @@ const allocated = $derived(countGpus(cluster, bindings));
       ]}
     />
     {#if config.workload === 'training'}
-      <!-- Only the first attempt has the same frame number in both modes. -->
-      <ConfigMenus frame={{ index: Math.min(frame.index, 1), state: cluster }} menus={{ isGang }} />
+      <ConfigMenus menus={{ isGang }} />
     {/if}
     <ConfigMenus menus={{ strategy }} />
     <StateTable

@@ -3,12 +3,11 @@ import Switch from '#drawing/Switch.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { formatLatency } from '#topics/overload/engine/latency.ts';
 import HedgeTimeline from '#topics/overload/figures/HedgeTimeline.svelte';
-import { rerun } from '../../kit/rerun.ts';
 import StateTable from '../../kit/StateTable.svelte';
 import { getBusyTime, getSlowest, type HedgeConfig, type hedgeEngine } from './engine.ts';
 
 const stage = getStage<typeof hedgeEngine>();
-const { frame, scenario, controller } = $derived(stage);
+const { frame, controller } = $derived(stage);
 const { traces, now, config } = $derived(frame.state);
 const trace = $derived(traces[0]!);
 
@@ -23,7 +22,7 @@ const CAUSES = [
 ] as const;
 
 const configure = (change: Partial<HedgeConfig>) =>
-  rerun({ scenario, controller }, { ...config, ...change });
+  controller?.configure?.({ ...config, ...change }, { pace: 'through' });
 </script>
 
 <HedgeTimeline state={frame.state} {panel} isPanelBrief />

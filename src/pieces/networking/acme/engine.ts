@@ -90,6 +90,16 @@ function describeDay(state: AcmeState): string {
 
 const { engine } = createPieceTables<AcmeConfig, AcmeState, 'failed'>();
 
+/** Returns the next step of the open order; `null` if no order is open. */
+export function findOrderStep({
+  order,
+  isPublished,
+}: AcmeState): 'publish' | 'fetch' | 'finalize' | 'download' | null {
+  if (order === 'pending') return isPublished ? 'fetch' : 'publish';
+  if (order === 'ready') return 'finalize';
+  return order === 'processing' ? 'download' : null;
+}
+
 export const acmeEngine = engine({
   init: (config) => ({
     config,
@@ -102,6 +112,10 @@ export const acmeEngine = engine({
     certificates: [],
     copy: null,
   }),
+  pendingAction: (state) => {
+    const type = findOrderStep(state);
+    return type && { type };
+  },
   introduction: () =>
     'A site with one web server needs a certificate. Its ACME client runs on that server, server A.',
   actions: {

@@ -3,6 +3,7 @@ import {
   type AcmeState,
   acmeEngine,
   configSchema,
+  findOrderStep,
   getDaysLeft,
   hasOldCopy,
   LAST_DAY,
@@ -11,10 +12,9 @@ import {
 import listing from './listing.ts';
 
 function findAction(state: AcmeState) {
-  const { order, isPublished, day } = state;
-  if (order === 'pending') return isPublished ? 'fetch' : 'publish';
-  if (order === 'ready') return 'finalize';
-  if (order === 'processing') return 'download';
+  const { order, day } = state;
+  const step = findOrderStep(state);
+  if (step) return step;
   if (state.config.hasDeployHook && hasOldCopy(state)) return 'deploy';
   if (day === LAST_DAY) return null;
   return order === null && getDaysLeft(state) <= RENEWAL_DAYS_LEFT ? 'order' : 'advance';

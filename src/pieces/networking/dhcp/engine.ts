@@ -109,6 +109,7 @@ export const dhcpEngine = engine({
     bound: [null, null],
     leases: [],
   }),
+  pendingAction: (state) => (isAsking(state) ? { type: 'send' } : null),
   introduction: ({ config }) =>
     `Two virtual machines ${config.isCloned ? 'were cloned from one disk image' : 'have different client identifiers'}. Neither has an IP address yet.`,
   actions: {

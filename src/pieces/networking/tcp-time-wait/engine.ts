@@ -37,6 +37,12 @@ const markFailure = ({ hasFailed }: TcpState) => (hasFailed ? 'exhausted' : null
 
 const { engine } = createPieceTables<TcpState['config'], TcpState, 'exhausted'>();
 
+/** Returns the next step of the open connection; `null` if there is none. */
+export function getPendingAction(state: TcpState): { readonly type: 'deliver' | 'close' } | null {
+  if (getInFlight(state)) return { type: 'deliver' };
+  return findCloser(state) ? { type: 'close' } : null;
+}
+
 export const tcpEngine = engine({
   init: (config) => ({
     config,
@@ -47,6 +53,7 @@ export const tcpEngine = engine({
     changes: [],
     hasFailed: false,
   }),
+  pendingAction: getPendingAction,
   introduction: () =>
     'The client has four ports. It makes one short connection to the server every 10 seconds.',
   actions: {

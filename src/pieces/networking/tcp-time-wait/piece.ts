@@ -1,7 +1,7 @@
 import { definePiece } from '../../kit/piece.ts';
-import { configSchema, tcpEngine } from './engine.ts';
+import { configSchema, getPendingAction, tcpEngine } from './engine.ts';
 import listing from './listing.ts';
-import { findCloser, getInFlight, type TcpState } from './model.ts';
+import type { TcpState } from './model.ts';
 
 type Frame = { readonly state: TcpState };
 const hasEntered =
@@ -16,8 +16,8 @@ const RUN = {
     summary: 'A client with four ports connects five times.',
   }),
   course(state: TcpState) {
-    if (getInFlight(state)) return { type: 'deliver' } as const;
-    if (findCloser(state)) return { type: 'close' } as const;
+    const pending = getPendingAction(state);
+    if (pending) return pending;
     if (state.attempts >= 5) return null;
     return state.attempts === 0 ? ({ type: 'connect' } as const) : ({ type: 'cycle' } as const);
   },

@@ -62,6 +62,20 @@ function describeVerdict({ config, phase, timestamp, greatest, isReplay }: Hands
 
 const { engine } = createPieceTables<HandshakeConfig, HandshakeState, 'dropped'>();
 
+const NEXT_ACTIONS = {
+  begun: 'send',
+  sent: 'receive',
+  accepted: 'mix',
+  mixed: 'respond',
+  responded: 'finish',
+} as const;
+
+/** Returns the next step of the handshake in progress; `null` if there is none. */
+export const findHandshakeStep = (
+  state: HandshakeState,
+): (typeof NEXT_ACTIONS)[keyof typeof NEXT_ACTIONS] | null =>
+  isAtRest(state) ? null : NEXT_ACTIONS[state.phase as keyof typeof NEXT_ACTIONS];
+
 export const handshakeEngine = engine({
   init: (config) => ({
     config,
@@ -74,6 +88,10 @@ export const handshakeEngine = engine({
     isReplay: false,
     greatest: null,
   }),
+  pendingAction: (state) => {
+    const type = findHandshakeStep(state);
+    return type && { type };
+  },
   introduction: () =>
     'A router wants a tunnel to a server. Each is configured with a static public key for the other.',
   actions: {

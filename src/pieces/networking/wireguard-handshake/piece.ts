@@ -1,19 +1,13 @@
 import { definePiece } from '../../kit/piece.ts';
-import { configSchema, type HandshakeState, handshakeEngine, isAtRest } from './engine.ts';
+import { configSchema, findHandshakeStep, type HandshakeState, handshakeEngine } from './engine.ts';
 import listing from './listing.ts';
 
 const CONFIG = { hasBattery: false, isKeyWrong: false };
-const NEXT_ACTIONS = {
-  begun: 'send',
-  sent: 'receive',
-  accepted: 'mix',
-  mixed: 'respond',
-  responded: 'finish',
-} as const;
 
 function findAction(state: HandshakeState, fixesClock: boolean) {
   const { phase, hasRebooted, handshakes, isReplay, clock, realTime } = state;
-  if (!isAtRest(state)) return NEXT_ACTIONS[phase as keyof typeof NEXT_ACTIONS];
+  const step = findHandshakeStep(state);
+  if (step) return step;
   if (isReplay) return null;
   if (phase === 'connected') return hasRebooted ? null : 'reboot';
   if (phase === 'idle') return handshakes < 8 ? 'begin' : null;

@@ -139,7 +139,7 @@ function listSegments(id: number) {
   {/snippet}
   {#snippet panel()}
     <Moves {actions} columns={2} />
-    <ConfigMenus menus={MENUS} />
+    <ConfigMenus startNewRun={['query']} menus={MENUS} />
     <Curve {config} posting={current} />
   {/snippet}
 </Stage>

@@ -7,7 +7,6 @@ import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import { TONES } from '#drawing/tones.ts';
 import { getStage } from '#player/stage-context.ts';
-import { rerun } from '../../kit/rerun.ts';
 import StateTable from '../../kit/StateTable.svelte';
 import { EF_VALUES, type hnswEngine, QUERY_RANGE } from './engine.ts';
 import Graph from './Graph.svelte';
@@ -15,7 +14,7 @@ import { isMatch, LIMIT, LINKS, POINTS, type Search, type SearchConfig } from '.
 
 /** The graph, above the list of candidates. */
 const stage = getStage<typeof hnswEngine>();
-const { frame, previous, scenario, controller } = $derived(stage);
+const { frame, previous, controller } = $derived(stage);
 const { config, layer, current, candidates, expanded, result } = $derived(frame.state);
 
 const unexplored = $derived(candidates.filter((id) => !expanded.includes(id)).length);
@@ -33,7 +32,7 @@ const listCounts = (search: Search) =>
   ] as const;
 
 const configure = (change: Partial<SearchConfig>) =>
-  rerun({ scenario, controller }, { ...config, ...change }, 'end');
+  controller?.configure?.({ ...config, ...change }, { pace: 'end' });
 </script>
 
 <Stage height={358} panelWidth={310}>

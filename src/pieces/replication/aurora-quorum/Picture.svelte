@@ -9,7 +9,6 @@ import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
-import { rerun } from '../../kit/rerun.ts';
 import {
   describeNeed,
   getNodeName,
@@ -23,7 +22,7 @@ import {
 
 /** The database, its storage nodes by zone, and whether each quorum is still available. */
 const stage = getStage<typeof quorumEngine>();
-const { frame, scenario, controller } = $derived(stage);
+const { frame, controller } = $derived(stage);
 const { config, versions, failedZones, committed, quorum, result } = $derived(frame.state);
 const live = $derived(listLiveNodes(frame.state).length);
 const pitch = $derived(1 / config.copies);
@@ -60,7 +59,7 @@ function getTone(node: number) {
 }
 
 const configure = (change: Partial<QuorumConfig>) =>
-  rerun({ scenario, controller }, { ...config, ...change });
+  controller?.configure?.({ ...config, ...change }, { pace: 'through' });
 </script>
 
 <Stage height={280} panelWidth={350} isPanelBrief>

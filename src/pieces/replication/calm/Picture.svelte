@@ -6,7 +6,6 @@ import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
-import { rerun } from '../../kit/rerun.ts';
 import {
   abbreviate,
   type CalmConfig,
@@ -21,7 +20,7 @@ import Replica from './Replica.svelte';
 
 /** The query, both replicas, and the outcome of every order of arrival. */
 const stage = getStage<typeof calmEngine>();
-const { frame, scenario, controller } = $derived(stage);
+const { frame, controller } = $derived(stage);
 const { config, received } = $derived(frame.state);
 
 const ORDERS = listOrders([...MESSAGES.keys()]);
@@ -58,7 +57,7 @@ const tiles: readonly OrderTile[] = $derived(
 const retractions = $derived(tiles.filter(({ tone }) => tone === 'bad').length);
 
 const configure = (change: Partial<CalmConfig>) =>
-  rerun({ scenario, controller }, { ...config, ...change });
+  controller?.configure?.({ ...config, ...change }, { pace: 'through' });
 </script>
 
 <Stage height={302} panelWidth={350} isPanelBrief>

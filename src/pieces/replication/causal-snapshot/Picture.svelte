@@ -6,7 +6,6 @@ import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
-import { rerun } from '../../kit/rerun.ts';
 import { EVENTS, type ReadConfig, type readEngine } from './engine.ts';
 import { findEarlyFetch, listOutcomes } from './orders.ts';
 import Reader from './Reader.svelte';
@@ -14,7 +13,7 @@ import Shard from './Shard.svelte';
 
 /** Both shards, the reader's results, and the outcome of every order of the writes and reads. */
 const stage = getStage<typeof readEngine>();
-const { frame, scenario, controller } = $derived(stage);
+const { frame, controller } = $derived(stage);
 const { config, progress, results } = $derived(frame.state);
 
 const TONES = { old: 'neutral', new: 'good', fractured: 'bad' } as const;
@@ -47,7 +46,7 @@ const key = $derived.by(() => {
 });
 
 const configure = (reads: ReadConfig['reads']) =>
-  rerun({ scenario, controller }, { reads }, 'story');
+  controller?.configure?.({ reads }, { pace: 'story' });
 </script>
 
 <Stage height={342} isPanelBrief>

@@ -9,7 +9,6 @@ import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
-import { rerun } from '../../kit/rerun.ts';
 import {
   type CutoverConfig,
   countLost,
@@ -20,7 +19,7 @@ import {
 
 /** The proxy with its queue, above the two databases with their writes in numbered batches. */
 const stage = getStage<typeof cutoverEngine>();
-const { frame, previous, scenario, controller } = $derived(stage);
+const { frame, previous, controller } = $derived(stage);
 const now = $derived(frame.state);
 const lost = $derived(countLost(now));
 const pauseStatus = $derived.by(() => {
@@ -54,7 +53,7 @@ function getTone(field: 'committed' | 'applied', batch: number) {
 }
 
 const configure = (change: Partial<CutoverConfig>) =>
-  rerun({ scenario, controller }, { ...now.config, ...change });
+  controller?.configure?.({ ...now.config, ...change }, { pace: 'through' });
 </script>
 
 <Stage height={316} panelWidth={350} isPanelBrief>

@@ -251,7 +251,8 @@ const actions = $derived([
           min="0"
           max={to - 1}
           bind:value={draggedFrom}
-          onchange={() => controller?.configure?.({ history: { ...history, calls } })}
+          onchange={() =>
+            controller?.configure?.({ history: { ...history, calls } }, { startsNewRun: true })}
           style="left:calc({toPercent(getX(-MARGIN))} - 30px);width:calc({toPercent(
             getShare(to - 1),
           )} + 28px);top:{getY(client) - 8}px"

@@ -6,7 +6,6 @@ import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
-import { rerun } from '../../kit/rerun.ts';
 import StateTable from '../../kit/StateTable.svelte';
 import {
   DEADLINE_MS,
@@ -23,7 +22,7 @@ import Rounds from './Rounds.svelte';
 
 /** The controller's inputs for its current timestamp, above all timestamps so far. */
 const stage = getStage<typeof waitEngine>();
-const { frame, previous, scenario, controller } = $derived(stage);
+const { frame, previous, controller } = $derived(stage);
 const { config, rounds, delays, isDelayed } = $derived(frame.state);
 
 const OPTIONS = MAXWAITS.map((maxwait) => [maxwait, formatMaxwait(maxwait)] as const);
@@ -47,7 +46,8 @@ const listRows = (state: WaitState): readonly (readonly [string, string])[] => [
   ['Longest wait', `${Math.max(0, ...state.rounds.map(({ waited }) => waited))} ms`],
 ];
 
-const configure = (maxwait: WaitConfig['maxwait']) => rerun({ scenario, controller }, { maxwait });
+const configure = (maxwait: WaitConfig['maxwait']) =>
+  controller?.configure?.({ maxwait }, { pace: 'through' });
 </script>
 
 <Stage height={306} panelWidth={350} isPanelBrief>

@@ -10,7 +10,6 @@ import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
-import { rerun } from '../../kit/rerun.ts';
 import {
   DELETE_ID,
   isRecovered,
@@ -79,7 +78,7 @@ const records = $derived(
 );
 
 const configure = (change: Partial<PitrConfig>) =>
-  rerun({ scenario, controller }, { ...config, ...change }, 'end');
+  controller?.configure?.({ ...config, ...change }, { pace: 'end' });
 </script>
 
 <Stage height={308} panelWidth={350} isPanelBrief>

@@ -10,7 +10,6 @@ import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import { getStage } from '#player/stage-context.ts';
 import Moves from '../../kit/Moves.svelte';
-import { rerun } from '../../kit/rerun.ts';
 import {
   hasList,
   MAX_AGE_SECONDS,
@@ -22,7 +21,7 @@ import Requests from './Requests.svelte';
 
 /** The registry and the proxy, the proxy's list above the servers, and the failures over time. */
 const stage = getStage<typeof stabilityEngine>();
-const { frame, scenario, controller } = $derived(stage);
+const { frame, controller } = $derived(stage);
 const { config, isRegistryUp, healthy, listed, listAgeSeconds } = $derived(frame.state);
 const isUsable = $derived(hasList(frame.state));
 const listStatus = $derived.by(() => {
@@ -49,7 +48,7 @@ const CRASHES = [
 ] as const;
 
 const configure = (change: Partial<StabilityConfig>) =>
-  rerun({ scenario, controller }, { ...config, ...change });
+  controller?.configure?.({ ...config, ...change }, { pace: 'through' });
 </script>
 
 <Stage height={322} panelWidth={350} isPanelBrief>

@@ -179,7 +179,7 @@ function getRows({ root }: BTreeState) {
         [{ type: 'compact' }, 'Compact file'],
       ]}
     />
-    <ConfigMenus menus={MENUS} keepsActions />
+    <ConfigMenus menus={MENUS} />
     <StateTable rows={getRows(frame.state)} previous={getRows(previous.state)} />
   {/snippet}
   {#snippet legend()}

@@ -133,6 +133,7 @@ export const bTreeEngine = engine({
       isMeasured: false,
     };
   },
+  pendingAction: (state) => (getOverflow(state) ? { type: 'split' } : null),
   introduction: ({ config }) =>
     `The leaves hold ${INITIAL_KEYS} keys, which arrived in ${config.order} order. A page has room for four keys.`,
   actions: {

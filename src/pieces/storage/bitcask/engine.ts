@@ -101,6 +101,7 @@ export const bitcaskEngine = engine({
       firstHintedFile: config.hasHints ? 1 : null,
     };
   },
+  pendingAction: ({ unloaded }) => (unloaded.length > 0 ? { type: 'load' } : null),
   introduction: () =>
     'File 1 is full, with three records of 1,015 bytes each. The key directory has their locations.',
   indexBounds: () => ({ key: KEYS.length }),

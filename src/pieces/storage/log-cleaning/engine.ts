@@ -90,6 +90,10 @@ export const cleanerEngine = engine({
     const start = runUntil(createDisk(layout, seed), AGEING_WRITES, 'greedy');
     return { config, disk: start, start, before: start, chosen: null, rival: null };
   },
+  pendingAction: ({ chosen, disk }) => {
+    if (chosen !== null) return { type: 'clean' };
+    return needsCleaning(disk) ? { type: 'choose' } : null;
+  },
   introduction: () =>
     'Each column is a segment of 10 blocks. The cleaner tries to keep two segments free.',
   actions: {

@@ -92,6 +92,10 @@ const candidates = () => [{ key: 'elk' }, { key: 'ram' }];
 
 export const fuseEngine = engine({
   init: (config) => ({ config, ...start(KEYS, config.seed) }),
+  pendingAction: (state) => {
+    const type = getNextStep(state);
+    return type ? { type } : null;
+  },
   introduction: ({ keys }) =>
     `Each of ${keys.length} keys hashes to a fingerprint and to three of ${SIZE} slots.`,
   actions: {

@@ -209,7 +209,7 @@ function getRows({ buckets }: CuckooState) {
   {/snippet}
   {#snippet panel()}
     <Moves columns={1} actions={[[{ type: 'kick' }, 'Move the kicked fingerprint']]} />
-    <ConfigMenus menus={MENUS} keepsActions />
+    <ConfigMenus menus={MENUS} />
     <StateTable rows={getRows(frame.state)} previous={getRows(previous.state)} />
   {/snippet}
   {#snippet legend()}

@@ -121,6 +121,7 @@ export const cuckooEngine = engine({
         losses: [],
       },
     ),
+  pendingAction: ({ pending }) => (pending.length > 0 ? { type: 'kick' } : null),
   introduction: ({ members, current }) =>
     `The filter holds the fingerprints of ${members.length} keys. The latest key was “${current.key}”.`,
   actions: {

@@ -7,7 +7,7 @@ import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import KeyField from '../../kit/KeyField.svelte';
 import Moves from '../../kit/Moves.svelte';
 import Outcome from '../../kit/Outcome.svelte';
-import { formatPath, getResults, isDone, listWeightEdits, type pathEngine } from './engine.ts';
+import { formatPath, getResults, isDone, type pathEngine } from './engine.ts';
 import Graph from './Graph.svelte';
 import { EDGES, formatNumber, getEnds, MEASURES } from './graph.ts';
 import { getQueue, type Offer } from './search.ts';
@@ -19,7 +19,7 @@ const { config, weights, visits, at } = $derived(frame.state);
 const visit = $derived(visits[at]!);
 const measure = $derived(MEASURES[config.measure]);
 
-const MEASURE_MENU = {
+const MENUS = {
   measure: [
     'Weights',
     [
@@ -29,8 +29,6 @@ const MEASURE_MENU = {
       ['rate', 'exchange rate'],
     ],
   ],
-} as const;
-const ALGORITHM_MENU = {
   algorithm: [
     'Algorithm',
     [
@@ -45,14 +43,7 @@ const KEY = [
   'A “?” means that no path is known yet.',
 ];
 /** A choice in a menu shows only the chosen search. */
-const menuFrame = $derived({
-  index: at,
-  state: { config: { ...config, isFollowedByRates: false } },
-});
-
-/** The other algorithm gets the reader's weights, as one action for each changed edge. */
-const edits = $derived(listWeightEdits(frame.state));
-const editingController = $derived(controller && { open: controller.open, deviations: edits });
+const ONE_SEARCH = { isFollowedByRates: false };
 
 /** Index of the edge whose weight the reader sets. */
 let edge = $state(0);
@@ -116,13 +107,7 @@ const outcome = $derived.by(() => {
   {/snippet}
   {#snippet panel()}
     <Moves columns={1} actions={[[{ type: 'visit' }, 'Relax the next node’s edges']]} />
-    <ConfigMenus frame={menuFrame} menus={MEASURE_MENU} />
-    <ConfigMenus
-      frame={{ ...menuFrame, index: edits.length + at }}
-      controller={editingController}
-      menus={ALGORITHM_MENU}
-      keepsActions
-    />
+    <ConfigMenus menus={MENUS} startNewRun={['measure']} resets={ONE_SEARCH} />
   {/snippet}
   {#snippet legend()}
     <Legend

@@ -32,13 +32,6 @@ export function getResults({ config, weights, visits }: PathState) {
   return { found, best, isWrong: measure.isBetter(best.value, found.value) };
 }
 
-/** Lists the actions, one per frame, that turn the example's weights into the current ones. */
-export const listWeightEdits = ({ config, weights }: PathState) =>
-  weights
-    .map((weight, edge) => ({ type: 'setWeight', edge, weight }) as const)
-    .filter(({ edge, weight }) => weight !== MEASURES[config.measure].weights[edge])
-    .map((action, at) => ({ at, action }));
-
 const start = (
   config: PathConfig,
   weights: readonly number[] = MEASURES[config.measure].weights,

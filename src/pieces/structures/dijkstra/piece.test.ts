@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { changeConfig } from '#core/configure.ts';
 import { loadRecording } from '#core/testing/recorded.ts';
-import { computeFrames, createMainRun } from '#core/timeline.ts';
+import { getBranch, openTimeline, takeAction } from '#core/timeline.ts';
 import { getStateAt } from '../../kit/testing/frames.ts';
-import { getResults, listWeightEdits, type PathState } from './engine.ts';
+import { getResults, type PathState } from './engine.ts';
 import { EDGES, formatNumber, MEASURES, type NodeName } from './graph.ts';
 import piece from './piece.ts';
 import { search } from './search.ts';
@@ -43,10 +44,19 @@ test.each([
 
 test('Bellman–Ford gets the weights that a reader has set for Dijkstra’s algorithm', () => {
   const weights = [0.5, 0.9, 0.5, 0.98, 1, 0.9, 2.2, 3];
-  const edited = { ...getStateAt<PathState>(piece, 'dijkstra', 'end'), weights };
-  const scenario = piece.scenarios.find(({ id }) => id === 'dijkstra-bellman-ford')!;
-  const run = { ...createMainRun(scenario), deviations: listWeightEdits(edited) };
-  const state = computeFrames(scenario, run).at(-1)!.state as PathState;
+  let timeline = openTimeline(piece.scenarios.find(({ id }) => id === 'dijkstra-bellman-ford')!);
+  const dijkstra = { ...timeline.scenario.config, algorithm: 'dijkstra' };
+  let branch: number;
+  ({ timeline, branch } = changeConfig(timeline, { config: dijkstra, branch: 0, frame: 0 }));
+  for (const [edge, weight] of weights.entries())
+    ({ timeline, branch } = takeAction(timeline, branch, edge, {
+      type: 'setWeight',
+      edge,
+      weight,
+    }));
+  const { config } = timeline.scenario;
+  const changed = changeConfig(timeline, { config, branch, frame: weights.length });
+  const state = getBranch(changed.timeline, changed.branch).frames.at(-1)!.state as PathState;
   expect(state.weights).toEqual(weights);
   expect(getResults(state).found).toMatchObject({ path: 'SCT', value: 1.5 });
 });

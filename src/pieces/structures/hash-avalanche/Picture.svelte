@@ -131,7 +131,7 @@ function getNote(i: number): string {
         [{ type: 'flipAll' }, 'Fill matrix'],
       ]}
     />
-    <ConfigMenus menus={MENUS} keepsActions />
+    <ConfigMenus menus={MENUS} />
   {/snippet}
   {#snippet legend()}
     <Legend colours={[['active', 'differing bit']]}>

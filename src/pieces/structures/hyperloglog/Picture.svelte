@@ -97,7 +97,7 @@ function getRows(state: SketchState) {
   {/snippet}
   {#snippet panel()}
     <Moves columns={1} actions={[[{ type: 'addCrowd' }, 'Add many visitors']]} />
-    <ConfigMenus menus={MENUS} keepsActions />
+    <ConfigMenus menus={MENUS} />
     <StateTable rows={getRows(frame.state)} previous={getRows(previous.state)} />
   {/snippet}
   {#snippet legend()}

@@ -58,7 +58,7 @@ function getRows(state: ProbingState) {
         [{ type: 'measure' }, 'Look up all keys'],
       ]}
     />
-    <ConfigMenus menus={MENUS} keepsActions />
+    <ConfigMenus menus={MENUS} />
     <StateTable rows={getRows(frame.state)} previous={getRows(previous.state)} />
   {/snippet}
   {#snippet legend()}

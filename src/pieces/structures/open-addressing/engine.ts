@@ -103,6 +103,7 @@ export const probingEngine = engine({
     key: null,
     isMeasured: false,
   }),
+  pendingAction: (state) => (isProbing(state) ? { type: 'probe' } : null),
   introduction: () =>
     `Two hash tables with ${SIZE} slots hold the same ${INITIAL_KEYS} keys. A key’s hash selects its home slot.`,
   actions: {

@@ -206,7 +206,7 @@ const outcome = $derived.by(() => {
   {/snippet}
   {#snippet panel()}
     <Moves columns={1} actions={[[{ type: 'search' }, 'Continue lookup']]} />
-    <ConfigMenus menus={MENUS} keepsActions />
+    <ConfigMenus menus={MENUS} />
     <p>
       The filter stores only the four rows of boxes. It does not store the keys or their home slots.
     </p>

@@ -111,7 +111,7 @@ const getRows = (state: SkipListState) =>
         [{ type: 'read' }, 'Advance readers'],
       ]}
     />
-    <ConfigMenus menus={MENUS} keepsActions />
+    <ConfigMenus menus={MENUS} />
     <StateTable rows={getRows(frame.state)} previous={getRows(previous.state)} />
   {/snippet}
   {#snippet legend()}

@@ -73,6 +73,7 @@ export const skipListEngine = engine({
     unlinked: null,
     search: null,
   }),
+  pendingAction: getWriterAction,
   introduction: () =>
     'A binary search tree and a skip list hold the same ten keys, inserted in ascending order.',
   actions: {
@@ -136,7 +137,10 @@ export const skipListEngine = engine({
 type Action = EngineAction<typeof skipListEngine>;
 
 /** Returns the next step of the insert in progress. */
-export function getWriterAction({ unlinked, repairs }: SkipListState): Action | null {
+export function getWriterAction({
+  unlinked,
+  repairs,
+}: SkipListState): { readonly type: 'link' | 'rebalance' } | null {
   if (unlinked) return { type: 'link' };
   return repairs.length > 0 ? { type: 'rebalance' } : null;
 }

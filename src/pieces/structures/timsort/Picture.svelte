@@ -8,7 +8,6 @@ import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import KeyField from '../../kit/KeyField.svelte';
 import Outcome from '../../kit/Outcome.svelte';
-import { rerun } from '../../kit/rerun.ts';
 import StateTable from '../../kit/StateTable.svelte';
 import Bars from './Bars.svelte';
 import { countComparisons, getInput, LIST_FORMAT, SORTS, type sortEngine } from './engine.ts';
@@ -16,7 +15,7 @@ import { findUnstable, getLength, type Item, type Range } from './sorting.ts';
 
 /** The input, above the array as the sort has left it. */
 const stage = getStage<typeof sortEngine>();
-const { frame, scenario, controller } = $derived(stage);
+const { frame, controller } = $derived(stage);
 const { config, steps, shown, isCompared } = $derived(frame.state);
 
 const MENUS = {
@@ -99,7 +98,7 @@ const rows = $derived(
   ),
 );
 const sortOwn = (input: 'own' | 'own-appended') => (own: readonly number[]) =>
-  rerun({ scenario, controller }, { ...config, input, own }, 'story');
+  controller?.configure?.({ ...config, input, own }, { pace: 'story', startsNewRun: true });
 </script>
 
 <Stage height={310} panelWidth={320}>

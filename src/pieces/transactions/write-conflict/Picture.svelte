@@ -9,14 +9,13 @@ import type { TileChoices } from '#drawing/tile-grid.ts';
 import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
-import { rerun } from '../../kit/rerun.ts';
 import StateTable from '../../kit/StateTable.svelte';
 import { type conflictEngine, findSchedule, getName, getVerdict, WORKLOADS } from './engine.ts';
 import { getOperation, judge, SCHEDULES } from './history.ts';
 
 /** A timeline for each transaction, the two documents, and the outcomes of all schedules. */
 const stage = getStage<typeof conflictEngine>();
-const { frame, scenario, controller } = $derived(stage);
+const { frame, controller } = $derived(stage);
 const { config, steps, documents, transactions } = $derived(frame.state);
 const programs = $derived(WORKLOADS[config.workload]);
 const selected = $derived(findSchedule(frame.state));
@@ -153,7 +152,8 @@ const MENUS = {
   {#snippet overlay()}
     <TileButtons
       {choices}
-      onselect={(schedule) => rerun({ scenario, controller }, { ...config, schedule })}
+      onselect={(schedule) =>
+        controller?.configure?.({ ...config, schedule }, { pace: 'through', startsNewRun: true })}
     />
   {/snippet}
   {#snippet panel()}

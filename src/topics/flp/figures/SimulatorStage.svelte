@@ -4,7 +4,7 @@ import type { flpEngine } from '../engine/run/engine.ts';
 import { getProtocolTitle, listProtocolChoices } from '../engine/run/settings.ts';
 import GraphStage from './graph/GraphStage.svelte';
 
-/** The configuration graph with the choice of protocol and inputs. A change restarts the run. */
+/** The configuration graph with the choice of protocol and inputs. */
 const stage = getStage<typeof flpEngine>();
 const { config, inputs } = $derived(stage.frame.state);
 const choices = $derived(listProtocolChoices(stage.scenario.config));
@@ -19,7 +19,8 @@ const configure = $derived(stage.controller?.configure);
         id="flp-protocol"
         data-name="protocol"
         value={getProtocolTitle(config)}
-        onchange={({ currentTarget }) => configure?.(choices[currentTarget.selectedIndex]!)}
+        onchange={({ currentTarget }) =>
+          configure?.(choices[currentTarget.selectedIndex]!, { startsNewRun: true })}
       >
         {#each choices.map(getProtocolTitle) as title (title)}<option>{title}</option>{/each}
       </select>

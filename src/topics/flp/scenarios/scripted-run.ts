@@ -49,6 +49,7 @@ export function createScriptedRun({ seed = 1, moves, ...run }: ScriptedRunOption
     config,
     configSchema: createConfigSchema(config),
     describeSettings,
+    isSchedule: true as const,
     seed,
     maxFrames: 200,
     course: (state: FlpState, context: CourseContext) =>

@@ -27,7 +27,8 @@ let editedState = $state.raw<object | null>(null);
 const isEditing = $derived(editedState === stage.frame.state);
 
 const change = (patch: Partial<Setup>) => controller && changeSettings(controller, setup, patch);
-const useSql = (exploration: Exploration) => controller?.configure?.(exploration);
+const useSql = (exploration: Exploration) =>
+  controller?.configure?.(exploration, { startsNewRun: true });
 
 function applyFix(fix: Setup['fix']): void {
   const { fix: _, ...unfixed } = setup;

@@ -57,8 +57,7 @@ async function addLevel(): Promise<void> {
 }
 
 function followKey(key: number): void {
-  controller?.configure?.({ ...config, key });
-  controller?.playToEnd('through');
+  controller?.configure?.({ ...config, key }, { pace: 'through' });
 }
 </script>
 

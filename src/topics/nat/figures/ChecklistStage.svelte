@@ -36,9 +36,8 @@ const SHORT_STATE_LABELS = {
 const LIST_WIDTH = 0.485;
 const left = (list: number) => list * (1 - LIST_WIDTH);
 
-function restartWith(config: IcePairConfig) {
-  controller?.configure?.(config);
-  controller?.playToEnd('through');
+function configure(config: IcePairConfig) {
+  controller?.configure?.(config, { pace: 'through' });
 }
 </script>
 
@@ -120,7 +119,7 @@ function restartWith(config: IcePairConfig) {
           aria-label="{side.toUpperCase()} is behind"
           value={config[side]}
           onchange={(e) =>
-            restartWith(
+            configure(
               CONFIG_CHANGES.kind(config, {
                 side,
                 kind: e.currentTarget.value as DeviceKindId,
@@ -136,7 +135,7 @@ function restartWith(config: IcePairConfig) {
       class="toggle"
       aria-pressed={hasRoleConflict(config)}
       onclick={() =>
-        restartWith(CONFIG_CHANGES.roles(config, { conflict: !hasRoleConflict(config) }))}
+        configure(CONFIG_CHANGES.roles(config, { conflict: !hasRoleConflict(config) }))}
     >
       Both controlling
     </button>
@@ -144,7 +143,7 @@ function restartWith(config: IcePairConfig) {
       type="button"
       class="toggle"
       aria-pressed={config.turn}
-      onclick={() => restartWith(CONFIG_CHANGES.turn(config, { on: !config.turn }))}
+      onclick={() => configure(CONFIG_CHANGES.turn(config, { on: !config.turn }))}
     >
       TURN server
     </button>

@@ -64,8 +64,7 @@ const place = $derived.by(() => {
 });
 
 function choose(kind: DeviceKindId) {
-  controller?.configure?.(withKind(config, { kind }));
-  controller?.playToEnd('through');
+  controller?.configure?.(withKind(config, { kind }), { pace: 'through' });
 }
 
 provideFacts(() =>

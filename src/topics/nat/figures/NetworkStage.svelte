@@ -26,7 +26,7 @@ interface Props {
   selectedDevice?: string | null;
 }
 const stage = getStage<typeof traversalEngine>();
-const { frame, frames, scenario, controller } = $derived(stage);
+const { frame, frames, controller } = $derived(stage);
 const { editorOverlay, editorPanel, selectedDevice = null }: Props = $props();
 
 // Values of the whole run, which a step does not recompute.
@@ -54,9 +54,8 @@ const isStuck = $derived(
 /** The report is in the panel, which can be a screen below the button that requested it. */
 const scrollIntoView = (element: Element) => element.scrollIntoView({ block: 'nearest' });
 
-function restartWith(config: TraversalConfig): void {
-  controller?.configure?.(config);
-  controller?.playToEnd('through');
+function configure(config: TraversalConfig): void {
+  controller?.configure?.(config, { pace: 'through' });
 }
 </script>
 
@@ -135,10 +134,10 @@ function restartWith(config: TraversalConfig): void {
 
 {#snippet legend()}<NetworkLegend {hasDrops} {hasMismatches} />{/snippet}
 
-{#snippet settings()}<NatTypes config={current.config} {sides} onchange={restartWith} />{/snippet}
+{#snippet settings()}<NatTypes config={current.config} {sides} onchange={configure} />{/snippet}
 
 {#snippet action()}
-  <button type="button" class="button main" onclick={() => remedies.start(scenario, current)}>
+  <button type="button" class="button main" onclick={() => remedies.start(current)}>
     Find a fix
   </button>
 {/snippet}

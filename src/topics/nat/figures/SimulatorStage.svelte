@@ -55,7 +55,7 @@ const onchange = (config: TraversalConfig): void => controller?.configure?.(conf
 {#snippet settings()}
   <div class="dense">
     <NatTypes config={initial.config} sides={PEER_IDS} {onchange} />
-    <p>Changing a NAT restarts the run.</p>
+    <p>Changing a NAT repeats your run.</p>
     <details bind:open={showsRules}>
       <summary>Mapping and filtering rules</summary>
       {#if showsRules}<RulesPanel config={initial.config} {onchange} />{/if}

@@ -54,8 +54,6 @@ export type BoardEvent =
   | {
       readonly kind: 'change';
       readonly summary: string;
-      /** Sentence that follows the count of failing cases. */
-      readonly note?: string | undefined;
     }
   | ({ readonly kind: 'transition' } & RunStep);
 

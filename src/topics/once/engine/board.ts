@@ -44,10 +44,10 @@ const show = (
   state: { ...state, revealStep: null, showsPairs: false, run: null, ...view },
   events: [event],
 });
-function change(state: BoardState, changes: Partial<Subject>, summary: string, note?: string) {
+function change(state: BoardState, changes: Partial<Subject>, summary: string) {
   const subject = { ...state.subject, ...changes };
   const selection = state.selection && moveCuts(state.selection, state.subject, subject);
-  return show(state, { subject, selection }, { kind: 'change', summary, note });
+  return show(state, { subject, selection }, { kind: 'change', summary });
 }
 
 const getNext = ({ subject, run }: BoardState): Move | null => run && getNextMove(subject, run);
@@ -78,18 +78,6 @@ function explainSwitch(state: BoardState, fix: FixName, next: Subject): string {
   return fix === 'transaction' && hasFix(next, fix) && isChargeUnguarded
     ? 'A rollback cannot undo a charge.'
     : `${describeSwitch(state, fix)}.`;
-}
-
-/** Reports the new number of the selected crash point, if added or removed lines have changed it. */
-function describeRenumbering(
-  { selection, subject }: BoardState,
-  next: Subject,
-): string | undefined {
-  const from = selection?.[0];
-  const to = selection && moveCuts(selection, subject, next)?.[0];
-  return from && to && from.after !== to.after
-    ? `Crash point ${from.after + 1} is now point ${to.after + 1}.`
-    : undefined;
 }
 
 const actions = {
@@ -196,12 +184,7 @@ const actions = {
       label: (state, { fix }) => describeSwitch(state, fix),
       apply(state, { fix }) {
         const next = toggleFix(state.subject, fix);
-        return change(
-          state,
-          next,
-          explainSwitch(state, fix, next),
-          describeRenumbering(state, next),
-        );
+        return change(state, next, explainSwitch(state, fix, next));
       },
     },
   ),

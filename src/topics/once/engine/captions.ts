@@ -150,6 +150,5 @@ export function captionBoard(state: BoardState, [event]: readonly BoardEvent[]):
       ? NO_RETRY
       : !subject.isRelay && 'The client retries after a timeout.';
   const cause = event?.kind === 'change' ? event.summary : client;
-  const note = event?.kind === 'change' && event.note;
-  return [cause, describeOutcomes(listOutcomes(subject)), note].filter(Boolean).join(' ');
+  return [cause, describeOutcomes(listOutcomes(subject))].filter(Boolean).join(' ');
 }

@@ -1,5 +1,4 @@
 <script lang="ts">
-import { withCustomConfig } from '#core/engine.ts';
 import Slider from '#drawing/Slider.svelte';
 import Switch from '#drawing/Switch.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -9,12 +8,11 @@ import ServerPair from './ServerPair.svelte';
 import SettingsRow from './SettingsRow.svelte';
 
 const stage = getStage<typeof stopsEngine>();
-const { frame, scenario, controller } = $derived(stage);
+const { frame, controller } = $derived(stage);
 const { config } = $derived(frame.state);
 
-async function rerun(change: Partial<StopsConfig>) {
-  await controller?.open(withCustomConfig(scenario, { ...config, ...change }));
-  controller?.playToEnd('through');
+function rerun(change: Partial<StopsConfig>): void {
+  controller?.configure?.({ ...config, ...change }, { pace: 'through' });
 }
 </script>
 

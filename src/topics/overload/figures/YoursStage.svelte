@@ -1,5 +1,4 @@
 <script lang="ts">
-import { withCustomConfig } from '#core/engine.ts';
 import { getStage } from '#player/stage-context.ts';
 import { formatAmount, formatDuration } from '../engine/quantities.ts';
 import { isEmergency, REMEDIES, type RemedyId } from '../engine/remedies.ts';
@@ -9,7 +8,7 @@ import ServerPair from './ServerPair.svelte';
 import SettingsRow from './SettingsRow.svelte';
 
 const stage = getStage<typeof yoursEngine>();
-const { frame, scenario, controller } = $derived(stage);
+const { frame, controller } = $derived(stage);
 const { config } = $derived(frame.state);
 const { scale } = $derived(toModel(config.service));
 const time = $derived(config.service.timeout / MODEL_TIMEOUT);
@@ -22,9 +21,11 @@ const nameOption = (remedy: RemedyId | null): string =>
     ? `${nameStall(0)}, ${isEmergency(remedy) ? 'then' : 'with'} ${nameServerB(remedy)}`
     : `${nameStall(1)}, no fix`;
 
-async function playRemedy(remedy: string) {
-  await controller?.open(withCustomConfig(scenario, { ...config, remedy: remedy || null }));
-  controller?.playToEnd('through');
+function playRemedy(remedy: string): void {
+  controller?.configure?.(
+    { ...config, remedy: (remedy || null) as typeof config.remedy },
+    { pace: 'through' },
+  );
 }
 </script>
 

@@ -1,5 +1,5 @@
 import type { Frame } from '#core/engine.ts';
-import { createCourse } from '../engine/game/course.ts';
+import { adaptAction, createCourse } from '../engine/game/course.ts';
 import { gameEngine } from '../engine/game/engine.ts';
 import { parseScript } from '../engine/game/script.ts';
 import { configSchema, describeSettings } from '../engine/game/settings.ts';
@@ -45,6 +45,9 @@ export const createConfigurableGame = (game: ScriptedGame) => ({
   ...createScriptedGame(game),
   configSchema,
   describeSettings,
+  isSchedule: true as const,
+  translateAction: (action: GameAction, _: GameState, to: GameState) =>
+    adaptAction(to, action) ?? action,
 });
 
 /** Creates a label predicate for an event: `matchEvent('promise', { ballot: 3, member: 2 })`. */

@@ -39,8 +39,7 @@ const currentLsn = $derived(
 );
 
 function change(changes: Partial<WalConfig>): void {
-  controller?.configure?.({ ...wal.config, ...changes });
-  controller?.playToEnd('end');
+  controller?.configure?.({ ...wal.config, ...changes }, { pace: 'end' });
 }
 
 provideFacts(() => [

@@ -1,5 +1,4 @@
 <script lang="ts">
-import { withCustomConfig } from '#core/engine.ts';
 import Hat from '#drawing/Hat.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -36,9 +35,8 @@ const getGaze = (id: number): [number, number] => {
   return [other ? Math.sign(other - id) : 0, 0];
 };
 
-async function setPreVote(preVote: boolean) {
-  await controller?.open(withCustomConfig(scenario, { preVote }));
-  controller?.playToEnd('through');
+function setPreVote(preVote: boolean): void {
+  controller?.configure?.({ preVote }, { pace: 'through' });
 }
 
 /** Vertical extent of the button for each action on a server, in CSS pixels. */

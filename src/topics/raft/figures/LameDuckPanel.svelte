@@ -1,24 +1,21 @@
 <script lang="ts">
-import { type ScenarioOf, withCustomConfig } from '#core/engine.ts';
 import type { StageController } from '#player/stage.ts';
 import type { ReadConfig, readEngine } from '../engine/lease/read.ts';
 
 /** Selector for the behaviour of a leader with a full disk, and a note on etcd’s quota. */
 interface Props {
   config: ReadConfig;
-  scenario: ScenarioOf<typeof readEngine>;
   controller: StageController<typeof readEngine> | undefined;
 }
-const { config, scenario, controller }: Props = $props();
+const { config, controller }: Props = $props();
 
 const OPTIONS = [
   { sends: 'heartbeats', name: 'Keep sending heartbeats' },
   { sends: 'nothing', name: 'Exit, as etcd does' },
 ] as const;
 
-async function set(sends: ReadConfig['sends']) {
-  await controller?.open(withCustomConfig(scenario, { ...config, sends }));
-  controller?.playToEnd('through');
+function set(sends: ReadConfig['sends']): void {
+  controller?.configure?.({ ...config, sends }, { pace: 'through' });
 }
 </script>
 

@@ -1,5 +1,4 @@
 <script lang="ts">
-import { type ScenarioOf, withCustomConfig } from '#core/engine.ts';
 import Slider from '#drawing/Slider.svelte';
 import type { StageController } from '#player/stage.ts';
 import {
@@ -18,10 +17,9 @@ import { findStaleRead } from '../engine/lease/search.ts';
  */
 interface Props {
   config: ReadConfig;
-  scenario: ScenarioOf<typeof readEngine>;
   controller: StageController<typeof readEngine> | undefined;
 }
-const { config, scenario, controller }: Props = $props();
+const { config, controller }: Props = $props();
 
 const SLIDERS = [
   { key: 'lease', name: 'Lease', unit: ' s', min: 1, max: 15, step: 1 },
@@ -34,9 +32,8 @@ const maxSafeLease = $derived(getMaxSafeLease(config));
 const staleRead = $derived(findStaleRead(toLeaseConfig(config, 2)));
 const round = (seconds: number) => Math.round(seconds * 10) / 10;
 
-async function set(change: Partial<ReadConfig>) {
-  await controller?.open(withCustomConfig(scenario, { ...config, ...change }));
-  controller?.playToEnd('end');
+function set(change: Partial<ReadConfig>): void {
+  controller?.configure?.({ ...config, ...change }, { pace: 'end' });
 }
 </script>
 

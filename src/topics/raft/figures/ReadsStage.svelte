@@ -199,9 +199,8 @@ const MOVES: readonly ReadAction[] = [
 {/snippet}
 
 {#snippet numbers()}
-  {#if isLameDuck}<LameDuckPanel {config} {scenario} {controller} />{:else}<LeasePanel
+  {#if isLameDuck}<LameDuckPanel {config} {controller} />{:else}<LeasePanel
       {config}
-      {scenario}
       {controller}
     />{/if}
 {/snippet}

@@ -5,7 +5,7 @@ import { diffLog } from '../engine/network/captions.ts';
 import { networkEngine } from '../engine/network/engine.ts';
 import { NETWORK_INVARIANTS } from '../engine/network/invariants.ts';
 import { RULE_TEXTS } from '../engine/network/rule-texts.ts';
-import { createCourse } from '../engine/network/script.ts';
+import { createCourse, translateAction } from '../engine/network/script.ts';
 import {
   NETWORK_RULES,
   type NetworkConfig,
@@ -40,6 +40,8 @@ const definePreset = ({ config, script = '', isInArticle, ...rest }: Preset): Ne
       `${servers} servers`,
       broken ? `Disabled: ${RULE_TEXTS[broken]}` : 'All rules enabled',
     ],
+    isSchedule: true,
+    translateAction,
     course: createCourse(script),
     maxFrames: 5_000,
     figures: isInArticle ? ['Messages', 'Simulator'] : ['Simulator'],

@@ -2,7 +2,7 @@
 import { formatStandbyNames, formatWriteConcern, PROMOTION_TEXTS } from '../engine/config.ts';
 import { type ClusterConfig, LEVELS, PROMOTION_RULES } from '../engine/types.ts';
 
-/** Settings of the database and of the failover manager. A change restarts the run. */
+/** Settings of the database and of the failover manager. */
 interface Props {
   config: ClusterConfig;
   configure: ((config: ClusterConfig) => void) | undefined;

@@ -21,13 +21,13 @@ const COLUMNS: readonly (readonly [Failure, string])[] = [
 ];
 
 function selectLevel(level: Level): void {
-  controller?.configure?.({ ...config, level });
+  controller?.configure?.({ ...config, level }, { startsNewRun: true });
 }
 
 function showFailure(level: Level, commitFrame: number, failure: Failure): void {
   selectLevel(level);
   controller?.goToFrame(commitFrame);
-  for (const action of FAILURES[failure]) controller?.act(action);
+  controller?.actInTurn(FAILURES[failure]);
 }
 </script>
 

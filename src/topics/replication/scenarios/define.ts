@@ -74,6 +74,12 @@ export const defineClusterScenario = ({
       const action = hasDeviated ? undefined : script(state.config.level)[actionCount];
       return action ? adaptAction(state, action) : null;
     },
+    isSchedule: true,
+    // A write has the level that was configured when it was sent.
+    translateAction: (action, from, to) =>
+      action.type === 'write' && action.level === from.config.level
+        ? { ...action, level: to.config.level }
+        : action,
     maxFrames: 200,
     labels: Object.fromEntries(
       Object.entries(frames).map(([label, at]) => [

@@ -3,6 +3,7 @@ import { tables } from './action-kit.ts';
 import { caption } from './captions.ts';
 import { clientActions } from './client-actions.ts';
 import { invariants } from './invariants.ts';
+import { findNetworkAction } from './network.ts';
 import { serverActions } from './server-actions.ts';
 import { createState } from './state.ts';
 
@@ -10,6 +11,7 @@ import { createState } from './state.ts';
 export const syncEngine = tables.engine({
   init: createState,
   caption,
+  pendingAction: (state) => findNetworkAction(state) ?? null,
   actions: { ...clientActions, ...serverActions },
   events: {
     edit: { mark: ['edit', 'active'] },

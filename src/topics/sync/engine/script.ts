@@ -1,4 +1,4 @@
-import { type SyncAction, type SyncFrame, syncEngine } from './engine.ts';
+import { type SyncAction, syncEngine } from './engine.ts';
 import { findNetworkAction } from './network.ts';
 import type { ClientId, SyncEvent, SyncState } from './types.ts';
 
@@ -44,13 +44,3 @@ export function runScript(start: SyncState, script: Script): readonly ScriptStep
   }
   return steps;
 }
-
-/**
- * Converts a run to a script for other settings. Each system has its own messages, so a run that
- * settled has to settle at the same points again.
- */
-export const toScript = (frames: readonly SyncFrame[]): Script =>
-  frames.flatMap(({ action, state }): Script => {
-    if (!action) return [];
-    return findNetworkAction(state) ? [action] : [action, 'settle'];
-  });

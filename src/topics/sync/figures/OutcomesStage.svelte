@@ -56,7 +56,7 @@ const ROWS = SYSTEMS.map((system) => ({
                     aria-label="{name}, {NAMES[first]} syncs first: {text}"
                     aria-pressed={system === currentSystem && JSON.stringify(script) === currentRun}
                     disabled={!stage.controller}
-                    onclick={() => operator.replay(createConfig({ system }), script)}
+                    onclick={() => operator.show(createConfig({ system }), script)}
                   >
                     <span>{text}</span>
                   </button>

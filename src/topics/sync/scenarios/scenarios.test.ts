@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
+import { changeConfig } from '#core/configure.ts';
 import { withCustomConfig } from '#core/engine.ts';
-import { computeFrames, createMainRun } from '#core/timeline.ts';
+import { computeFrames, createMainRun, getBranch, openRun, openTimeline } from '#core/timeline.ts';
 import { type SyncFrame, syncEngine } from '../engine/engine.ts';
 import { observe } from '../engine/history.ts';
 import { runTwoBookings } from '../engine/outcomes.ts';
-import { runScript, toScript } from '../engine/script.ts';
+import { runScript } from '../engine/script.ts';
 import { createState, getTable } from '../engine/state.ts';
 import { createConfig, type Settings } from '../engine/systems.ts';
 import { CLIENT_IDS, SYSTEMS } from '../engine/types.ts';
@@ -15,6 +16,19 @@ function getFrames(id: string, settings?: Settings): readonly SyncFrame[] {
   const preset = scenarios.find((each) => each.id === id)!;
   const scenario = settings ? withCustomConfig(preset, createConfig(settings)) : preset;
   return computeFrames(scenario, createMainRun(scenario, 1));
+}
+
+/** Takes the actions of the frames as a reader's, changes the settings, and returns the last frame. */
+function replay(frames: readonly SyncFrame[], settings: Settings): SyncFrame {
+  const scenario = withCustomConfig(
+    { ...scenarios[0]!, course: () => null },
+    frames[0]!.state.config,
+  );
+  const deviations = frames.slice(1).map(({ action }, at) => ({ at, action }));
+  const timeline = openRun(openTimeline(scenario), { ...createMainRun(scenario), deviations });
+  const config = createConfig(settings);
+  const changed = changeConfig(timeline, { config, branch: 1, frame: deviations.length });
+  return getBranch(changed.timeline, changed.branch).frames[changed.frame]!;
 }
 
 test.each([
@@ -49,15 +63,14 @@ test.each(SYSTEMS)('both outcomes of two bookings in %s are the recorded ones', 
 
 test.each(SYSTEMS)('a run that is replayed in %s keeps its presses and their order', (system) => {
   for (const from of SYSTEMS) {
-    const script = toScript(getFrames('two-edits', { system: from }));
-    const { state } = runScript(createState(createConfig({ system })), script).at(-1)!;
+    const { state } = replay(getFrames('two-edits', { system: from }), { system });
     expect(observe(state)).toEqual(getRecording(`two-edits ${system} A first`).observations.at(-1));
   }
 });
 
 test('a replay keeps a race between messages', () => {
-  const start = createState(createConfig({ system: 'livestore', sends: 'intent' }));
-  expect(getTable(runScript(start, toScript(getFrames('event-log'))).at(-1)!.state)).toBe('BA..');
+  const { state } = replay(getFrames('event-log'), { system: 'livestore', sends: 'intent' });
+  expect(getTable(state)).toBe('BA..');
 });
 
 test.each(SYSTEMS)('each preset has a run in %s', (system) => {

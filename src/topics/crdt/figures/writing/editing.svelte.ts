@@ -72,7 +72,7 @@ export class Editing {
       coalesce && last?.type === 'edit' && coalesceEdits(this.#figure.state, last, edit);
     if (coalesced) controller.replaceLastAction!(coalesced);
     else controller.act(edit);
-    this.#finishDeliveries();
+    this.#finishDeliveries(edit);
   }
 
   /** Undoes or redoes an edit of this many characters. Returns a promise like `write`. */
@@ -115,12 +115,16 @@ export class Editing {
       return;
     }
     this.#figure.controller.act(action);
-    this.#finishDeliveries();
+    this.#finishDeliveries(action);
   }
 
-  #finishDeliveries(): void {
+  /** Plays the merge that going online has caused, or else skips to the end of the deliveries. */
+  #finishDeliveries({ type }: SessionAction): void {
     const { state, controller } = this.#figure;
-    if (state.online.every(Boolean) && state.queue.length > 0) controller.playToEnd('end');
+    if (!state.online.every(Boolean) || state.queue.length === 0) return;
+    // Typing has to go on at once, and so does the next part of a long merge.
+    if (type !== 'online' || this.progress) controller.playToEnd('end');
+    else controller.playTo?.(Number.POSITIVE_INFINITY);
   }
 
   /**

@@ -32,7 +32,7 @@ const hasFairCoin = $derived(frame.state.config.hatch === 'fair-coin');
 const hasCrash = $derived(frames.at(-1)!.state.stopped.includes(true));
 
 function playStage(): void {
-  for (const action of planStage(frame.state, analysis!)) controller?.act(action);
+  controller?.actInTurn(planStage(frame.state, analysis!));
 }
 
 provideFacts(() =>

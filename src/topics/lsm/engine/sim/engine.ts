@@ -37,7 +37,7 @@ import { NO_COUNTERS } from './counters.ts';
 import { listEnabledActions } from './enabled.ts';
 import { createLog, createMemTable } from './entries.ts';
 import { invariants } from './invariants.ts';
-import { applyCommand, writeRandomly } from './manual.ts';
+import { applyCommand, getPendingAction, writeRandomly } from './manual.ts';
 import { getMarkKind, getStepSize, MARK_KINDS, STEP_SIZES } from './marks.ts';
 import { crash, recover } from './recovery.ts';
 import {
@@ -57,6 +57,8 @@ export const simEngine = defineEngine<SimConfig, SimState, SimAction, SimEvent>(
   enabled: listEnabledActions,
   refusalReason: getRefusalReason,
   step,
+  // A preset's workload interleaves its writes with the background work.
+  pendingAction: (state) => (state.manual ? getPendingAction(state) : null),
   caption: formatCaption,
   describe: describeAction,
   invariants,

@@ -21,7 +21,7 @@ const change = (changes: Partial<StoreSettings>): void =>
   onchange(applySettings(base, { ...settings, ...changes }));
 </script>
 
-<div role="group" aria-label="Settings, which restart the run">
+<div role="group" aria-label="Settings">
   <label>
     Strategy
     <select bind:value={() => settings.strategy, (strategy) => change({ strategy })}>

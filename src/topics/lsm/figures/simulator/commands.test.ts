@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { selectConfig } from '#core/configure.ts';
 import { type AnyScenario, findViolation } from '#core/engine.ts';
 import { createLinkParameters, openLink } from '#core/link.ts';
 import { createDraw } from '#core/random.ts';
+import { selectConfig } from '#core/testing/select-config.ts';
 import { getBranch, openTimeline, type Timeline, takeAction } from '#core/timeline.ts';
 import { simEngine } from '../../engine/sim/engine.ts';
 import { getValue } from '../../engine/sim/entries.ts';

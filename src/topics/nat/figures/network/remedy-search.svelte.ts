@@ -1,5 +1,5 @@
-import { type AnyScenario, withCustomConfig } from '#core/engine.ts';
 import { runInSlices } from '#core/slices.ts';
+import { isSameValue } from '#core/timeline.ts';
 import type { StageController } from '#player/stage.ts';
 import type { RemedyReport, RemedyResult } from '../../engine/remedies/evaluate.ts';
 import type { traversalEngine } from '../../engine/traversal/engine.ts';
@@ -8,7 +8,6 @@ import type { TraversalConfig, TraversalState } from '../../engine/traversal/typ
 /** Remedy report with the run that it is for; kept while its remedies are played. */
 interface RemedyEvaluation {
   readonly report: RemedyReport;
-  readonly scenario: AnyScenario;
   readonly config: TraversalConfig;
 }
 interface ActiveRemedy {
@@ -25,17 +24,19 @@ export class RemedySearch {
 
   /** Returns the report for an evaluated pair, also with a remedy applied; otherwise `null`. */
   getReport(config: TraversalConfig): RemedyReport | null {
-    const isEvaluated = config === this.active?.config || config === this.#evaluation?.config;
+    const isEvaluated = [this.active?.config, this.#evaluation?.config].some((each) =>
+      isSameValue(each, config),
+    );
     return isEvaluated ? this.#evaluation!.report : null;
   }
 
-  async start(scenario: AnyScenario, { config, seed }: TraversalState): Promise<void> {
+  async start({ config, seed }: TraversalState): Promise<void> {
     this.status = 'running';
     try {
       const { evaluateRemediesSliced } = await import('../../engine/remedies/evaluate.ts');
       const report = await runInSlices(evaluateRemediesSliced(config, seed));
       this.active = null;
-      this.#evaluation = { report, scenario, config };
+      this.#evaluation = { report, config };
       this.status = 'idle';
     } catch {
       this.status = 'failed';
@@ -43,19 +44,10 @@ export class RemedySearch {
   }
 
   /** Plays the evaluated pair with a remedy, or unchanged for `null`. */
-  async play(
-    controller: StageController<typeof traversalEngine>,
-    result: RemedyResult | null,
-  ): Promise<void> {
-    const { scenario, config: original } = this.#evaluation!;
-    if (result) {
-      const config = { ...result.config, until: original.until };
-      this.active = { result, config };
-      await controller.open(withCustomConfig(scenario, config));
-    } else {
-      await controller.open(scenario);
-      controller.configure?.(original);
-    }
-    controller.playToEnd('through');
+  play(controller: StageController<typeof traversalEngine>, result: RemedyResult | null): void {
+    const original = this.#evaluation!.config;
+    const config = result ? { ...result.config, until: original.until } : original;
+    if (result) this.active = { result, config };
+    controller.configure?.(config, { pace: 'through' });
   }
 }

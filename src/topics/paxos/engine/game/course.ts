@@ -38,8 +38,8 @@ export function createCourse(
   };
 }
 
-/** Replaces the value or the memory in a scripted action by one that the settings allow. */
-function adaptAction(state: GameState, action: GameAction): GameAction | undefined {
+/** Replaces the value or the memory in an action by one that the settings allow. */
+export function adaptAction(state: GameState, action: GameAction): GameAction | undefined {
   if ('member' in action && action.member >= state.config.board.acceptors) return undefined;
   if (action.type === 'restart') return createRestart(state, action.member);
   if (!('value' in action) || action.value < 0) return action;

@@ -32,7 +32,7 @@ let list: HTMLElement;
 
 /** Takes actions, and keeps the keyboard focus in the figure if the pressed button is gone. */
 async function act(...actions: readonly GameAction[]): Promise<void> {
-  for (const action of actions) controller?.act(action);
+  controller?.actInTurn(actions);
   await tick();
   if (list.contains(document.activeElement)) return;
   const next = list.querySelector<HTMLElement>('button:enabled') ?? list.closest('.figure');

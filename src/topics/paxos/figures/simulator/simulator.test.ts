@@ -1,9 +1,9 @@
 import { range } from 'd3-array';
 import { expect, test } from 'vitest';
-import { selectConfig } from '#core/configure.ts';
 import { type AnyScenario, findViolation } from '#core/engine.ts';
 import { createLinkParameters, openLink } from '#core/link.ts';
 import { drawInt, seedRandom } from '#core/random.ts';
+import { selectConfig } from '#core/testing/select-config.ts';
 import { THOROUGH } from '#core/testing/thorough.ts';
 import { getBranch, openTimeline, takeAction } from '#core/timeline.ts';
 import { gameEngine } from '../../engine/game/engine.ts';

@@ -67,3 +67,24 @@ export function createCourse(
     return scripts.get(config)![actionCount] ?? null;
   };
 }
+
+/** ID that no message has. */
+const NO_MESSAGE = Number.MAX_SAFE_INTEGER;
+
+/**
+ * Finds the message of a delivery or a drop under other rules, where the same message has another
+ * ID once one more or one fewer has been sent.
+ */
+export function translateAction(
+  action: NetworkAction,
+  from: NetworkState,
+  to: NetworkState,
+): NetworkAction {
+  if (!('id' in action)) return action;
+  const message = from.messages.find(({ id }) => id === action.id)!;
+  const listAlike = ({ messages }: NetworkState) =>
+    messages.filter(
+      (each) => each.kind === message.kind && each.from === message.from && each.to === message.to,
+    );
+  return { ...action, id: listAlike(to)[listAlike(from).indexOf(message)]?.id ?? NO_MESSAGE };
+}

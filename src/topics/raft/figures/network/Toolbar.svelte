@@ -1,6 +1,7 @@
 <script lang="ts">
 import type { StageController } from '#player/stage.ts';
 import { formatServer } from '../../engine/format.ts';
+import type { NetworkAction } from '../../engine/network/actions.ts';
 import { networkEngine } from '../../engine/network/engine.ts';
 import { listDeliverable } from '../../engine/network/state.ts';
 import type { NetworkState } from '../../engine/network/types.ts';
@@ -27,12 +28,14 @@ const commands = $derived([
 
 /** Delivers messages, including the replies that they cause, until none can arrive. */
 function deliverAll(): void {
+  const deliveries: NetworkAction[] = [];
   let state = network;
   for (let [next] = listDeliverable(state); next; [next] = listDeliverable(state)) {
     const action = { type: 'deliver', id: next.id } as const;
-    controller.act(action);
+    deliveries.push(action);
     state = networkEngine.step(state, action).state;
   }
+  controller.actInTurn(deliveries);
 }
 </script>
 

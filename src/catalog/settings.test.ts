@@ -1,0 +1,274 @@
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import { getBranchConfig } from '#core/configure.ts';
+import { type AnyScenario, loadConfig, withCustomConfig } from '#core/engine.ts';
+import { createLinkParameters, openLink } from '#core/link.ts';
+import { computeFrames, getBranch, isSameValue } from '#core/timeline.ts';
+import { getComparableBranches } from '#player/frame/comparable-branches.ts';
+import { Player } from '#player/player.svelte.ts';
+import { applySettings, readSettings } from '#topics/lsm/engine/sim/settings.ts';
+import { topics } from './topics.ts';
+
+/** A change of setting repeats the reader's actions, in every figure that has settings. */
+
+const all = topics.flatMap(({ id, scenarios }) =>
+  scenarios.map((scenario) => ({ topic: id, scenario })),
+);
+const open = (topic: string, id: string, frame: number | string = 0) =>
+  new Player({
+    scenario: all.find((each) => each.topic === topic && each.scenario.id === id)!.scenario,
+    frame,
+  });
+const set = (player: Player, change: object, options = {}) =>
+  player.configure(
+    { ...(getBranchConfig(player.timeline, player.branch) as object), ...change },
+    options,
+  );
+/** Lists the actions of one type up to the current frame. */
+const listActions = ({ frames, index }: Player, type: string) =>
+  frames
+    .slice(0, index + 1)
+    .map(({ action }) => action)
+    .filter((action) => action?.type === type);
+
+/** Fields that belong to a preset's script, and have no control. */
+const SCRIPT_FIELDS = ['keys', 'isCounter'];
+
+/** Lists configurations that differ from the scenario's in one field, with a value that a preset or the schema has. */
+function listSettings(scenario: AnyScenario, presets: readonly AnyScenario[]): object[] {
+  const { config, configSchema } = scenario;
+  const entries = Object(configSchema).entries ?? {};
+  return Object.keys(config).flatMap((field) => {
+    if (SCRIPT_FIELDS.includes(field)) return [];
+    const values = [
+      ...(entries[field]?.options ?? []),
+      ...(typeof config[field] === 'boolean' ? [!config[field]] : []),
+      ...presets.map((each) => each.config?.[field]),
+    ];
+    const other = values
+      .map((value) => ({ ...config, [field]: value }))
+      .find((each) => !isSameValue(each, config) && v.is(configSchema!, each));
+    return other ? [other] : [];
+  });
+}
+
+const configurable = Map.groupBy(
+  all
+    .map(({ scenario }) => scenario)
+    .filter(({ configSchema, engine }) => configSchema && !engine.isLinear),
+  ({ engine }) => engine,
+);
+
+test.each([...configurable.values()].map((presets) => [presets[0]!.id, presets] as const))(
+  '%s keeps the actions under each setting, or names the one that is refused',
+  async (_, presets) => {
+    const scenario = await loadConfig(presets[0]!);
+    const { engine } = scenario;
+    const player = new Player({ scenario });
+    const taken: string[] = [];
+    const labels: string[] = [];
+    for (const choice of [-1, 0, 1]) {
+      player.send({ type: 'STEP' });
+      const next = player.frames[player.index + 1]?.action;
+      const action = engine
+        .enabled(player.frame.state)
+        .filter((each: unknown) => !isSameValue(each, next) && !scenario.isAutomatic?.(each))
+        .at(choice);
+      if (!action) continue;
+      taken.push(action.type);
+      labels.push(engine.describe(player.frame.state, action));
+      player.act(action);
+    }
+    const { branch: source, index } = player;
+
+    for (const config of listSettings(scenario, presets)) {
+      player.showBranch(source.id);
+      player.goto(index);
+      player.configure(config);
+      const { run, frames, stop } = player.branch;
+      expect(run.config).toEqual(config);
+      expect(getBranch(player.timeline, source.id).frames).toBe(source.frames);
+      expect(getComparableBranches(player.timeline, player.branchId, [])[0]!.id).toBe(source.id);
+
+      // The actions are in the run in their order, up to one that the message names.
+      let kept = 0;
+      for (const { action } of run.deviations) if (Object(action).type === taken[kept]) kept += 1;
+      if (stop) expect(labels.some((label) => stop.message.includes(`“${label}”`))).toBe(true);
+      else expect(kept, JSON.stringify(config)).toBe(taken.length);
+
+      // A link has only the run, from which the same frames must follow.
+      const again = computeFrames(withCustomConfig(scenario, config), run).slice(0, frames.length);
+      expect(again.map(({ action }) => action)).toEqual(frames.map(({ action }) => action));
+    }
+  },
+);
+
+describe('the same events under another rule', () => {
+  test('Maglev: the crashed server stays the same', () => {
+    const player = open('pieces', 'maglev');
+    const crash = player.frames.findIndex(({ action }) => action?.type === 'crash');
+    player.goto(crash - 1);
+    player.act({ type: 'crash', server: 2 });
+    player.send({ type: 'LAST' });
+    set(player, { rival: 'ring' });
+    expect(listActions(player, 'crash')).toEqual([{ type: 'crash', server: 2 }]);
+    expect(player.index).toBe(player.last);
+  });
+
+  test('erasure coding: the failed disks stay the same, as far as three replicas have them', () => {
+    const player = open('pieces', 'erasure-coding', 1);
+    for (const disk of [1, 3]) player.act({ type: 'fail', disk });
+    set(player, { layout: 'replicas' });
+    expect(listActions(player, 'fail').map(({ disk }) => disk)).toEqual([1]);
+    expect(player.branch.stop!.message).toMatch(/disk 4/i);
+  });
+
+  test('MapReduce: worker A stays crashed when backup tasks are switched on', () => {
+    const player = open('pieces', 'mapreduce', 5);
+    player.act({ type: 'crash', worker: 0 });
+    player.send({ type: 'STEP' });
+    set(player, { hasBackups: true });
+    expect(listActions(player, 'crash')).toEqual([{ type: 'crash', worker: 0 }]);
+    expect(player.index).toBe(7);
+  });
+
+  test('HDFS: the same two nodes crash under the other order of repairs', () => {
+    const player = open('pieces', 'hdfs-replication');
+    for (const node of [2, 4]) player.act({ type: 'crash', node });
+    set(player, { hasPriority: !player.scenario.config.hasPriority });
+    expect(listActions(player, 'crash').map(({ node }) => node)).toEqual([2, 4]);
+  });
+
+  test('eBPF: a program that is unsafe is rejected by the newer kernel too', () => {
+    const player = open('pieces', 'ebpf-verifier');
+    // The signed comparison, which lets a negative index through.
+    const edit = { type: 'edit', guard: 5 };
+    player.act(edit);
+    player.send({ type: 'LAST' });
+    set(player, { kernel: '7.3' });
+    expect(listActions(player, 'edit')).toEqual([edit]);
+    expect(player.caption).toMatch(/reject/);
+  });
+
+  test('store buffers: a fence stops the schedule, and removing it brings the schedule back', () => {
+    const player = open('pieces', 'store-buffer');
+    const original = player.scenario.config;
+    for (const core of [1, 1, 0, 0]) player.act({ type: 'run', core });
+    const { id } = player.branch;
+    set(player, { fences: 2 });
+    expect(listActions(player, 'run')).toEqual([{ type: 'run', core: 1 }]);
+    expect(player.branch.stop!.message).toMatch(/fence.*buffer/);
+    expect([player.index, player.last]).toEqual([1, 1]);
+    player.configure(original);
+    expect([player.branchId, player.index]).toEqual([id, 4]);
+  });
+
+  test('LSM: the other strategy stores the same writes', () => {
+    const player = open('lsm', 'empty');
+    const commands = [3, 1, 4, 1, 5, 9, 2, 6, 5, 3, 5, 8].map((key, value) => ({
+      kind: 'put',
+      key,
+      value,
+    }));
+    for (const command of commands) {
+      player.act({ type: 'manual', command });
+      player.send({ type: 'LAST' });
+    }
+    const { config } = player.scenario;
+    player.configure(
+      applySettings(config, { ...readSettings(config), strategy: 'tiered', memtableEntries: 2 }),
+    );
+    expect(listActions(player, 'manual').map(({ command }) => command)).toEqual(commands);
+    expect(player.frame.state.seq).toBe(commands.length);
+  });
+
+  test('Raft: a vote that a rule had refused is delivered again without the rule', () => {
+    const player = open('raft', 'log-repair');
+    player.send({ type: 'LAST' });
+    player.act({ type: 'crash', server: 2 });
+    player.act({ type: 'restart', server: 2 });
+    const describeAll = ({ frames, scenario, index }: Player) =>
+      frames
+        .slice(1, index + 1)
+        .map(({ action }, i) => scenario.engine.describe(frames[i]!.state, action));
+    const before = describeAll(player);
+    set(player, { broken: 'forget-vote' });
+    expect(describeAll(player)).toEqual(before);
+  });
+
+  test('replication: the reader’s write takes the new level', () => {
+    const player = open('replication', 'async-failover');
+    const { level } = player.scenario.config;
+    player.act({ type: 'crash', node: 'C' });
+    player.act({ type: 'write', node: 'A', level });
+    set(player, { level: 'remote_apply' });
+    expect(listActions(player, 'write')).toEqual([
+      { type: 'write', node: 'A', level: 'remote_apply' },
+    ]);
+  });
+});
+
+describe('branches of settings', () => {
+  test('a setting that cannot keep the run starts a new one, says so, and keeps the earlier one', () => {
+    const player = open('raft', 'new-cluster');
+    player.act({ type: 'crash', server: 4 });
+    const { id } = player.branch;
+    set(player, { servers: 3 }, { startsNewRun: true });
+    expect([player.index, player.branch.run.deviations]).toEqual([0, []]);
+    expect(player.notice).toContain('new run');
+    expect(getBranch(player.timeline, id).run.deviations).toHaveLength(1);
+  });
+
+  test('a slider does not pile up branches', () => {
+    const player = open('pieces', 'hnsw');
+    for (let ef = 1; ef < 12; ef += 1) set(player, { ef });
+    expect(player.timeline.branches.length).toBeLessThanOrEqual(7);
+  });
+
+  test('a link opens the repeated run', async () => {
+    const player = open('pieces', 'open-addressing');
+    for (const key of [55, 42]) player.act({ type: 'insert', key });
+    player.send({ type: 'LAST' });
+    player.configure(listSettings(player.scenario, [])[0]);
+    const { scenario } = player.timeline;
+    const opened = await openLink(
+      scenario,
+      createLinkParameters(player.branch, player.index, scenario.seed),
+    );
+    expect(getBranch(opened.timeline, opened.branch).frames[opened.frame]).toEqual(player.frame);
+    expect(listActions(player, 'insert').map(({ key }) => key)).toEqual([55, 42]);
+  });
+});
+
+describe('an action during an operation', () => {
+  test.each(['skip-list', 'open-addressing'])(
+    '%s finishes the first insert, frame by frame',
+    (id) => {
+      const player = open('pieces', id);
+      player.act({ type: 'insert', key: 55 });
+      player.act({ type: 'insert', key: 42 });
+      expect(player.refusedAction).toBeNull();
+      expect([player.index, player.mode]).toEqual([2, 'playing']);
+      // A third press does not wait for the playback, and comes after the second.
+      player.act({ type: 'insert', key: 43 });
+      player.send({ type: 'LAST' });
+      expect(listActions(player, 'insert').map(({ key }) => key)).toEqual([55, 42, 43]);
+      player.destroy();
+    },
+  );
+
+  test('is still refused if it has another fault', () => {
+    const player = open('pieces', 'skip-list');
+    player.act({ type: 'insert', key: 55 });
+    player.act({ type: 'insert', key: 55 });
+    expect([player.index, player.refusedAction?.reason]).toEqual([1, 'Key 55 is already present.']);
+  });
+
+  test('does not advance threads that the reader schedules', () => {
+    const player = open('pieces', 'store-buffer');
+    set(player, { fences: 2 });
+    for (const core of [0, 0]) player.act({ type: 'run', core });
+    expect(player.index).toBe(1);
+    expect(player.refusedAction).not.toBeNull();
+  });
+});

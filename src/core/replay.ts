@@ -1,0 +1,115 @@
+import type { AnyScenario } from './engine.ts';
+import { type AnyFrame, type Branch, type Deviation, isSameValue } from './timeline.ts';
+
+/** Repeats the actions of a run under another configuration. */
+
+export interface ReplayInput {
+  /** Scenario with the new configuration. */
+  readonly scenario: AnyScenario;
+  readonly source: Branch;
+  /** Indices of the source's frames that the reader's own actions have caused, ascending. */
+  readonly own: readonly number[];
+  /** Index of the last frame to repeat. */
+  readonly until: number;
+}
+
+export interface Replay {
+  /** Frames up to the counterpart of `until`, or up to the refusal. */
+  readonly frames: readonly AnyFrame[];
+  readonly deviations: readonly Deviation[];
+  /** Index of the counterpart of each frame of the source that was repeated. */
+  readonly counterparts: readonly number[];
+  /** Message that names the action at which the replay has stopped; `null` if it is complete. */
+  readonly refusal: string | null;
+}
+
+/** Run that grows by one action at a time, and records those that its course would not take. */
+class RunBuilder {
+  readonly #scenario: AnyScenario;
+  readonly frames: AnyFrame[];
+  readonly deviations: Deviation[] = [];
+
+  constructor(scenario: AnyScenario, seed: number) {
+    this.#scenario = scenario;
+    const state = scenario.engine.init(scenario.config, seed);
+    this.frames = [{ index: 0, state, action: null, events: [] }];
+  }
+
+  get last(): AnyFrame {
+    return this.frames.at(-1)!;
+  }
+
+  get defaultAction(): unknown {
+    const { state, index } = this.last;
+    const context = { actionCount: index, hasDeviated: this.deviations.length > 0 };
+    return this.#scenario.course(state, context);
+  }
+
+  getRefusal(action: unknown): string | null {
+    const { engine, maxFrames } = this.#scenario;
+    if (this.frames.length >= maxFrames) return `A run has at most ${maxFrames} frames.`;
+    return engine.refusalReason(this.last.state, action);
+  }
+
+  /** Takes an action if there is one and it is legal. Returns whether it did. */
+  take(action: unknown, isDeviation = false): boolean {
+    if (action === null || this.getRefusal(action) !== null) return false;
+    const { state, index } = this.last;
+    if (isDeviation || !isSameValue(action, this.defaultAction))
+      this.deviations.push({ at: index, action });
+    const step = this.#scenario.engine.step(state, action);
+    this.frames.push({ index: index + 1, action, state: step.state, events: step.events });
+    return true;
+  }
+
+  /** Removes the frames after an index. */
+  rewind(index: number): void {
+    this.frames.length = index + 1;
+    this.deviations.length = this.deviations.filter(({ at }) => at < index).length;
+  }
+}
+
+/** Returns the action that follows from the earlier ones without a decision; `null` if none does. */
+export function getConsequence(scenario: AnyScenario, { state, index }: AnyFrame): unknown {
+  const { engine, course, isSchedule } = scenario;
+  if (isSchedule) return null;
+  if (engine.pendingAction) return engine.pendingAction(state);
+  return course(state, { actionCount: index, hasDeviated: true });
+}
+
+/**
+ * Repeats a run. The consequences of an action may now take more or fewer frames, so they are
+ * computed again, and each of the reader's actions waits for them if it has to.
+ */
+export function replay({ scenario, source, own, until }: ReplayInput): Replay {
+  const run = new RunBuilder(scenario, source.run.seed);
+  const { frames, deviations } = run;
+  const deviated = new Set(source.run.deviations.map(({ at }) => at));
+  const counterparts = [0];
+  const takeConsequence = () => run.take(getConsequence(scenario, run.last));
+
+  for (const frame of source.frames.slice(1, until + 1)) {
+    const before = source.frames[frame.index - 1]!;
+    const translate = () =>
+      scenario.translateAction?.(frame.action, before.state, run.last.state) ?? frame.action;
+    const isDeviation = deviated.has(before.index);
+
+    if (own.includes(frame.index)) {
+      const start = run.last.index;
+      while (!run.take(translate(), isDeviation)) {
+        if (takeConsequence()) continue;
+        run.rewind(start);
+        const label = scenario.engine.describe(before.state, frame.action);
+        const refusal = `Your run stops before “${label}”. ${run.getRefusal(translate())}`;
+        return { frames, deviations, counterparts, refusal };
+      }
+    } else if (scenario.isSchedule || isDeviation) run.take(translate(), isDeviation);
+    else if (isSameValue(frame.action, getConsequence(scenario, before))) takeConsequence();
+    else run.take(run.defaultAction);
+
+    counterparts.push(run.last.index);
+    // Where the source had come to rest, the new run does too.
+    if (getConsequence(scenario, frame) === null) while (takeConsequence());
+  }
+  return { frames, deviations, counterparts, refusal: null };
+}

@@ -1,0 +1,37 @@
+import { describeConfigChange, getBranchConfig } from '#core/configure.ts';
+import type { Player } from '../player.svelte.ts';
+
+/** Frames that play after a what-if in an engine with continuous time. */
+const FOLLOW_UP_FRAMES = 100;
+
+export interface Choice {
+  readonly label: string;
+  take(): void;
+}
+
+/** Lists the entries of the what-if menu: legal actions other than the next, and other settings. */
+export function listChoices(player: Player): readonly Choice[] {
+  const { scenario } = player;
+  const { engine, alternatives } = scenario;
+  const config = getBranchConfig(player.timeline, player.branch);
+  const { state } = player.frame;
+  const nextActionJson = JSON.stringify(player.frames[player.index + 1]?.action ?? null);
+  const actions = engine
+    .enabled(state)
+    .filter((action: unknown) => JSON.stringify(action) !== nextActionJson)
+    .map((action: unknown) => ({
+      label: engine.describe(state, action),
+      take: () => {
+        player.act(action);
+        // In continuous time, an action has no visible effect until the clock advances.
+        if (!engine.isContinuous || player.index === player.last) return;
+        const frame = Math.min(player.last, player.index + FOLLOW_UP_FRAMES);
+        player.send({ type: 'PLAY_TO', frame, delayFirstStep: true });
+      },
+    }));
+  const others = (alternatives?.(config) ?? []).map((other: unknown) => ({
+    label: describeConfigChange(scenario, other, config),
+    take: () => player.configure(other),
+  }));
+  return [...actions, ...others];
+}
