@@ -43,7 +43,7 @@ function runShortcut(key: string, player: Player, actions: KeyActions): boolean 
       player.send({ type: 'LAST' });
       return true;
     case ' ':
-      player.togglePlayback();
+      player.narrator.togglePlayback();
       return true;
     case '?':
       actions.toggleHelp();

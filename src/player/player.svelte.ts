@@ -24,9 +24,10 @@ import {
 } from '#core/timeline.ts';
 import { ActedFrames } from './acted-frames.ts';
 import { getPlaybackRate, type PlayerEvent, type PlayerMode, playerMachine } from './machine.ts';
+import { Narrator } from './narrator.svelte.ts';
 import type { RefusedAction } from './stage.ts';
 import { type Bounds, listStops } from './stops.ts';
-import { MAX_NARRATED_STEPS, planPassage, type Story, TIME_LAPSE_CAPTION } from './story.ts';
+import type { Story } from './story.ts';
 
 const NEW_RUN_NOTICE = 'This setting starts a new run. Your actions stay on their branch.';
 
@@ -64,7 +65,7 @@ export class Player {
   /** Illegal action that the reader tried at this frame, until the next step; else `null`. */
   refusedAction = $state.raw<RefusedAction<AnyEngine> | null>(null);
   #selection = $state.raw<{ readonly at: AnyFrame; readonly indices: Selection } | null>(null);
-  #story = $state.raw<Story | null>(null);
+  readonly narrator: Narrator = new Narrator(this, () => this.#actor.send({ type: 'PAUSE' }));
   /** Index at which the playback of the reader's latest press ends; `null` after any other command. */
   #consequencesEnd: number | null = null;
 
@@ -186,55 +187,11 @@ export class Player {
 
   /** Story whose key frame is still ahead; `null` after any other command. */
   get story(): Story | null {
-    return this.#story && this.index < this.#story.to ? this.#story : null;
-  }
-
-  /**
-   * Plays towards a key frame, as a time-lapse if it is far. `prompt` is the text that the reader has
-   * just read; without it the current caption gets its reading time first.
-   */
-  playStory(to: number, prompt?: string): void {
-    if (this.#listStopsUpTo(to).length > MAX_NARRATED_STEPS) this.playTimeLapse(to, prompt);
-    else this.narrate(to, { delayFirstStep: prompt === undefined });
-  }
-
-  /** Plays the next captions up to a later frame at reading pace. */
-  narrate(to: number, { delayFirstStep }: { readonly delayFirstStep: boolean }): void {
-    const pause = this.labels[this.scenario.storyPause ?? ''] ?? to;
-    const end = pause > this.index ? Math.min(pause, to) : to;
-    const stops = [...(delayFirstStep ? [this.index] : []), ...this.#listStopsUpTo(end)];
-    const passage = planPassage(stops, (index) => this.getCaption(this.frames[index]!));
-    this.send({ type: 'PLAY_TO', ...passage, delayFirstStep });
-    this.#story = { to, heldCaption: null };
-  }
-
-  /** Plays to a later frame within seconds, under one text instead of the captions in between. */
-  playTimeLapse(to: number, heldCaption = TIME_LAPSE_CAPTION): void {
-    this.send({ type: 'PLAY_TO', frame: to });
-    this.#story = { to, heldCaption };
-  }
-
-  #listStopsUpTo(to: number): readonly number[] {
-    return [...this.stops.filter((stop) => stop > this.index && stop < to), to];
-  }
-
-  /** Shows the story's next caption at once and plays on; a time-lapse skips to its end. */
-  advanceStory(): void {
-    const { to, heldCaption } = this.story!;
-    if (heldCaption) this.goto(to);
-    else this.narrate(to, { delayFirstStep: false });
-  }
-
-  /** Pauses or plays. A narrated story resumes at reading pace. */
-  togglePlayback(): void {
-    const { story, mode } = this;
-    if (story?.heldCaption !== null) this.send({ type: 'TOGGLE' });
-    else if (mode === 'playing') this.#actor.send({ type: 'PAUSE' });
-    else this.advanceStory();
+    return this.narrator.story;
   }
 
   send(event: PlayerEvent): void {
-    if (event.type !== 'SPEED') this.#story = this.#consequencesEnd = null;
+    if (event.type !== 'SPEED') this.#endPassage();
     this.isUntouched = false;
     this.notice = null;
     this.refusedAction = null;
@@ -401,7 +358,7 @@ export class Player {
   }
 
   #load(branch: number, frame: number): void {
-    this.#story = this.#consequencesEnd = null;
+    this.#endPassage();
     this.isUntouched = false;
     this.isUnannounced = false;
     this.revision = {};
@@ -411,6 +368,12 @@ export class Player {
     this.notice = null;
     this.refusedAction = null;
     this.#actor.send({ type: 'LOAD', frame, ...bounds, stops });
+  }
+
+  /** Forgets what was being played, since any command interrupts it. */
+  #endPassage(): void {
+    this.narrator.end();
+    this.#consequencesEnd = null;
   }
 
   destroy(): void {

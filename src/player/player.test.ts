@@ -86,10 +86,10 @@ describe('on a simulated clock', () => {
   test('a paused story resumes at reading pace', () => {
     vi.useFakeTimers();
     const player = new Player({ scenario });
-    player.playStory(4, 'A question?');
-    player.togglePlayback();
+    player.narrator.playStory(4, 'A question?');
+    player.narrator.togglePlayback();
     expect([player.mode, player.index]).toEqual(['paused', 1]);
-    player.togglePlayback();
+    player.narrator.togglePlayback();
     expect([player.mode, player.index]).toEqual(['playing', 2]);
     const readingMs = 600 + 500 + 330 * player.caption.split(' ').length;
     vi.advanceTimersByTime(readingMs - 1);
@@ -101,7 +101,7 @@ describe('on a simulated clock', () => {
   test('a refusal stops a story, so that its reason stays with its frame', () => {
     vi.useFakeTimers();
     const player = new Player({ scenario });
-    player.playStory(4, 'A question?');
+    player.narrator.playStory(4, 'A question?');
     player.act({ do: 'empty', jug: 'huge' });
     vi.advanceTimersByTime(60_000);
     expect([player.index, player.refusedAction?.reason]).toEqual([1, 'There is no huge jug.']);

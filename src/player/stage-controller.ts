@@ -6,8 +6,8 @@ export function createStageController(player: Player, open: OpenScenario): AnySt
   function playToEnd(pace: Pace): void {
     // Playing would clear the reason of a refusal, and restart a branch that is at its end.
     if (player.refusedAction !== null || player.index === player.last) return;
-    if (pace === 'story') player.narrate(player.last, { delayFirstStep: true });
-    else if (pace === 'through') player.playTimeLapse(player.last);
+    if (pace === 'story') player.narrator.narrate(player.last, { delayFirstStep: true });
+    else if (pace === 'through') player.narrator.playTimeLapse(player.last);
     else player.send({ type: 'LAST' });
   }
 

@@ -11,7 +11,7 @@ const isPlaying = $derived(player.mode === 'playing');
   type="button"
   class="button play"
   aria-disabled={isAtEnd}
-  onclick={() => isAtEnd || player.togglePlayback()}
+  onclick={() => isAtEnd || player.narrator.togglePlayback()}
 >
   <Icon name={isPlaying ? 'pause' : 'play'} />{isPlaying ? 'Pause' : 'Play'}
 </button>

@@ -20,7 +20,7 @@ export function getFigureAction(
 ): FigureAction | undefined {
   if (player.story) {
     const label = player.mode === 'playing' ? 'Skip' : 'Continue';
-    return { label, isMain: true, run: () => player.advanceStory() };
+    return { label, isMain: true, run: () => player.narrator.advanceStory() };
   }
   if (!invitation) return undefined;
   if (player.branchId !== 0) {
@@ -28,13 +28,13 @@ export function getFigureAction(
   }
   const to = Math.min(invitation.to, player.last);
   if (player.index < to) {
-    const run = () => player.playStory(to, invitation.prompt);
+    const run = () => player.narrator.playStory(to, invitation.prompt);
     return { label: invitation.buttonLabel, isMain: true, run };
   }
   const replay = () => {
     player.send({ type: 'GOTO', frame: invitation.from });
     const end = player.index < to ? to : player.last;
-    player.playStory(end);
+    player.narrator.playStory(end);
   };
   return { label: 'Replay', isMain: false, run: replay };
 }
@@ -50,7 +50,7 @@ export function getTeachingAction(
   const label = player.index === player.last ? 'Replay' : isPlaying ? 'Pause' : 'Play';
   const run = () => {
     if (player.isCatchingUp) player.send({ type: 'PAUSE' });
-    player.togglePlayback();
+    player.narrator.togglePlayback();
   };
   return { label, isMain: false, run };
 }

@@ -154,7 +154,7 @@ export class FigureState {
     const { hasOwnRun } = this.follower;
     await this.open(this.scenarios.find((scenario) => scenario.id === id)!, [], from);
     if (!hasOwnRun) this.follower.adoptRun();
-    if (player.index < player.last) player.playStory(player.last);
+    if (player.index < player.last) player.narrator.playStory(player.last);
   };
 
   #switchScenario(open: () => void): void {
