@@ -13,6 +13,7 @@ const chunk = (fileName: string, module: string | null, ...imports: string[]): C
   imports,
 });
 const chunks = [
+  chunk('libraries.js', 'site/article/libraries.ts'),
   chunk('start.js', 'site/article/start-figure.ts', 'shared.js'),
   chunk('shared.js', null),
   chunk('map.js', 'topics/lsm/figures/KeyMap.figure.ts', 'engine.js', 'shared.js'),
@@ -24,7 +25,7 @@ const place = (topic: string, figure: string) =>
 
 test('what the first figure needs is named once, right before it', () => {
   const [first, second] = [place('lsm', 'KeyMap'), place('paxos', 'Board')];
-  const links = ['start.js', 'shared.js', 'map.js', 'engine.js']
+  const links = ['libraries.js', 'start.js', 'shared.js', 'map.js', 'engine.js']
     .map((file) => `<link rel="prefetch" href="/${file}">`)
     .join('');
   expect(addPrefetchLinks(`<p>Read.</p>${first}</div>${second}</div>`, chunks)).toBe(

@@ -18,6 +18,8 @@ export interface Chunk {
   readonly imports: readonly string[];
 }
 
+/** Modules that every figure imports when it starts. */
+const START_MODULES = ['/src/site/article/libraries.ts', '/src/site/article/start-figure.ts'];
 const FIRST_FIGURE = /<div class="figure-mount[^>]*data-mount="([^"]*)"/;
 const FIGURE_OR_GAME = / data-(?:mount|game)="([^"]*)"/g;
 const PAGE_SCRIPT = /<script type="module" src="\/([^"]+)"/g;
@@ -70,7 +72,7 @@ export function addPrefetchLinks(html: string, chunks: readonly Chunk[]): string
   const figureModule =
     findPieceChunk(chunks, figure)?.facadeModuleId ??
     `/src/topics/${topic}/figures/${figure}.figure.ts`;
-  const files = listChunkFiles(chunks, ['/src/site/article/start-figure.ts', figureModule]);
+  const files = listChunkFiles(chunks, [...START_MODULES, figureModule]);
   const links = files.map((file) => `<link rel="prefetch" href="/${file}">`).join('');
   return html.replace(mountTag, () => `<template id="later">${links}</template>${mountTag}`);
 }

@@ -1,3 +1,5 @@
+import { READING_LINE } from './reading-line.ts';
+
 /** Opens and closes an article's contents, and names the section that is being read. */
 const nav = document.getElementById('contents')!;
 const toggle = nav.querySelector<HTMLButtonElement>('.opener')!;
@@ -7,8 +9,6 @@ const sections = Array.from(nav.querySelectorAll<HTMLAnchorElement>('a[href^="#"
   link,
   heading: document.getElementById(decodeURIComponent(link.hash.slice(1)))!,
 }));
-/** Fraction of the window's height above which a heading has been reached. */
-const LINE = 0.45;
 let current = -1;
 
 function setOpen(isOpen: boolean): void {
@@ -17,7 +17,7 @@ function setOpen(isOpen: boolean): void {
 }
 
 function showPlace(): void {
-  const line = LINE * window.innerHeight;
+  const line = READING_LINE * window.innerHeight;
   const index = sections.findLastIndex(({ heading }) => heading.getBoundingClientRect().top < line);
   if (index === current) return;
   sections[current]?.link.removeAttribute('aria-current');

@@ -30,6 +30,7 @@ export const parseMount = (element: HTMLElement): MountData => JSON.parse(elemen
 /** Fetches a figure's modules in parallel, and hydrates it. */
 async function start(element: HTMLElement): Promise<FigureState> {
   const mount = parseMount(element);
+  await (await import('./libraries.ts')).whenLoaded();
   const [{ startFigure }, resolved] = await Promise.all([
     import('./start-figure.ts'),
     findFigure(mount.topic, mount.figure, mount.scenario, element.dataset.script),

@@ -1,4 +1,5 @@
 import type { FrameRequest } from '#player/figure-events.ts';
+import { READING_LINE } from '../reading-line.ts';
 import { parseMount } from '../running-figures.ts';
 
 /** A figure with the text that accompanies it. */
@@ -23,14 +24,14 @@ export interface Mark {
 /** The same condition as in `narrative.css`. */
 export const twoColumns = matchMedia('screen and (min-width: 1200px) and (min-height: 600px)');
 
-/** Height of the reading line, as a fraction of the window, or of what a docked figure leaves. */
-const READING_LINE = { window: 0.45, belowFigure: 0.35 };
+/** Height of the reading line under a docked figure, as a fraction of the space that it leaves. */
+const LINE_BELOW_FIGURE = 0.35;
 /** Least distance from a docked figure to the line. One notch of a wheel must not hide a passage. */
 const MIN_BELOW_FIGURE_PX = 100;
 
 function getReadingLine(cover: number): number {
-  if (cover === 0) return READING_LINE.window * window.innerHeight;
-  const below = READING_LINE.belowFigure * (window.innerHeight - cover);
+  if (cover === 0) return READING_LINE * window.innerHeight;
+  const below = LINE_BELOW_FIGURE * (window.innerHeight - cover);
   return cover + Math.max(below, MIN_BELOW_FIGURE_PX);
 }
 

@@ -37,7 +37,7 @@ export const createScriptedGame = ({
     ...(deliversInOrder && { deliversInOrder }),
   },
   maxFrames: MAX_FRAMES,
-  course: createCourse(typeof moves === 'string' ? parseScript(moves) : moves),
+  course: createCourse(() => (typeof moves === 'string' ? parseScript(moves) : moves)),
 });
 
 /** Creates the scenario fields of a scripted game whose settings the simulator can change. */

@@ -28,9 +28,12 @@ export function createRestart({ config }: GameState, member: number): GameAction
  * script is adapted to the settings, and the oldest message is delivered wherever it has no action.
  */
 export function createCourse(
-  script: readonly GameAction[],
+  getScript: () => readonly GameAction[],
 ): (state: GameState, context: CourseContext) => GameAction | null {
+  let script: readonly GameAction[] | undefined;
   return (state, { actionCount, hasDeviated }) => {
+    // Parsing the scripts of all presets at once would delay the start of a figure.
+    script ??= getScript();
     const scripted = hasDeviated ? undefined : script[actionCount];
     if (!state.config.deliversInOrder) return scripted ?? null;
     const adapted = scripted && adaptAction(state, scripted);
