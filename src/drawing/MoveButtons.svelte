@@ -45,7 +45,7 @@ const { moves, capacity = moves.length, columns, act }: Props = $props();
   margin-top: 10px;
 }
 /* In a figure the buttons share their card with the state, and are smaller than in a game. */
-:global(.figure) .moves {
+:global(:where(.figure)) .moves {
   grid-auto-rows: minmax(var(--control-height), auto);
   margin-top: 2px;
 }

@@ -226,4 +226,10 @@ td {
   gap: 6px;
   margin-top: 4px;
 }
+@container (width < 560px) {
+  :global(.teaching) :is(th, td) {
+    padding-block: 0;
+    line-height: 1.15;
+  }
+}
 </style>

@@ -91,7 +91,7 @@ const canSend = $derived(hasSendButtons && controller !== undefined);
                 aria-label="Send {next.id} to {node}"
                 style:left={toPercent(next.column / columns)}
                 style:width={toPercent(1 / columns)}
-                style:top="calc({getRowTop(node) - 2}px + var(--log-top))"
+                style:top="calc({getRowTop(node) - 6}px + var(--log-top))"
                 onclick={() => controller?.act({ type: 'ship', node, to: 'visible' })}
               ></button>
             {/if}
@@ -137,7 +137,7 @@ const canSend = $derived(hasSendButtons && controller !== undefined);
 }
 @container (min-width: 560px) {
   .cluster {
-    --log-top: 20px;
+    --log-top: 19px;
     --machine-shift: -114px;
   }
   .cluster > :global(.sheet) {

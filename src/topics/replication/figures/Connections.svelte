@@ -16,16 +16,16 @@ const drawHead = (y: number): string => `M${MACHINE_X} ${y}l-8-4.5v9z`;
     {@const top = getRowTop(id)}
     {#if upstream}
       <g class="stream">
-        <path class="line" d="M{MACHINE_X} {getRowTop(upstream) + 52}H{STREAM_X}V{top + 52}h8" />
-        <path d={drawHead(top + 52)} />
+        <path class="line" d="M{MACHINE_X} {getRowTop(upstream) + 48}H{STREAM_X}V{top + 48}h8" />
+        <path d={drawHead(top + 48)} />
       </g>
     {:else if role === 'primary' && isUp && id === 'A'}
       <path class="line" d="M-24 {CLIENT_HEIGHT}V{top}" />
-      <path d="M-24 {top + 8}l-4.5-9h9z" />
+      <path d="M-24 {top + 5}l-4.5-9h9z" />
       <text class="small wide" x="-14" y="65">sends writes</text>
     {:else if role === 'primary' && isUp}
-      <path class="line" d="M{CLIENT_X} {CLIENT_HEIGHT}V{top + 24}H{MACHINE_X - 7}" />
-      <path d={drawHead(top + 24)} />
+      <path class="line" d="M{CLIENT_X} {CLIENT_HEIGHT}V{top + 22}H{MACHINE_X - 7}" />
+      <path d={drawHead(top + 22)} />
     {/if}
   {/each}
 </g>

@@ -32,13 +32,13 @@ const detail = $derived.by(() => {
       data-shared-id="entry {node} {id}"
       data-from={upstream ? `entry ${upstream} ${id}` : undefined}
     >
-      <rect class="entry" x="4%" width="92%" height="40" rx="3" />
-      <text x="50%" y={detail ? 18 : 26}>
+      <rect class="entry" x="4%" width="92%" height="32" rx="3" />
+      <text x="50%" y={detail ? 15 : 22}>
         {#if !isDense}<tspan class="noun">{'write '}</tspan>{/if}<tspan class="letter">{id}</tspan>
       </text>
-      {#if detail}<text class="detail" x="50%" y="34">{detail}</text>{/if}
+      {#if detail}<text class="detail" x="50%" y="28">{detail}</text>{/if}
     </g>
-    {#if cell.isVisible}<rect class="visible" x="4%" y="43" width="92%" height="4" rx="2" />{/if}
+    {#if cell.isVisible}<rect class="visible" x="4%" y="34" width="92%" height="4" rx="2" />{/if}
   {:else}
     {@const hasButton = place === 'next' && canSend}
     <rect
@@ -46,15 +46,15 @@ const detail = $derived.by(() => {
       class:send={hasButton}
       x="4%"
       width="92%"
-      height="40"
+      height="32"
       rx={hasButton ? 6 : 3}
     />
     {#if hasButton}
-      <text class="verb" class:detail={isDense} x="50%" y="25">
+      <text class="verb" class:detail={isDense} x="50%" y="21">
         {isDense ? 'Send' : `Send ${id}`}
       </text>
     {:else if !isDense}
-      <text class="small" x="50%" y="25">missing</text>
+      <text class="small" x="50%" y="21">missing</text>
     {/if}
   {/if}
 </svg>
@@ -82,7 +82,7 @@ text {
   font-size: 13px;
 }
 .letter {
-  font-size: 18px;
+  font-size: 16px;
   font-weight: 700;
 }
 .verb {

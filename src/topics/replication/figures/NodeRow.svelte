@@ -21,8 +21,8 @@ const node = $derived(cluster.nodes[id]);
 <svg y={getRowTop(id)} overflow="visible" data-node={id}>
   <Band height={ROW_HEIGHT} colour="well" inset={20} />
   <g class="machine">
-    {#if isSelected}<rect class="selection" x="-45" y="6" width="42" height="73" rx="6" />{/if}
-    <g transform="translate(-24 41)">
+    {#if isSelected}<rect class="selection" x="-45" y="2" width="42" height="72" rx="6" />{/if}
+    <g transform="translate(-24 37)">
       <Machine width={34} isSilent={!node.isUp}>
         <text class="strong" y="6" text-anchor="middle">{id}</text>
       </Machine>
@@ -57,7 +57,7 @@ const node = $derived(cluster.nodes[id]);
     {#each row.cells as cell (cell.id)}
       <LogCell {cell} node={id} upstream={node.upstream} {columns} {canSend} />
     {:else}
-      <text class="small" x="50%" y="25" text-anchor="middle">empty log</text>
+      <text class="small" x="50%" y="21" text-anchor="middle">empty log</text>
     {/each}
   </g>
 </svg>
@@ -102,7 +102,7 @@ const node = $derived(cluster.nodes[id]);
 }
 @container (min-width: 560px) {
   .identity {
-    translate: -112px 22px;
+    translate: -112px 17px;
   }
   .status,
   .effect {
@@ -110,7 +110,7 @@ const node = $derived(cluster.nodes[id]);
   }
   .outlook {
     text-anchor: start;
-    translate: 12px 22px;
+    translate: 12px 17px;
   }
   .effect {
     font-size: 16px;

@@ -20,9 +20,9 @@ import {
 
 /** Vertical layout of the cluster picture, in CSS pixels. */
 export const CLIENT_HEIGHT = 46;
-export const ROW_HEIGHT = 85;
-export const PICTURE_HEIGHT = 338;
-export const getRowTop = (id: NodeId): number => 73 + 90 * NODE_IDS.indexOf(id);
+export const ROW_HEIGHT = 76;
+export const PICTURE_HEIGHT = 307;
+export const getRowTop = (id: NodeId): number => 71 + 80 * NODE_IDS.indexOf(id);
 
 /** Two short lines of text, of which the second is good or bad news. */
 export interface Note {
