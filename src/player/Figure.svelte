@@ -28,7 +28,7 @@ interface Props extends FigureOptions, PageConnection {
 const props: Props = $props();
 // The props never change; another scenario is opened through the player.
 const figure = untrack(() => new FigureState(props));
-const { player, spec, id, fullScreen, follower } = figure;
+const { player, spec, id, fullScreen, follower, views } = figure;
 const { number, controls = 'full' } = untrack(() => props);
 const title = $derived(props.title ?? spec.title);
 const outlet = setPanelOutlet(figure.outlet);
@@ -53,6 +53,9 @@ const source: StageSource = {
 };
 // The stage's panel and action are rendered outside its frame, and need the same context.
 provideStage(source);
+/** A slide has either the picture or a view. */
+const isSlide = $derived(figure.isReady && document.documentElement.dataset.view === 'slide');
+const Pane = $derived(isSlide ? undefined : views.current?.pane);
 /** A figure with one frame has no bar. */
 const hasBar = $derived(
   controls !== 'none' && (player.frames.length > 1 || player.timeline.branches.length > 1),
@@ -126,11 +129,13 @@ $effect(() => {
     <FigureHeader {figure} {number} {title} tools={props.tools} />
     <Drawer {figure} />
   {/if}
-  <StageFrame stage={spec.stage} {speed} {...source} />
+  <StageFrame stage={isSlide ? figure.exportedStage : spec.stage} {speed} {...source}>
+    {#if Pane}<Pane onrange={(range) => (views.range = range)} />{/if}
+  </StageFrame>
   {#if figure.comparedBranch}
     {@const branch = figure.comparedBranch}
     {#await import('./frame/ComparedBranch.svelte') then { default: ComparedBranch }}
-      <ComparedBranch {player} {branch} stage={spec.stage} />
+      <ComparedBranch {player} {branch} stage={spec.stage} pane={Pane} />
     {/await}
   {/if}
   <StageSide parts={outlet.parts} settings={settingsForm} isTeaching={figure.isTeaching} />
@@ -146,6 +151,7 @@ $effect(() => {
       action={outlet.parts.action}
       hasWhatIf={hasWhatIf && !figure.isTeaching}
       isTeaching={figure.isTeaching}
+      range={views.range}
       onnext={figure.openNext}
     />
     {#if player.mode === 'branching'}

@@ -10,6 +10,8 @@ import type {
 } from '#core/engine.ts';
 import type { Deviation } from '#core/timeline.ts';
 import type { SharedBranch } from './shared-branch.ts';
+import type { AlgorithmSource } from './views/algorithm/source.ts';
+import type { TimelineSource } from './views/timeline/source.ts';
 
 /**
  * Input of a stage, the component that draws one frame, as `getStage` returns it. A stage keeps no
@@ -98,6 +100,12 @@ export interface FigureSpec {
    * their engines out of the bundle.
    */
   readonly scenarios: readonly AnyScenario[];
+  /** Name of the picture on its tab, if the figure has other views. Default: “Picture”. */
+  readonly pictureName?: string;
+  /** Loads the source of the Timeline view. */
+  readonly loadTimeline?: () => Promise<{ readonly default: TimelineSource }>;
+  /** Loads the source of the Algorithm view. */
+  readonly loadAlgorithm?: () => Promise<{ readonly default: AlgorithmSource }>;
   /** Loads the view of the frame in formal notation. */
   readonly loadFormalView?: () => Promise<{ readonly default: Component }>;
   /** Figure-specific controls below the bar, such as a file picker. */

@@ -4,6 +4,7 @@ import type { AnyScenario } from '#core/engine.ts';
 import type { Invitation } from '../invitation.ts';
 import { openFromSite } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
+import type { FrameRange } from '../views/view.ts';
 import { getFigureAction, getTeachingAction } from './figure-action.ts';
 import Transport from './Transport.svelte';
 import WhatIfButton from './WhatIfButton.svelte';
@@ -18,10 +19,20 @@ interface Props {
   hasWhatIf: boolean;
   /** Whether the bar has only Back, Step, the scrubber and one button. */
   isTeaching?: boolean;
+  /** Frames that the scrubber marks. */
+  range?: FrameRange | null;
   /** Opens the follow-up scenario. */
   onnext?: () => void;
 }
-const { player, invitation, action, hasWhatIf, isTeaching = false, onnext }: Props = $props();
+const {
+  player,
+  invitation,
+  action,
+  hasWhatIf,
+  isTeaching = false,
+  range = null,
+  onnext,
+}: Props = $props();
 
 const storyAction = $derived(
   (isTeaching ? getTeachingAction : getFigureAction)(player, invitation),
@@ -46,7 +57,7 @@ const longestLabel = $derived(
   class:offering={action || ((next || nextPage || storyAction?.isMain) && isOffering)}
   style:--digits={String(player.last).length}
 >
-  <Transport {player} isBrief={isTeaching} />
+  <Transport {player} isBrief={isTeaching} {range} />
   <div class="actions" class:empty={!hasWhatIf && !action && !hasButton}>
     {#if hasWhatIf}
       <WhatIfButton {player} />

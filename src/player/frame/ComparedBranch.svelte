@@ -11,8 +11,10 @@ interface Props {
   player: Player;
   branch: Branch;
   stage: Component;
+  /** View that covers the picture. */
+  pane: Component | undefined;
 }
-const { player, branch, stage }: Props = $props();
+const { player, branch, stage, pane: Pane }: Props = $props();
 // A separate outlet discards this stage's panel: only the current branch shows one.
 setPanelOutlet(new PanelOutlet());
 const config = $derived(getBranchConfig(player.timeline, branch));
@@ -27,7 +29,9 @@ const frame = $derived((!showsEnd && branch.frames[player.index]) || branch.fram
 </script>
 
 <div class="opposite">
-  <StageFrame {stage} {frame} frames={branch.frames} {scenario} />
+  <StageFrame {stage} {frame} frames={branch.frames} {scenario}>
+    {#if Pane}<Pane />{/if}
+  </StageFrame>
   <p>
     <b class="which">
       {branch.title}, at {frame.index === player.index ? 'the same' : 'its last'} frame

@@ -1,6 +1,7 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
 import Icon from '../Icon.svelte';
+import ViewTabs from '../views/ViewTabs.svelte';
 import AwayNotice from './AwayNotice.svelte';
 import CopyLink from './CopyLink.svelte';
 import type { FigureState } from './figure-state.svelte.ts';
@@ -16,9 +17,12 @@ interface Props {
   tools: Snippet | undefined;
 }
 const { figure, number, title, tools }: Props = $props();
-const { player, follower, fullScreen, isTeaching } = $derived(figure);
+const { player, follower, fullScreen, isTeaching, views } = $derived(figure);
 const { simulator, hasSimulatorLink, text, onleave } = $derived(figure.options);
 const isAway = $derived(text === 'article' && isTeaching && (follower.hasOwnRun || onleave));
+const hasTabs = $derived(views.names.length > 0 && !tools);
+/** Whether a phone has the tabs in a row of their own. Articles and embeds have no height to spare. */
+const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive));
 </script>
 
 {#snippet presetMenu()}
@@ -89,7 +93,7 @@ const isAway = $derived(text === 'article' && isTeaching && (follower.hasOwnRun 
   </button>
 {/snippet}
 
-<header class:wraps={simulator}>
+<header class:wraps={simulator} class:tabbed={hasTabs && !hasTabRow} class:tab-row={hasTabRow}>
   {#if simulator}
     <p class="name presets"><strong>Preset</strong> {@render presetMenu()}</p>
   {:else if isAway}
@@ -106,6 +110,7 @@ const isAway = $derived(text === 'article' && isTeaching && (follower.hasOwnRun 
       {/if}
     </p>
   {/if}
+  {#if hasTabs}<ViewTabs {views} pictureName={figure.spec.pictureName ?? 'Picture'} />{/if}
   <div class="tools">
     {#if follower.canReturn}
       <button type="button" class="return" onclick={follower.returnToOwnRun}>
@@ -217,6 +222,25 @@ strong {
   }
   .tools :global(:is(button, a)) {
     padding: 0 6px;
+  }
+}
+.tabbed {
+  --tab-font: 14px;
+  --tab-padding: 8px;
+  --tab-face: 26px;
+}
+@container (max-width: 599px) {
+  .tab-row {
+    --tab-face: 34px;
+    flex-wrap: wrap;
+    row-gap: 0;
+  }
+  .tab-row .name {
+    flex: 1 1 0;
+  }
+  .tab-row > :global(.view-tabs) {
+    order: 1;
+    width: calc(100% - var(--inset));
   }
 }
 @media print {

@@ -1,9 +1,15 @@
 <script lang="ts">
 import type { Player } from '../player.svelte.ts';
+import type { FrameRange } from '../views/view.ts';
 import { listPhases } from './phases.ts';
 
 /** Slider over the frames of the current branch, with its named phases and the frame count. */
-const { player }: { player: Player } = $props();
+interface Props {
+  player: Player;
+  /** Frames that the Timeline has in view, which are marked unless they are the whole run. */
+  range?: FrameRange | null;
+}
+const { player, range = null }: Props = $props();
 
 const first = $derived(player.first);
 const last = $derived(player.last);
@@ -24,6 +30,13 @@ const phases = $derived(listPhases(player.labels, player.scenario.phases, { firs
         <span>{name}</span>
       </span>
     {/each}
+    {#if range && (range.first > first || range.last < last)}
+      <i
+        class="range"
+        style:left="{Math.max(0, getPercent(range.first))}%"
+        style:right="{Math.max(0, 100 - getPercent(range.last))}%"
+      ></i>
+    {/if}
     {#if player.branch.parent !== null}
       <i class="fork" style:left="{getPercent(player.branch.forkAt)}%"></i>
     {/if}
@@ -95,6 +108,13 @@ const phases = $derived(listPhases(player.labels, player.scenario.phases, { firs
   line-height: 15px;
   color: var(--soft);
   white-space: nowrap;
+}
+.range {
+  position: absolute;
+  top: 9px;
+  height: 11px;
+  border: 2px solid var(--ink);
+  border-radius: 4px;
 }
 .fork {
   position: absolute;

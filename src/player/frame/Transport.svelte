@@ -1,6 +1,7 @@
 <script lang="ts">
 import Icon from '../Icon.svelte';
 import type { Player } from '../player.svelte.ts';
+import type { FrameRange } from '../views/view.ts';
 import FirstButton from './FirstButton.svelte';
 import PlayButton from './PlayButton.svelte';
 import Scrubber from './Scrubber.svelte';
@@ -10,8 +11,10 @@ interface Props {
   player: Player;
   /** Whether First and Play are left out. */
   isBrief?: boolean;
+  /** Frames that the scrubber marks. */
+  range?: FrameRange | null;
 }
-const { player, isBrief = false }: Props = $props();
+const { player, isBrief = false, range = null }: Props = $props();
 
 const isAtStart = $derived(player.index === player.first);
 const isAtEnd = $derived(player.index === player.last);
@@ -38,7 +41,7 @@ const isAtEnd = $derived(player.index === player.last);
     </button>
     {#if !isBrief}<PlayButton {player} />{/if}
   </div>
-  <Scrubber {player} />
+  <Scrubber {player} {range} />
 </div>
 
 <style>

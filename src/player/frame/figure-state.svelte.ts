@@ -9,6 +9,7 @@ import type { Player } from '../player.svelte.ts';
 import type { AnyStageController, FigureSpec, OpenScenario } from '../stage.ts';
 import { createStageController } from '../stage-controller.ts';
 import { TextFollower } from '../text-follower.svelte.ts';
+import { ViewState } from '../views/view-state.svelte.ts';
 import { getComparableBranches } from './comparable-branches.ts';
 import { FullScreen } from './full-screen.svelte.ts';
 
@@ -56,6 +57,7 @@ export class FigureState {
   readonly navigation: Navigation;
   readonly follower: TextFollower;
   readonly controller: AnyStageController;
+  readonly views: ViewState;
   readonly outlet = new PanelOutlet();
   readonly fullScreen = new FullScreen(
     () => this.root,
@@ -78,6 +80,9 @@ export class FigureState {
     this.topic = options.topic;
     this.id = options.id;
     this.#initialScenarioId = options.player.scenario.id;
+    this.views = new ViewState(this.spec, (notice) => {
+      this.player.notice = notice;
+    });
     this.navigation = new Navigation({
       player: this.player,
       scenarios: () => this.scenarios,
@@ -92,6 +97,11 @@ export class FigureState {
 
   get scenarios(): readonly AnyScenario[] {
     return this.options.scenarios;
+  }
+
+  /** Stage that slides and exports draw: the open view, or else the picture. */
+  get exportedStage(): FigureSpec['stage'] {
+    return this.views.current?.stage ?? this.spec.stage;
   }
 
   /** Whether the figure has only the parts that a reader of the text needs. */

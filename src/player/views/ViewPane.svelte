@@ -1,0 +1,83 @@
+<script lang="ts">
+import type { Component } from 'svelte';
+import { getStage } from '../stage-context.ts';
+import { isQuestionOpen } from './open-question.ts';
+import { takePlace } from './take-place.ts';
+import type { ViewProps } from './view.ts';
+
+/**
+ * A view on a page. It lies over the stage, which stays mounted with its keys and settings. In a
+ * wide figure the stage is narrowed to its phone layout, and the view lies beside the picture.
+ */
+interface Props extends Pick<ViewProps, 'onrange'> {
+  view: Component<ViewProps>;
+}
+const { view: View, onrange }: Props = $props();
+const stage = getStage();
+let element = $state<HTMLElement>();
+
+const figureId = $derived(element?.closest('.figure')?.id);
+const scenarioId = $derived(stage.scenario.id);
+const hidesLaterFrames = $derived(figureId === undefined || isQuestionOpen(figureId, scenarioId));
+</script>
+
+<div class="view" bind:this={element} {@attach takePlace}>
+  <div class="content">
+    <View isStatic={false} {hidesLaterFrames} {onrange} />
+  </div>
+</div>
+
+<style>
+.view {
+  position: absolute;
+  z-index: 1;
+  inset: 0 0 0 var(--view-left, 0);
+  padding: var(--stage-padding);
+  background: var(--board);
+}
+.content {
+  container-type: size;
+  height: 100%;
+}
+:global {
+  /* The exit layer also holds the previous caption. */
+  .figure[data-viewing] .stage > :not(.view, .gone) {
+    visibility: var(--picture-visibility, hidden);
+  }
+  .figure[data-viewing] > .side > :is(.legend, .brief),
+  .figure[data-viewing].teaching > .side > :is(.field, .state) {
+    display: none;
+  }
+  [data-js] .figure[data-viewing].on-page.teaching > .stage {
+    flex-grow: 1;
+  }
+  @container (min-width: 900px) {
+    .figure[data-viewing][role] > .side.side.beside {
+      display: contents;
+
+      & > :not(.legend) {
+        display: none;
+      }
+    }
+  }
+  @container (min-width: 1000px) {
+    .figure[data-viewing]:not(.teaching, .comparing, .sharing) {
+      --picture-width: 366px;
+
+      & > .stage {
+        --picture-visibility: inherit;
+        --view-left: calc(var(--picture-width) + var(--inset));
+        padding-right: calc(100cqw - var(--view-left));
+      }
+      & > .stage > .view {
+        background: none;
+      }
+      &[role] > .side.side > .legend {
+        display: block;
+        width: 100%;
+        margin: 6px var(--inset) 0;
+      }
+    }
+  }
+}
+</style>

@@ -1,0 +1,247 @@
+<script lang="ts">
+import { getStage } from '../../stage-context.ts';
+import type { ViewProps } from '../view.ts';
+import {
+  type BlockView,
+  chooseOpenBlocks,
+  isFoldedAway,
+  type LineView,
+  listBlocks,
+  listRecentBlocks,
+} from './blocks.ts';
+import CodeLine from './CodeLine.svelte';
+import type { AlgorithmSource } from './source.ts';
+
+/**
+ * Pseudocode with the lines of the current step marked. Blocks close if the height is short, those
+ * that ran longest ago first. A static view has only the blocks that ran last.
+ */
+interface Props extends ViewProps {
+  source: AlgorithmSource;
+}
+const { source, isStatic }: Props = $props();
+const stage = getStage();
+const { frame, frames, controller } = $derived(stage);
+
+const blocks = $derived(listBlocks(source, frames, frame.index));
+const recent = $derived(listRecentBlocks(source, frames, frame.index));
+const latest = $derived(recent.find((ids) => ids.length > 0) ?? [blocks[0]!.id]);
+const foldedCount = $derived(blocks.flatMap(({ lines }) => lines.filter(isFoldedAway)).length);
+let isUnfolded = $state(false);
+
+/** Blocks that the reader has opened or closed, until the next step. Switching a rule keeps them. */
+const index = $derived(frame.index);
+let choices = $derived.by<Readonly<Record<string, boolean>>>(() => {
+  void index;
+  return {};
+});
+/** Block whose switch was used last, which stays open so that the switch stays in reach. */
+let switched = $state<string>();
+
+let height = $state(0);
+let footerHeight = $state(0);
+const headingHeights: Record<string, number> = $state({});
+const bodyHeights: Record<string, number> = $state({});
+const PADDING_PX = 8;
+
+const open = $derived.by(() => {
+  if (isStatic) return new Set(latest);
+  const ids = blocks.map(({ id }) => id);
+  const opened = ids.filter((id) => choices[id] ?? (isUnfolded || id === switched));
+  const withStruckLine = blocks.flatMap(({ id, lines }) =>
+    lines.some(({ isStruck }) => isStruck) ? id : [],
+  );
+  const isAllowed = (id: string): boolean => choices[id] !== false;
+  const headings = ids.reduce((sum, id) => sum + (headingHeights[id] ?? 0), 0);
+  return chooseOpenBlocks(
+    [...opened, ...latest].filter(isAllowed),
+    [...withStruckLine, ...recent.flat(), ...ids].filter(isAllowed),
+    bodyHeights,
+    height - headings - footerHeight - PADDING_PX,
+  );
+});
+
+function describeRules({ lines }: BlockView): string {
+  const rules = lines.filter(({ rule }) => rule);
+  const offCount = rules.filter(({ isStruck }) => isStruck).length;
+  if (offCount > 0) return `${offCount} off`;
+  return rules.length === 0 ? '' : `${rules.length} ${rules.length === 1 ? 'rule' : 'rules'}`;
+}
+
+function toggleRule(block: BlockView, { rule, isStruck, isFolded }: LineView): void {
+  switched = block.id;
+  // A folded line would vanish under the pointer once it is switched on again.
+  if (isFolded && isStruck) isUnfolded = true;
+  controller!.configure!(source.rules!.withRule(frame.state, rule!, isStruck));
+}
+
+/** Scrolls the listing, and not the page, to the lines of the step. */
+function revealStep(listing: HTMLElement): void {
+  void [index, height, Object.values(bodyHeights)];
+  if (listing.scrollHeight <= listing.clientHeight) return;
+  // The reader is at a switch, which must not move away.
+  if (listing.contains(document.activeElement) && listing.matches(':hover')) return;
+  const lines = [...listing.querySelectorAll<HTMLElement>('.open :is(.ran, .missed)')];
+  const [first, last] = [lines[0], lines.at(-1)];
+  if (!first || !last) return;
+  const top = first.closest('section')!.offsetTop;
+  const bottom = last.offsetTop + last.offsetHeight + PADDING_PX;
+  listing.scrollTop = Math.max(Math.min(listing.scrollTop, top), bottom - listing.clientHeight);
+}
+</script>
+
+<div
+  class="algorithm"
+  class:static={isStatic}
+  role="group"
+  aria-label="Algorithm"
+  bind:clientHeight={height}
+  {@attach revealStep}
+>
+  {#each blocks.filter(({ id }) => !isStatic || open.has(id)) as block (block.id)}
+    {@const isOpen = open.has(block.id)}
+    <section class:open={isOpen} data-block={block.id}>
+      {#snippet heading()}
+        <strong>{block.title}</strong>
+        <span class:off={!isOpen && !block.runner && block.lines.some(({ isStruck }) => isStruck)}>
+          {block.runner ?? (isOpen ? '' : describeRules(block))}
+        </span>
+      {/snippet}
+      {#if isStatic || !controller}
+        <p class="heading" bind:offsetHeight={headingHeights[block.id]}>{@render heading()}</p>
+      {:else}
+        <button
+          type="button"
+          class="heading"
+          aria-expanded={isOpen}
+          bind:offsetHeight={headingHeights[block.id]}
+          onclick={() => (choices = { ...choices, [block.id]: !isOpen })}
+        >
+          {@render heading()}
+        </button>
+      {/if}
+      <ol bind:offsetHeight={bodyHeights[block.id]}>
+        {#each block.lines.filter((line) => isUnfolded || !isFoldedAway(line)) as line (line.id)}
+          <CodeLine
+            {line}
+            ruleName={line.rule && source.rules?.getName(line.rule)}
+            ontoggle={controller?.configure && (() => toggleRule(block, line))}
+          />
+        {/each}
+      </ol>
+    </section>
+  {/each}
+  <div bind:offsetHeight={footerHeight}>
+    {#if controller && (isUnfolded || foldedCount > 0)}
+      <button type="button" class="unfold" onclick={() => (isUnfolded = !isUnfolded)}>
+        {isUnfolded
+          ? 'Show fewer lines'
+          : `Show ${foldedCount} more ${foldedCount === 1 ? 'line' : 'lines'}`}
+      </button>
+    {/if}
+  </div>
+</div>
+
+<style>
+.algorithm {
+  --line-height: 20px;
+  --heading-height: 24px;
+  position: relative;
+  height: 100%;
+  padding-block: 4px;
+  overflow: hidden auto;
+  border-radius: 4px;
+  background: var(--card);
+  font-size: 13.5px;
+  scrollbar-width: thin;
+}
+.static {
+  --line-height: 1.42;
+  display: grid;
+  align-content: safe center;
+  overflow: hidden;
+  font-size: 15px;
+}
+.heading {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+  gap: 12px;
+  width: 100%;
+  min-height: var(--heading-height);
+  margin: 0;
+  padding: 0 10px;
+  border: 0;
+  background: none;
+  font-size: 1em;
+  line-height: 1.15;
+  text-align: left;
+  outline-offset: -2px;
+}
+button {
+  cursor: pointer;
+}
+strong {
+  flex: none;
+}
+button strong::before {
+  content: '';
+  display: inline-block;
+  width: 7px;
+  height: 8px;
+  margin-right: 6px;
+  background: var(--soft);
+  clip-path: polygon(0 0, 100% 50%, 0 100%);
+}
+.open button strong::before {
+  rotate: 90deg;
+}
+.heading span {
+  font-size: max(12px, 0.96em);
+  color: var(--soft);
+  text-align: right;
+}
+.heading .off {
+  color: var(--danger-ink);
+  font-weight: 700;
+}
+ol {
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
+/* A closed block is still laid out, since its height decides whether it can open. */
+section:not(.open) ol {
+  position: fixed;
+  top: 0;
+  width: 100cqw;
+  visibility: hidden;
+}
+section + section:not(.open),
+section:not(.open) + section {
+  box-shadow: 0 -1px color-mix(in oklab, var(--rule) 50%, transparent);
+}
+.unfold {
+  display: block;
+  height: var(--heading-height);
+  margin-left: 46px;
+  padding: 0;
+  border: 0;
+  background: none;
+  color: var(--accent);
+  font-weight: 650;
+  text-decoration: underline 1px;
+  text-underline-offset: 0.18em;
+}
+@media (pointer: coarse) {
+  .algorithm:not(.static) {
+    --heading-height: 44px;
+  }
+}
+@container (max-width: 479px) {
+  .algorithm {
+    --line-height: 18px;
+    font-size: 13px;
+  }
+}
+</style>

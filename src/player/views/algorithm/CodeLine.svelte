@@ -1,0 +1,141 @@
+<script lang="ts">
+import type { LineView } from './blocks.ts';
+
+/** A line of pseudocode, with its rule's switch and its values. */
+interface Props {
+  line: LineView;
+  /** Name of the line's rule. */
+  ruleName: string | undefined;
+  /** Switches the rule; absent if the rules are locked. */
+  ontoggle: (() => void) | undefined;
+}
+const { line, ruleName, ontoggle }: Props = $props();
+</script>
+
+<li
+  class:ran={line.hasRun}
+  class:struck={line.isStruck}
+  class:missed={line.isStruck && line.value}
+  aria-current={line.hasRun ? 'step' : undefined}
+  data-line={line.id}
+  style:--depth={line.depth - 1}
+>
+  {#snippet knob()}<i class="track"><i></i></i>{/snippet}
+  {#if ruleName !== undefined && ontoggle}
+    <button
+      type="button"
+      role="switch"
+      class="switch"
+      aria-checked={!line.isStruck}
+      aria-label={ruleName}
+      title={ruleName}
+      data-name="rule-{line.rule}"
+      onclick={ontoggle}
+    >
+      {@render knob()}
+    </button>
+  {:else if ruleName !== undefined}
+    <span class="switch locked" role="img" aria-label="{ruleName}: {line.isStruck ? 'off' : 'on'}">
+      {@render knob()}
+    </span>
+  {/if}
+  <div>
+    <code>{line.text}</code>
+    {#if line.value}<b>{line.value}</b>{/if}
+  </div>
+</li>
+
+<style>
+li {
+  display: grid;
+  grid-template-columns: 46px minmax(0, 1fr);
+  align-items: center;
+  margin: 0;
+  padding-right: 10px;
+}
+div {
+  display: flex;
+  flex-wrap: wrap;
+  grid-column: 2;
+  align-items: baseline;
+  column-gap: 12px;
+  padding-left: calc(var(--depth) * 1.1em);
+}
+code {
+  padding: 0;
+  background: none;
+  font: 1em / var(--line-height) var(--mono);
+  word-spacing: -0.15em;
+}
+b {
+  margin-left: auto;
+  font-size: max(12px, 0.96em);
+  line-height: var(--line-height);
+}
+.ran {
+  background: var(--active);
+  color: var(--on-active);
+}
+.struck {
+  color: var(--danger-ink);
+}
+.struck code {
+  text-decoration: line-through;
+}
+.missed {
+  background: color-mix(in oklab, var(--danger) 18%, var(--card));
+}
+.switch {
+  display: grid;
+  place-items: center;
+  padding: 0 0 0 2px;
+  border: 0;
+  background: none;
+  outline-offset: -2px;
+}
+button {
+  height: 24px;
+  cursor: pointer;
+}
+.track {
+  display: flex;
+  justify-content: end;
+  width: 28px;
+  padding: 2px;
+  border-radius: 8px;
+  background: var(--fresh);
+  forced-color-adjust: none;
+}
+.ran .track {
+  background: var(--green-side);
+}
+.track i {
+  width: 12px;
+  height: 12px;
+  border-radius: 6px;
+  background: var(--card);
+}
+.struck .track {
+  justify-content: start;
+  background: var(--danger);
+}
+.locked {
+  opacity: 0.6;
+}
+@media (pointer: coarse) {
+  button {
+    height: 44px;
+  }
+}
+@container (max-width: 479px) {
+  li {
+    padding-right: 4px;
+  }
+  div {
+    display: grid;
+  }
+  b {
+    margin: -2px 0 2px;
+  }
+}
+</style>

@@ -1,0 +1,81 @@
+import type { AnyFrame } from '#core/timeline.ts';
+import type { AlgorithmLine, AlgorithmSource, StepReading } from './source.ts';
+
+/** A line as it is drawn at one frame. */
+export interface LineView extends AlgorithmLine {
+  readonly hasRun: boolean;
+  readonly isStruck: boolean;
+  readonly value: string | undefined;
+}
+
+/** A heading with its lines. */
+export interface BlockView {
+  readonly id: string;
+  readonly title: string;
+  /** Who runs the block in this step. */
+  readonly runner: string | undefined;
+  /** Whether a line has run in this step, or would have if it were not struck out. */
+  readonly isRunning: boolean;
+  readonly lines: readonly LineView[];
+}
+
+const NO_STEP: StepReading = { ran: [], values: {} };
+
+/** Groups a source's lines into blocks, and marks what the step to a frame did. */
+export function listBlocks(
+  source: AlgorithmSource,
+  frames: readonly AnyFrame[],
+  index: number,
+): readonly BlockView[] {
+  const frame = frames[index]!;
+  const { ran, values } = index > 0 ? source.read(frames[index - 1]!.state, frame) : NO_STEP;
+  const isOff = (rule: string | undefined): boolean =>
+    rule !== undefined && source.rules?.isOn(frame.state, rule) === false;
+  const starts = source.lines.flatMap(({ depth }, i) => (depth === 0 ? i : []));
+  return starts.map((start, i) => {
+    const { id, text: title } = source.lines[start]!;
+    const lines = source.lines.slice(start + 1, starts[i + 1]).map((line) => ({
+      ...line,
+      hasRun: ran.includes(line.id),
+      isStruck: isOff(line.rule) || isOff(line.alsoStruckBy),
+      value: values[line.id],
+    }));
+    const isRunning = lines.some(({ hasRun, isStruck, value }) => hasRun || (isStruck && value));
+    return { id, title, runner: values[id], isRunning, lines };
+  });
+}
+
+export const isFoldedAway = ({ isFolded, hasRun, isStruck }: LineView): boolean =>
+  Boolean(isFolded) && !hasRun && !isStruck;
+
+/** Number of earlier steps that decide which blocks stay open. */
+const RECENT_STEPS = 8;
+
+/** Lists the IDs of the blocks that ran in each of the latest steps, from the current one back. */
+export function listRecentBlocks(
+  source: AlgorithmSource,
+  frames: readonly AnyFrame[],
+  index: number,
+): readonly (readonly string[])[] {
+  return Array.from({ length: Math.min(index, RECENT_STEPS) }, (_, age) =>
+    listBlocks(source, frames, index - age).flatMap(({ id, isRunning }) => (isRunning ? id : [])),
+  );
+}
+
+/** Returns the required blocks, and as many of the others, in order, as the height has room for. */
+export function chooseOpenBlocks(
+  required: readonly string[],
+  others: readonly string[],
+  heights: Readonly<Record<string, number>>,
+  room: number,
+): ReadonlySet<string> {
+  const open = new Set<string>();
+  let left = room;
+  for (const id of new Set([...required, ...others])) {
+    const height = heights[id] ?? 0;
+    if (height > left && !required.includes(id)) continue;
+    open.add(id);
+    left -= height;
+  }
+  return open;
+}

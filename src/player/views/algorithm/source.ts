@@ -1,0 +1,45 @@
+import type { AnyEngine, ConfigOf, FrameOf } from '#core/engine.ts';
+
+type StateOf<E extends AnyEngine> = FrameOf<E>['state'];
+
+/** One line of pseudocode. */
+export interface AlgorithmLine {
+  readonly id: string;
+  readonly text: string;
+  /** Level of indentation. A line at depth 0 is the heading of a block. */
+  readonly depth: number;
+  /** Rule whose switch is on this line. While it is off, the line is struck out. */
+  readonly rule?: string;
+  /** Rule of another line that strikes this line out as well. */
+  readonly alsoStruckBy?: string;
+  /** Whether the line is hidden unless it is struck out or has run in this step. */
+  readonly isFolded?: boolean;
+}
+
+/** What one step did, in terms of the lines. */
+export interface StepReading {
+  /** IDs of the lines that ran. A condition has run when it was tested. */
+  readonly ran: readonly string[];
+  /**
+   * Text beside a line, by ID: the values that it used or set. For a heading it names who runs the
+   * block, and for a struck line what the line would have done in this step.
+   */
+  readonly values: Readonly<Record<string, string>>;
+}
+
+/** Switches for the rules that the lines name. */
+interface RuleSwitches<E extends AnyEngine> {
+  /** Returns the rule's name, which labels its switch. */
+  getName(rule: string): string;
+  isOn(state: StateOf<E>, rule: string): boolean;
+  /** Returns the configuration of a state's run, with one rule changed. */
+  withRule(state: StateOf<E>, rule: string, isOn: boolean): ConfigOf<E>;
+}
+
+/** An engine's algorithm as pseudocode. All functions are pure. */
+export interface AlgorithmSource<E extends AnyEngine = AnyEngine> {
+  readonly lines: readonly AlgorithmLine[];
+  /** Reads the step that led from the state `before` to a frame. */
+  read(before: StateOf<E>, frame: FrameOf<E>): StepReading;
+  readonly rules?: RuleSwitches<E>;
+}

@@ -1,0 +1,50 @@
+import type { FigureSpec } from '../stage.ts';
+import { type FrameRange, type LoadedView, listViews, VIEW_TITLES, type ViewName } from './view.ts';
+
+/** The view that a figure shows. A view is fetched on first use. */
+export class ViewState {
+  readonly names: readonly ViewName[];
+  /** View whose tab is selected, even while it loads; `null` for the picture. */
+  selected = $state<ViewName | null>(null);
+  /** View that is drawn; `null` for the picture. */
+  current = $state.raw<LoadedView | null>(null);
+  /** Frames that the Timeline has in view; `null` while it is closed. */
+  range = $state.raw<FrameRange | null>(null);
+  readonly #spec: FigureSpec;
+  readonly #onfailure: (notice: string) => void;
+  readonly #loaded = new Map<ViewName, Promise<LoadedView>>();
+
+  constructor(spec: FigureSpec, onfailure: (notice: string) => void) {
+    this.names = listViews(spec);
+    this.#spec = spec;
+    this.#onfailure = onfailure;
+  }
+
+  /** Starts to fetch a view. A failure is reported only when the view is shown. */
+  load(name: ViewName): Promise<LoadedView> {
+    const known = this.#loaded.get(name);
+    if (known) return known;
+    const view = import('./load-view.ts').then(({ loadView }) => loadView(this.#spec, name));
+    this.#loaded.set(name, view);
+    view.catch(() => this.#loaded.delete(name));
+    return view;
+  }
+
+  /** Shows a view, or the picture for any name that is not one of this figure's views. */
+  readonly show = async (requested: string | null | undefined): Promise<void> => {
+    const name = this.names.find((each) => each === requested) ?? null;
+    this.selected = name;
+    try {
+      const view = name && (await this.load(name));
+      if (name !== this.selected || view === this.current) return;
+      this.current = view;
+      this.range = null;
+    } catch {
+      if (name !== this.selected) return;
+      this.selected = this.current?.name ?? null;
+      this.#onfailure(
+        `The ${VIEW_TITLES[name!]} could not be loaded. Try again, and reload the page if that does not help.`,
+      );
+    }
+  };
+}
