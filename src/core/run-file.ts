@@ -11,6 +11,8 @@ export interface RunFile {
   readonly frame: number;
   /** The run, as a link holds it. */
   readonly text: string;
+  /** Name of the view that was open; absent for the picture. */
+  readonly show?: string;
 }
 
 /** Maximum size of a run file: ten times the largest run of any figure. */
@@ -21,6 +23,7 @@ const RunFileSchema = v.object({
   scenario: v.pipe(v.string(), v.regex(/^[\w-]{1,60}$/)),
   frame: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
   text: v.string(),
+  show: v.exactOptional(v.string()),
 });
 
 /** Tests whether a text starts like an exported run. The first 100 characters suffice. */

@@ -12,6 +12,7 @@ const PARAMETERS = {
   from: 'from',
   to: 'to',
   view: 'view',
+  show: 'show',
   controls: 'controls',
   theme: 'theme',
   motion: 'motion',

@@ -14,6 +14,7 @@ import StageSide from './frame/StageSide.svelte';
 import { handleKey } from './keys.ts';
 import StageFrame from './StageFrame.svelte';
 import { provideStage, type StageSource } from './stage-context.ts';
+import { setViewOpener } from './views/view-opener.ts';
 
 /** The frame of every figure: header, picture with state and legend, caption and bar. */
 interface Props extends FigureOptions, PageConnection {
@@ -53,6 +54,7 @@ const source: StageSource = {
 };
 // The stage's panel and action are rendered outside its frame, and need the same context.
 provideStage(source);
+setViewOpener(figure.openView);
 /** A slide has either the picture or a view. */
 const isSlide = $derived(figure.isReady && document.documentElement.dataset.view === 'slide');
 const Pane = $derived(isSlide ? undefined : views.current?.pane);

@@ -1,3 +1,5 @@
+import type { ViewName } from './views/view.ts';
+
 /** Event detail: the current frame of the figure with the element ID `figure`. */
 export interface FrameChange {
   readonly figure: string;
@@ -30,6 +32,8 @@ export interface FrameRequest {
   readonly scenario?: string | undefined;
   /** Label or index. Default: the frame at which the figure opened. */
   readonly frame?: string | undefined;
+  /** View to open. Default: the reader's choice, or else that with which the figure opened. */
+  readonly show?: ViewName | undefined;
   /** Whether the figure stops before the frame, so that the next request has a step to play. */
   readonly isLeadIn?: boolean;
   /**

@@ -15,6 +15,8 @@ interface Options {
   readonly scenarios: () => readonly AnyScenario[];
   /** Wrapper around the replacement of the scenario, which has to call `open`. */
   readonly switchScenario: (open: () => void) => void;
+  /** Shows a view by its name, or else the picture. */
+  readonly showView: (name: string | undefined) => Promise<void>;
 }
 
 /** Opens scenarios, links and saved runs in a player; the latest request counts. */
@@ -60,6 +62,7 @@ export class Navigation {
   async openFile(file: File): Promise<void> {
     this.cancel();
     const { openSavedRun } = await import('./saved-run.ts');
-    await openSavedRun(this.#options.player, file, this.#options.scenarios());
+    const { player, scenarios, showView } = this.#options;
+    await openSavedRun(player, file, scenarios(), showView);
   }
 }

@@ -6,6 +6,7 @@ import {
   hasRunFileHeader,
   openRunFile,
   parseRunFile,
+  type RunFile,
 } from '#core/run-file.ts';
 import { getPageUrl } from './page-url.ts';
 import type { Player } from './player.svelte.ts';
@@ -19,10 +20,14 @@ export async function openSavedRun(
   player: Player,
   file: File,
   scenarios: readonly AnyScenario[],
+  showView: (name: string | undefined) => Promise<void>,
 ): Promise<void> {
   try {
-    const opened = await loadRunFile(file, scenarios);
+    assertRunFileSize(file.size);
+    const saved = parseRunFile(await file.text());
+    const opened = await replayRunFile(saved, scenarios);
     player.open({ scenario: opened.timeline.scenario, opened });
+    await showView(saved.show);
   } catch (error) {
     player.notice = (error as Error).message;
   }
@@ -32,9 +37,10 @@ export async function openSavedRun(
  * Replays the run of a file. Rejects with an `Error` worded for the reader; for a run of another
  * figure it names the page that opens it.
  */
-async function loadRunFile(file: File, scenarios: readonly AnyScenario[]): Promise<OpenedLink> {
-  assertRunFileSize(file.size);
-  const saved = parseRunFile(await file.text());
+async function replayRunFile(
+  saved: RunFile,
+  scenarios: readonly AnyScenario[],
+): Promise<OpenedLink> {
   const scenario = scenarios.find(({ id }) => id === saved.scenario);
   if (scenario) return openRunFile(scenario, saved);
   const topic = await fetchTopicId(saved.scenario);

@@ -3,15 +3,23 @@ import type { FigureState } from './figure-state.svelte.ts';
 
 /** Button that copies a link to the current frame. If that fails, the Embed panel opens instead. */
 const { figure }: { figure: FigureState } = $props();
-let copiedFrame = $state.raw<unknown>();
+let copied = $state.raw<{ readonly frame: unknown; readonly view: unknown }>();
+const isCopied = $derived(
+  copied?.frame === figure.player.frame && copied.view === figure.views.selected,
+);
 
 async function copy() {
-  const { player, topic, id } = figure;
-  const link = (await import('../share/frame-link.ts')).getFrameLink(player, topic, id);
+  const { player, topic, id, views } = figure;
+  const link = (await import('../share/frame-link.ts')).getFrameLink(
+    player,
+    topic,
+    id,
+    views.selected,
+  );
   try {
     if (link === null) throw new RangeError('No link can hold this run.');
     await navigator.clipboard.writeText(link);
-    copiedFrame = player.frame;
+    copied = { frame: player.frame, view: views.selected };
   } catch {
     // The panel names the reason, or has the link in a field.
     figure.drawer = 'share';
@@ -20,7 +28,7 @@ async function copy() {
 </script>
 
 <button type="button" class="copy" onclick={copy}>
-  <span>{copiedFrame === figure.player.frame ? 'Copied' : 'Copy link'}</span>
+  <span>{isCopied ? 'Copied' : 'Copy link'}</span>
 </button>
 
 <style>

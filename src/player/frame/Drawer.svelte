@@ -3,13 +3,12 @@ import type { FigureState } from './figure-state.svelte.ts';
 
 /** Panel below the header that one of its tools has opened. Each is fetched on first use. */
 const { figure }: { figure: FigureState } = $props();
-const { player, spec, topic, id } = $derived(figure);
-const subject = $derived(figure.options.subject ?? spec.title);
+const { player } = $derived(figure);
 </script>
 
 {#if figure.drawer === 'share'}
   {#await import('../share/Share.svelte') then { default: Share }}
-    <Share {player} stage={spec.stage} {topic} {subject} {id} onclose={figure.escape} />
+    <Share {figure} />
   {/await}
 {:else if figure.drawer === 'more'}
   {#await import('./More.svelte') then { default: More }}

@@ -21,14 +21,23 @@ function cycleSpeed() {
   player.send({ type: 'SPEED', speed: SPEEDS[(at + 1) % SPEEDS.length]! });
 }
 
+/** Exports the picture as the figure shows it, or a copy of the open view. */
+async function renderSvg(): Promise<string> {
+  const { index, caption } = player;
+  const stage = figure.views.current?.stage;
+  if (!stage) return (await import('../share/export.ts')).exportSvg(figure.root, caption);
+  const { renderStill } = await import('../share/stills.ts');
+  return (await renderStill({ player, stage, index, caption, layout: 'page', theme: 'auto' })).svg;
+}
+
 async function exportAs(kind: 'svg' | 'png' | 'json') {
   const name = `${figure.id}-${player.scenario.id}-${player.index}.${kind}`;
   try {
     // Loaded when asked for: few readers export.
-    const { exportSvg, exportPng, exportRun, downloadFile } = await import('../share/export.ts');
-    if (kind === 'json') downloadFile(name, exportRun(player));
+    const { exportPng, exportRun, downloadFile } = await import('../share/export.ts');
+    if (kind === 'json') downloadFile(name, exportRun(player, figure.views.selected));
     else {
-      const svg = await exportSvg(figure.root, player.caption);
+      const svg = await renderSvg();
       downloadFile(
         name,
         kind === 'svg' ? new Blob([svg], { type: 'image/svg+xml' }) : await exportPng(svg),
@@ -43,12 +52,13 @@ async function exportAs(kind: 'svg' | 'png' | 'json') {
 
 <div class="panel">
   <div class="narrow">
-    {#if figure.options.simulator}
+    {#if !figure.options.simulator}
+      <ScenarioMenu {player} scenarios={figure.presets} onscenario={figure.open} />
+    {/if}
+    {#if figure.options.simulator || figure.views.names.length > 0}
       <button type="button" class="button" onclick={() => figure.toggleDrawer('share')}>
         Embed or copy link
       </button>
-    {:else}
-      <ScenarioMenu {player} scenarios={figure.presets} onscenario={figure.open} />
     {/if}
     <StepBy {player} />
     <button

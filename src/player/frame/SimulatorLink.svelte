@@ -5,7 +5,7 @@ import type { FigureState } from './figure-state.svelte.ts';
 
 /** Link that opens the current frame of a figure in its topic's simulator. */
 const { figure }: { figure: FigureState } = $props();
-const { player, topic } = $derived(figure);
+const { player, topic, views } = $derived(figure);
 
 const isMainRun = $derived(player.branchId === 0 && !player.scenario.hasCustomConfig);
 /** Parameters of the reader's own run. The encoder is fetched once there is such a run. */
@@ -19,7 +19,8 @@ $effect(() => {
 });
 const href = $derived.by(() => {
   const run = (!isMainRun && ownRun) || `f=${isMainRun ? player.index : 0}`;
-  return `${getSimulatorPath(topic)}?figure=simulator&scenario=${player.scenario.id}&${run}`;
+  const show = views.selected ? `&show=${views.selected}` : '';
+  return `${getSimulatorPath(topic)}?figure=simulator&scenario=${player.scenario.id}&${run}${show}`;
 });
 </script>
 

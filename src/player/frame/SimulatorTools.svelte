@@ -4,19 +4,26 @@ import type { FigureState } from './figure-state.svelte.ts';
 
 /** A simulator's link to its article, Settings and Reset. The address bar follows the reader's run. */
 const { figure, articlePath }: { figure: FigureState; articlePath: string } = $props();
-const { player, topic, id } = $derived(figure);
+const { player, topic, id, views } = $derived(figure);
 
 /** Browsers limit the rate of history changes. */
 const ADDRESS_DELAY_MS = 300;
 
 async function updateAddress() {
-  const link = (await import('../share/frame-link.ts')).getFrameLink(player, topic, id);
+  const link = (await import('../share/frame-link.ts')).getFrameLink(
+    player,
+    topic,
+    id,
+    views.selected,
+  );
   // Without a fragment, a reload does not scroll.
   history.replaceState(null, '', link?.split('#')[0] ?? getPageUrl().pathname);
 }
+let hasOpenedView = false;
 $effect(() => {
   void player.frame;
-  if (player.isUntouched || player.notice) return;
+  if (views.selected) hasOpenedView = true;
+  if ((player.isUntouched && !hasOpenedView) || player.notice) return;
   const timer = setTimeout(updateAddress, ADDRESS_DELAY_MS);
   return () => clearTimeout(timer);
 });

@@ -34,8 +34,11 @@ async function initialize(
   { link, linkedScenario, embed }: PageConnection,
 ): Promise<void> {
   const { player, root, navigation } = figure;
+  const { show } = figure.options;
+  figure.views.preload(show);
   try {
     if (link) await navigation.followLink(linkedScenario ?? player.scenario, link);
+    if (show) await figure.views.show(show);
   } finally {
     const embedded = await embed?.(figure);
     figure.isReady = true;

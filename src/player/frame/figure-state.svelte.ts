@@ -9,6 +9,7 @@ import type { Player } from '../player.svelte.ts';
 import type { AnyStageController, FigureSpec, OpenScenario } from '../stage.ts';
 import { createStageController } from '../stage-controller.ts';
 import { TextFollower } from '../text-follower.svelte.ts';
+import type { ViewName } from '../views/view.ts';
 import { ViewState } from '../views/view-state.svelte.ts';
 import { getComparableBranches } from './comparable-branches.ts';
 import { FullScreen } from './full-screen.svelte.ts';
@@ -42,6 +43,8 @@ export interface FigureOptions {
   readonly text?: 'article' | 'piece' | undefined;
   /** Controls that the text names, and that the teaching figure therefore keeps. */
   readonly keeps?: readonly OptionalControl[] | undefined;
+  /** View with which the figure opens. Default: the picture. */
+  readonly show?: ViewName | undefined;
   /** Present if the figure has taken another's place: gives the place back. */
   readonly onleave?: (() => void) | undefined;
 }
@@ -72,6 +75,8 @@ export class FigureState {
   showsFormalView = $state(false);
   /** ID of the compared branch, and of the branch that was shown when it was chosen. */
   #compared = $state.raw<{ readonly id: number; readonly beside: number } | null>(null);
+  /** View that the text's latest request has named. */
+  #viewOfText: ViewName | undefined;
 
   constructor(options: FigureOptions) {
     this.options = options;
@@ -87,6 +92,7 @@ export class FigureState {
       player: this.player,
       scenarios: () => this.scenarios,
       switchScenario: (open) => this.#switchScenario(open),
+      showView: this.views.show,
     });
     this.follower = new TextFollower(this.player, options.scenarios, (open) => {
       this.navigation.cancel();
@@ -116,8 +122,29 @@ export class FigureState {
   /** Handles a request of the text, once the figure has opened its link. */
   handleRequest(request: FrameRequest, initialized?: Promise<void>): Promise<void> {
     if (request.isExpanded) this.fullScreen.fillWindow();
+    this.#followView(request);
     return this.follower.handle(request, this.isReady ? undefined : initialized);
   }
+
+  /** Opens the view that the text names, and leaves it when the text moves on. */
+  #followView({ show, cause }: FrameRequest): void {
+    if (cause === 'preload') {
+      this.views.preload(show);
+      return;
+    }
+    if (cause === 'scroll' && this.follower.hasOwnRun) return;
+    // A view that the reader has chosen stays.
+    const isLeaving = this.#viewOfText !== undefined && this.#viewOfText === this.views.selected;
+    if (show || isLeaving) this.views.show(show ?? this.options.show);
+    this.#viewOfText = show;
+  }
+
+  /** Opens a view for a control that it then hides, so the view's tab takes the focus. */
+  readonly openView = async (name: ViewName): Promise<void> => {
+    if (this.drawer === 'settings') this.drawer = null;
+    this.root.querySelector<HTMLElement>(`[data-show=${name}]`)?.focus({ preventScroll: true });
+    await this.views.show(name);
+  };
 
   /** Scenarios of the preset menu. */
   get presets(): readonly AnyScenario[] {

@@ -45,7 +45,10 @@ const request = $derived.by(() => {
   // A code for every frame has only the first picture, since each takes tens of kilobytes.
   const stops = lastStep === null ? slideStops : [first];
   const hasPage =
-    !run.encodedRun && !selection.isAsking && Object.values(player.labels).includes(first);
+    !run.encodedRun &&
+    !run.view &&
+    !selection.isAsking &&
+    Object.values(player.labels).includes(first);
   const state: Omit<FigureState, 'height' | 'stills'> = {
     origin: getPageUrl().origin,
     topic,

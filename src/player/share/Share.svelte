@@ -1,8 +1,8 @@
 <script lang="ts">
-import { type Component, untrack } from 'svelte';
+import { untrack } from 'svelte';
+import type { FigureState } from '../frame/figure-state.svelte.ts';
 import Icon from '../Icon.svelte';
 import { getPageUrl, isOfflinePage } from '../page-url.ts';
-import type { Player } from '../player.svelte.ts';
 import EmbedCode from './EmbedCode.svelte';
 import FileDownloads from './FileDownloads.svelte';
 import { getFrameLink } from './frame-link.ts';
@@ -10,23 +10,14 @@ import Moments from './Moments.svelte';
 import Questions from './Questions.svelte';
 import { SharedRun } from './shared-run.svelte.ts';
 
-interface Props {
-  player: Player;
-  stage: Component;
-  topic: string;
-  /** Name of the topic or piece. */
-  subject: string;
-  /** Element ID of the figure. */
-  id: string;
-  onclose: () => void;
-}
-const { player, stage, topic, subject, id, onclose }: Props = $props();
+const { figure }: { figure: FigureState } = $props();
+const { player, topic, id } = $derived(figure);
 let status = $state('');
 let copiedText = $state('');
 const onstatus = (message: string) => (status = message);
 
 const branch = $derived(player.branch);
-const run = $derived(branch && untrack(() => new SharedRun(player, stage, topic, subject)));
+const run = $derived(branch && untrack(() => new SharedRun(figure)));
 const { selection, index } = $derived(run);
 const isAsking = $derived(selection.isAsking);
 
@@ -41,7 +32,7 @@ const link = $derived.by(() => {
   // The first figure needs no fragment.
   if (isUnplayed)
     return new URL(/^(opening|piece)$/.test(id) ? url.pathname : `${url.pathname}#${id}`, url).href;
-  return getFrameLink(player, topic, id) ?? run.getUrl(index).href;
+  return getFrameLink(player, topic, id, run.view) ?? run.getUrl(index).href;
 });
 /** `mailto:` URL for a correction, with the link in its body. */
 const feedbackUrl = $derived.by(() => {
@@ -72,7 +63,7 @@ let linkField = $state<HTMLInputElement>();
 </script>
 
 <div class="panel share" role="region" aria-label="Embed and export">
-  <button type="button" class="close" aria-label="Close the panel" onclick={onclose}>
+  <button type="button" class="close" aria-label="Close the panel" onclick={figure.escape}>
     <Icon name="close" />
   </button>
   {#if run.isLocalFile}

@@ -1,5 +1,6 @@
 import { encodeRun, LINK_VERSION } from '#core/link.ts';
 import type { Player } from '../player.svelte.ts';
+import type { ViewName } from '../views/view.ts';
 import { collectFontFaces } from './fonts.ts';
 import { convertHtmlToSvg } from './html-layer.ts';
 
@@ -184,7 +185,7 @@ export async function rasterize(svg: string, width: number, type: string): Promi
 }
 
 /** Exports the current branch as JSON, with actions, events and captions. Its keys are format 1. */
-export function exportRun(player: Player): Blob {
+export function exportRun(player: Player, view: ViewName | null = null): Blob {
   const { branch, scenario } = player;
   const document = {
     lockstep: LINK_VERSION,
@@ -192,6 +193,7 @@ export function exportRun(player: Player): Blob {
     run: branch.run,
     text: encodeRun(branch.run),
     frame: player.index,
+    ...(view && { show: view }),
     frames: branch.frames.map((frame) => ({
       frame: frame.index,
       action: frame.action,

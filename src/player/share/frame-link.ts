@@ -1,6 +1,7 @@
 import { createLinkParameters, MAX_RUN_TEXT } from '#core/link.ts';
 import { getPageUrl } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
+import type { ViewName } from '../views/view.ts';
 
 /** Returns the link parameters of the current frame; `null` if no link can hold the run. */
 export function getFrameParameters(player: Player): URLSearchParams | null {
@@ -13,9 +14,15 @@ export function getFrameParameters(player: Player): URLSearchParams | null {
 }
 
 /** Returns the URL of the current frame in the figure `id`; `null` if no link can hold the run. */
-export function getFrameLink(player: Player, topic: string, id: string): string | null {
+export function getFrameLink(
+  player: Player,
+  topic: string,
+  id: string,
+  view: ViewName | null = null,
+): string | null {
   const parameters = getFrameParameters(player);
   if (!parameters) return null;
+  if (view) parameters.set('show', view);
   const page = getPageUrl();
   const scenario = player.scenario.id;
   // A figure that was created at run time has no address on its page.

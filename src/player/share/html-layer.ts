@@ -133,6 +133,7 @@ function convertText(text: Text, style: CSSStyleDeclaration, clip: Clip): readon
     const result = createSvgElement('text', { x: box.left, y, 'xml:space': 'preserve' });
     const { color, fontFamily, fontSize, fontWeight, letterSpacing } = style;
     Object.assign(result.style, { fill: color, fontFamily, fontSize, fontWeight, letterSpacing });
+    if (style.textDecorationLine === 'line-through') result.style.textDecoration = 'line-through';
     result.textContent = content;
     return [result];
   });

@@ -2,8 +2,10 @@ import type { Component } from 'svelte';
 import { createLinkParameters } from '#core/link.ts';
 import type { Branch } from '#core/timeline.ts';
 import { createDefaultQuestion, formatQuestion, type PosedQuestion } from '../ask/question.ts';
+import type { FigureState } from '../frame/figure-state.svelte.ts';
 import { getPageUrl } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
+import type { ViewName } from '../views/view.ts';
 import { getFrameParameters } from './frame-link.ts';
 import type { StillLayout, Theme } from './off-screen.ts';
 import { loadQuestions, saveQuestions } from './saved-questions.ts';
@@ -33,7 +35,7 @@ const selections = new WeakMap<Branch, Selection>();
 /** The player's current branch with its selected moments, their addresses, questions and stills. */
 export class SharedRun {
   readonly player: Player;
-  readonly stage: Component;
+  readonly #figure: FigureState;
   readonly topic: string;
   /** Name of the topic or piece. */
   readonly subject: string;
@@ -47,13 +49,15 @@ export class SharedRun {
   /** Encoded deviations and configuration; `null` on the main line. */
   readonly encodedRun: string | null;
   readonly #parameters: URLSearchParams;
-  /** Stills by frame index, layout, theme and caption. */
+  /** Stills by frame index, view, layout, theme and caption. */
   readonly #stills = new Map<string, Promise<Still>>();
 
-  constructor(player: Player, stage: Component, topic: string, subject: string) {
+  constructor(figure: FigureState) {
+    const { player, topic } = figure;
+    const subject = figure.options.subject ?? figure.spec.title;
     const { branch, scenario } = player;
     this.player = player;
-    this.stage = stage;
+    this.#figure = figure;
     this.topic = topic;
     this.subject = subject;
     this.last = scenario.isSearchResult ? 0 : player.last;
@@ -70,6 +74,14 @@ export class SharedRun {
     // Unlike the summary, an invitation does not give the outcome away.
     this.selection.introduction = this.encodedRun ? '' : (scenario.opening?.prompt ?? '');
     this.setAsking(getPageUrl().searchParams.get('share') === 'ask' && this.fitsInLink);
+  }
+
+  /** View that links open and exports draw; `null` for the picture. */
+  get view(): ViewName | null {
+    return this.#figure.views.current?.name ?? null;
+  }
+  get stage(): Component {
+    return this.#figure.exportedStage;
   }
 
   get #storageKey(): string {
@@ -182,9 +194,10 @@ export class SharedRun {
     return parameters;
   }
 
-  /** Returns the parameters of an embed page: those of `getParameters`, and the chosen theme. */
+  /** Returns the parameters of an embed page: those of `getParameters`, the view and the theme. */
   getEmbedParameters(frame: number, isAsking = this.selection.isAsking): URLSearchParams {
     const parameters = this.getParameters(frame, isAsking);
+    if (this.view) parameters.set('show', this.view);
     if (this.selection.theme !== 'auto') parameters.set('theme', this.selection.theme);
     return parameters;
   }
@@ -204,7 +217,7 @@ export class SharedRun {
   ): Promise<Still> {
     const { player, stage } = this;
     const { theme } = this.selection;
-    const key = `${frame} ${layout} ${theme} ${caption}`;
+    const key = `${frame} ${this.view} ${layout} ${theme} ${caption}`;
     const still =
       this.#stills.get(key) ?? renderStill({ player, stage, index: frame, caption, layout, theme });
     this.#stills.set(key, still);

@@ -15,7 +15,7 @@ const { views, pictureName }: { views: ViewState; pictureName: string } = $props
       type="button"
       data-show={name}
       aria-pressed={views.selected === name}
-      onpointerenter={() => views.load(name)}
+      onpointerenter={() => views.preload(name)}
       onclick={() => views.show(name)}
     >
       <span>{VIEW_TITLES[name]}</span>

@@ -20,8 +20,17 @@ export class ViewState {
     this.#onfailure = onfailure;
   }
 
+  #find(name: string | null | undefined): ViewName | null {
+    return this.names.find((each) => each === name) ?? null;
+  }
+
   /** Starts to fetch a view. A failure is reported only when the view is shown. */
-  load(name: ViewName): Promise<LoadedView> {
+  preload(requested: string | null | undefined): void {
+    const name = this.#find(requested);
+    if (name) this.#load(name);
+  }
+
+  #load(name: ViewName): Promise<LoadedView> {
     const known = this.#loaded.get(name);
     if (known) return known;
     const view = import('./load-view.ts').then(({ loadView }) => loadView(this.#spec, name));
@@ -32,10 +41,10 @@ export class ViewState {
 
   /** Shows a view, or the picture for any name that is not one of this figure's views. */
   readonly show = async (requested: string | null | undefined): Promise<void> => {
-    const name = this.names.find((each) => each === requested) ?? null;
+    const name = this.#find(requested);
     this.selected = name;
     try {
-      const view = name && (await this.load(name));
+      const view = name && (await this.#load(name));
       if (name !== this.selected || view === this.current) return;
       this.current = view;
       this.range = null;

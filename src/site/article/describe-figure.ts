@@ -4,6 +4,7 @@ import { topics } from '#catalog/topics.ts';
 import { resolveFrame, type Timeline } from '#core/timeline.ts';
 import { getScenario, getTopicPath } from '#core/topic.ts';
 import { createInvitation, type InvitationOptions } from '#player/invitation.ts';
+import { listViews } from '#player/views/view.ts';
 import { loadMainTimeline } from './main-timeline.ts';
 import type { MountData } from './start-figure.ts';
 
@@ -12,7 +13,7 @@ export interface FigureAttributes
   extends InvitationOptions,
     Pick<
       MountData,
-      'topic' | 'figure' | 'scenario' | 'id' | 'number' | 'title' | 'text' | 'keeps'
+      'topic' | 'figure' | 'scenario' | 'id' | 'number' | 'title' | 'text' | 'keeps' | 'show'
     > {
   /** Whether the figure opens at its key frame, with that frame's caption. */
   readonly still?: boolean;
@@ -29,10 +30,12 @@ export interface DescribedFigure extends ResolvedFigure {
 
 /** Resolves the attributes of a figure at build time. Throws if it names anything unknown. */
 export async function describeFigure(attributes: FigureAttributes): Promise<DescribedFigure> {
-  const { topic, figure, id, number, title, text, keeps, isSimulator = false } = attributes;
+  const { topic, figure, id, number, title, text, keeps, show, isSimulator = false } = attributes;
   const { frame = 0, controls = 'full', still = controls !== 'full' } = attributes;
   const resolved = await findFigure(topic, figure, attributes.scenario);
   const { scenario } = resolved;
+  if (show && !listViews(resolved.spec).includes(show))
+    throw new Error(`The figure “${id}” has no view called “${show}”.`);
   const timeline = await loadMainTimeline(scenario);
   const resolve = (name: number | string): number => resolveFrame(timeline, 0, String(name));
   const last = timeline.branches[0]!.frames.length - 1;
@@ -62,6 +65,7 @@ export async function describeFigure(attributes: FigureAttributes): Promise<Desc
     hasSimulatorLink: (sharesEngine && !isSimulator) || undefined,
     text,
     keeps,
+    show,
   };
   return { ...resolved, mount, timeline };
 }

@@ -1,4 +1,5 @@
 import type { FigureState } from '#player/frame/figure-state.svelte.ts';
+import type { ViewName } from '#player/views/view.ts';
 import { fitsItsHeight } from './figure-fit.ts';
 import { loadGuest } from './guests.ts';
 import type { PointingText } from './mount.ts';
@@ -50,7 +51,8 @@ export class PieceDock implements PointingText {
       this.#scrollY = window.scrollY;
     }
     const { frame, scenario } = control.dataset;
-    await figure.handleRequest({ figure: figure.id, frame, scenario });
+    const show = control.dataset.show as ViewName | undefined;
+    await figure.handleRequest({ figure: figure.id, frame, scenario, show });
     // Another scenario may have another height.
     await new Promise(requestAnimationFrame);
     if (figure.isTeaching) this.#clear(figure, control);

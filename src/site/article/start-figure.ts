@@ -8,13 +8,14 @@ import { getPageUrl } from '#player/page-url.ts';
 import { Player } from '#player/player.svelte.ts';
 import { prepareTimeline } from '#player/prepare-timeline.ts';
 import type { FigureSpec } from '#player/stage.ts';
+import { listViews, type ViewName } from '#player/views/view.ts';
 import type { LinkedRun } from './linked-run.ts';
 
 /** Props that `Figure.astro` serialises into the `data-mount` attribute. */
 export interface MountData
   extends Pick<
     FigureOptions,
-    'subject' | 'invitation' | 'simulator' | 'hasSimulatorLink' | 'text' | 'keeps'
+    'subject' | 'invitation' | 'simulator' | 'hasSimulatorLink' | 'text' | 'keeps' | 'show'
   > {
   readonly topic: string;
   /** Name of the kind of figure. */
@@ -57,11 +58,15 @@ export async function startFigure(
   const player = new Player({ scenario: loadedScenario, frame: mount.frame, timeline });
   await yieldToEventLoop();
   const needsBridge = isEmbed() && (window.parent !== window || hasEmbedParameters(searchParams));
-  const embed = needsBridge ? createEmbedConnector(mount.topic, spec, searchParams) : undefined;
+  const embed = needsBridge ? createEmbedConnector(mount.topic, searchParams) : undefined;
   const component = (element.firstChild ? hydrate : mountComponent)(Figure, {
     target: element,
     props: {
       ...mount,
+      show:
+        isLinked || isEmbed() || mount.simulator
+          ? getLinkedView(searchParams, mount, spec)
+          : mount.show,
       player,
       spec,
       scenarios,
@@ -79,14 +84,24 @@ function isEmbed(): boolean {
   return getPageUrl().pathname.startsWith('/embed/');
 }
 
+/** Returns the view that the URL names. A copied link without `show` was made from the picture. */
+function getLinkedView(
+  searchParams: URLSearchParams,
+  mount: MountData,
+  spec: FigureSpec,
+): ViewName | undefined {
+  const named = listViews(spec).find((name) => name === searchParams.get('show'));
+  return named ?? (searchParams.has('v') ? undefined : mount.show);
+}
+
 /** URL parameters that need the embed bridge. They also suppress the invitation. */
 const EMBED_PARAMETERS = ['from', 'to', 'view', 'steps', 'autoplay', 'print', 'ask'];
 const hasEmbedParameters = (searchParams: URLSearchParams) =>
   EMBED_PARAMETERS.some((name) => searchParams.has(name));
 
 /** Creates the lazy connector between a figure and its host page. */
-function createEmbedConnector(topic: string, { stage }: FigureSpec, searchParams: URLSearchParams) {
-  return async ({ player, root, outlet }: FigureState) => {
+function createEmbedConnector(topic: string, searchParams: URLSearchParams) {
+  return async ({ player, root, outlet, exportedStage: stage }: FigureState) => {
     const bridge = await import('#player/embed/bridge.svelte.ts');
     const embedded = { player, root, outlet, topic, stage, searchParams };
     await bridge.applyParameters(embedded);

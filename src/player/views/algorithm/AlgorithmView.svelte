@@ -21,7 +21,9 @@ interface Props extends ViewProps {
 }
 const { source, isStatic }: Props = $props();
 const stage = getStage();
-const { frame, frames, controller } = $derived(stage);
+const { frame, frames, scenario, controller } = $derived(stage);
+/** The rules of a scenario without settings are locked. */
+const canSwitch = $derived(Boolean(controller?.configure && scenario.configSchema));
 
 const blocks = $derived(listBlocks(source, frames, frame.index));
 const recent = $derived(listRecentBlocks(source, frames, frame.index));
@@ -49,7 +51,7 @@ const open = $derived.by(() => {
   const ids = blocks.map(({ id }) => id);
   const opened = ids.filter((id) => choices[id] ?? (isUnfolded || id === switched));
   const withStruckLine = blocks.flatMap(({ id, lines }) =>
-    lines.some(({ isStruck }) => isStruck) ? id : [],
+    lines.some(({ isOff }) => isOff) ? id : [],
   );
   const isAllowed = (id: string): boolean => choices[id] !== false;
   const headings = ids.reduce((sum, id) => sum + (headingHeights[id] ?? 0), 0);
@@ -63,16 +65,16 @@ const open = $derived.by(() => {
 
 function describeRules({ lines }: BlockView): string {
   const rules = lines.filter(({ rule }) => rule);
-  const offCount = rules.filter(({ isStruck }) => isStruck).length;
+  const offCount = rules.filter(({ isOff }) => isOff).length;
   if (offCount > 0) return `${offCount} off`;
   return rules.length === 0 ? '' : `${rules.length} ${rules.length === 1 ? 'rule' : 'rules'}`;
 }
 
-function toggleRule(block: BlockView, { rule, isStruck, isFolded }: LineView): void {
+function toggleRule(block: BlockView, { rule, isOff, isFolded }: LineView): void {
   switched = block.id;
   // A folded line would vanish under the pointer once it is switched on again.
-  if (isFolded && isStruck) isUnfolded = true;
-  controller!.configure!(source.rules!.withRule(frame.state, rule!, isStruck));
+  if (isFolded && isOff) isUnfolded = true;
+  controller!.configure!(source.rules!.withRule(frame.state, rule!, isOff));
 }
 
 /** Scrolls the listing, and not the page, to the lines of the step. */
@@ -103,7 +105,7 @@ function revealStep(listing: HTMLElement): void {
     <section class:open={isOpen} data-block={block.id}>
       {#snippet heading()}
         <strong>{block.title}</strong>
-        <span class:off={!isOpen && !block.runner && block.lines.some(({ isStruck }) => isStruck)}>
+        <span class:off={!isOpen && !block.runner && block.lines.some(({ isOff }) => isOff)}>
           {block.runner ?? (isOpen ? '' : describeRules(block))}
         </span>
       {/snippet}
@@ -125,7 +127,7 @@ function revealStep(listing: HTMLElement): void {
           <CodeLine
             {line}
             ruleName={line.rule && source.rules?.getName(line.rule)}
-            ontoggle={controller?.configure && (() => toggleRule(block, line))}
+            ontoggle={canSwitch ? () => toggleRule(block, line) : undefined}
           />
         {/each}
       </ol>

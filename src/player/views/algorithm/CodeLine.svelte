@@ -20,13 +20,13 @@ const { line, ruleName, ontoggle }: Props = $props();
   data-line={line.id}
   style:--depth={line.depth - 1}
 >
-  {#snippet knob()}<i class="track"><i></i></i>{/snippet}
+  {#snippet knob()}<i class="track" class:off={line.isOff}><i></i></i>{/snippet}
   {#if ruleName !== undefined && ontoggle}
     <button
       type="button"
       role="switch"
       class="switch"
-      aria-checked={!line.isStruck}
+      aria-checked={!line.isOff}
       aria-label={ruleName}
       title={ruleName}
       data-name="rule-{line.rule}"
@@ -35,7 +35,7 @@ const { line, ruleName, ontoggle }: Props = $props();
       {@render knob()}
     </button>
   {:else if ruleName !== undefined}
-    <span class="switch locked" role="img" aria-label="{ruleName}: {line.isStruck ? 'off' : 'on'}">
+    <span class="switch locked" role="img" aria-label="{ruleName}: {line.isOff ? 'off' : 'on'}">
       {@render knob()}
     </span>
   {/if}
@@ -115,7 +115,7 @@ button {
   border-radius: 6px;
   background: var(--card);
 }
-.struck .track {
+.track.off {
   justify-content: start;
   background: var(--danger);
 }

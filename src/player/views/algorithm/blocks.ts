@@ -1,9 +1,12 @@
 import type { AnyFrame } from '#core/timeline.ts';
 import type { AlgorithmLine, AlgorithmSource, StepReading } from './source.ts';
+import { isStruckOut } from './step-notes.ts';
 
 /** A line as it is drawn at one frame. */
 export interface LineView extends AlgorithmLine {
   readonly hasRun: boolean;
+  /** Whether the line's own rule is off. */
+  readonly isOff: boolean;
   readonly isStruck: boolean;
   readonly value: string | undefined;
 }
@@ -29,15 +32,15 @@ export function listBlocks(
 ): readonly BlockView[] {
   const frame = frames[index]!;
   const { ran, values } = index > 0 ? source.read(frames[index - 1]!.state, frame) : NO_STEP;
-  const isOff = (rule: string | undefined): boolean =>
-    rule !== undefined && source.rules?.isOn(frame.state, rule) === false;
+  const isOff = (rule: string): boolean => source.rules?.isOn(frame.state, rule) === false;
   const starts = source.lines.flatMap(({ depth }, i) => (depth === 0 ? i : []));
   return starts.map((start, i) => {
     const { id, text: title } = source.lines[start]!;
     const lines = source.lines.slice(start + 1, starts[i + 1]).map((line) => ({
       ...line,
       hasRun: ran.includes(line.id),
-      isStruck: isOff(line.rule) || isOff(line.alsoStruckBy),
+      isOff: line.rule !== undefined && isOff(line.rule),
+      isStruck: isStruckOut(line, isOff),
       value: values[line.id],
     }));
     const isRunning = lines.some(({ hasRun, isStruck, value }) => hasRun || (isStruck && value));
@@ -45,8 +48,8 @@ export function listBlocks(
   });
 }
 
-export const isFoldedAway = ({ isFolded, hasRun, isStruck }: LineView): boolean =>
-  Boolean(isFolded) && !hasRun && !isStruck;
+export const isFoldedAway = ({ isFolded, isOff, value }: LineView): boolean =>
+  Boolean(isFolded) && !isOff && !value;
 
 /** Number of earlier steps that decide which blocks stay open. */
 const RECENT_STEPS = 8;

@@ -10,9 +10,9 @@ export interface AlgorithmLine {
   readonly depth: number;
   /** Rule whose switch is on this line. While it is off, the line is struck out. */
   readonly rule?: string;
-  /** Rule of another line that strikes this line out as well. */
-  readonly alsoStruckBy?: string;
-  /** Whether the line is hidden unless it is struck out or has run in this step. */
+  /** Rules of other lines that strike this line out as well. */
+  readonly alsoStruckBy?: readonly string[];
+  /** Whether the line is hidden unless its rule is off or it has a value in this step. */
   readonly isFolded?: boolean;
 }
 

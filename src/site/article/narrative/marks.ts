@@ -1,4 +1,5 @@
 import type { FrameRequest } from '#player/figure-events.ts';
+import type { ViewName } from '#player/views/view.ts';
 import { READING_LINE } from '../reading-line.ts';
 import { parseMount } from '../running-figures.ts';
 
@@ -38,7 +39,15 @@ function getReadingLine(cover: number): number {
 function listPassages(scene: Scene): Mark[] {
   return Array.from(scene.dock.querySelectorAll<HTMLElement>('.passage'), (element) => {
     const { scenario, frame } = element.dataset;
-    return { element, scene, request: { figure: scene.id, scenario, frame }, isPassage: true };
+    const show = element.querySelector<HTMLElement>('a[data-points]')?.dataset.show as
+      | ViewName
+      | undefined;
+    return {
+      element,
+      scene,
+      request: { figure: scene.id, scenario, frame, show },
+      isPassage: true,
+    };
   });
 }
 
@@ -52,7 +61,10 @@ function listSceneMarks(dock: HTMLElement, narrative: HTMLElement): Mark[] {
   const opening = { element: scene.start, scene, request: { figure: id }, isPassage: false };
   if (!introduction) return [opening, ...passages];
   if (passages[0])
-    return [{ ...opening, request: { ...passages[0].request, isLeadIn: true } }, ...passages];
+    return [
+      { ...opening, request: { ...passages[0].request, show: undefined, isLeadIn: true } },
+      ...passages,
+    ];
   const request = { figure: id, frame: invitation && String(invitation.to) };
   return [opening, { ...opening, element: dock, request }];
 }

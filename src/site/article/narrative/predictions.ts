@@ -1,6 +1,7 @@
 /** Shows a prediction's answer, and marks the right choice. */
 export function revealAnswer(answer: Element): void {
   answer.classList.remove('waiting');
+  answer.removeAttribute('data-unanswered-in');
   const right = answer.previousElementSibling!.querySelector<HTMLElement>('[data-right]')!;
   right.dataset.verdict = 'right';
 }

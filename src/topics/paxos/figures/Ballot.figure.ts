@@ -6,5 +6,7 @@ export default {
   title: 'One ballot, message by message',
   stage: BallotStage,
   scenarios: presetScenarios,
+  pictureName: 'Board',
+  loadAlgorithm: () => import('./algorithm/source.ts'),
   loadFormalView: () => import('./formal/FormalPanel.svelte'),
 } satisfies FigureSpec;

@@ -7,5 +7,7 @@ export default {
   stage: BoardStage,
   scenarios: gameScenarios,
   loadMoreControls: () => import('./board/PastedGame.svelte'),
+  pictureName: 'Board',
+  loadAlgorithm: () => import('./algorithm/source.ts'),
   loadFormalView: () => import('./formal/FormalPanel.svelte'),
 } satisfies FigureSpec;

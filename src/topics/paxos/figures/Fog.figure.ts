@@ -7,5 +7,7 @@ export default {
   extraHeight: 150,
   stage: FogStage,
   scenarios: gameScenarios,
+  pictureName: 'Board',
+  loadAlgorithm: () => import('./algorithm/source.ts'),
   loadFormalView: () => import('./formal/FormalPanel.svelte'),
 } satisfies FigureSpec;

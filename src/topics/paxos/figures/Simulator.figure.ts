@@ -8,5 +8,7 @@ export default {
   stage: SimulatorStage,
   scenarios: gameScenarios,
   loadMoreControls: () => import('./board/PastedGame.svelte'),
+  pictureName: 'Board',
+  loadAlgorithm: () => import('./algorithm/source.ts'),
   loadFormalView: () => import('./formal/FormalPanel.svelte'),
 } satisfies FigureSpec;

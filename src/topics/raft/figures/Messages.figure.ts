@@ -7,4 +7,6 @@ export default {
   extraHeight: 60,
   stage: NetworkPicture,
   scenarios: networkScenarios,
+  pictureName: 'Cluster',
+  loadAlgorithm: () => import('./algorithm/source.ts'),
 } satisfies FigureSpec;

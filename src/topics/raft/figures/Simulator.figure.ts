@@ -7,4 +7,6 @@ export default {
   extraHeight: 120,
   stage: SimulatorStage,
   scenarios: networkScenarios,
+  pictureName: 'Cluster',
+  loadAlgorithm: () => import('./algorithm/source.ts'),
 } satisfies FigureSpec;

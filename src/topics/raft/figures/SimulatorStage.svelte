@@ -37,7 +37,7 @@ function onclick({ target }: MouseEvent): void {
   {@attach (root) => on(root.closest<HTMLElement>('.figure') ?? root, 'keydown', onkeydown)}
   {@attach (root) => on(root, 'click', onclick)}
 >
-  <NetworkPicture selected={controller && selected}>
+  <NetworkPicture selected={controller && selected} hasChecks={false}>
     {#snippet toolbar()}
       {#if controller}
         <Toolbar {network} {selected} onselect={(server) => (chosen = server)} {controller} />

@@ -23,10 +23,12 @@ interface Props {
   selected?: number | undefined;
   toolbar?: Snippet;
   settings?: Snippet;
+  /** Whether the panel lists the receiver's checks, for a figure too narrow to show the Algorithm beside it. */
+  hasChecks?: boolean;
 }
 const stage = getStage<typeof networkEngine>();
 const { frame, frames, controller } = $derived(stage);
-const { selected, toolbar, settings }: Props = $props();
+const { selected, toolbar, settings, hasChecks = true }: Props = $props();
 
 const network = $derived(frame.state);
 const event = $derived(frame.events[0]);
@@ -73,8 +75,8 @@ const title = $derived(
       </div>
     {/snippet}
     {#snippet panel()}
-      <div class="columns">
-        <Checks explanation={explainLastReply(frames, frame.index)} />
+      <div class:columns={hasChecks}>
+        {#if hasChecks}<Checks explanation={explainLastReply(frames, frame.index)} />{/if}
         <TallyTable tally={createTally(network, selected)} />
         <Invariants
           oneLeader={NETWORK_INVARIANTS['one-leader'](network)}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { StageController } from '#player/stage.ts';
+import RulesButton from '#player/views/RulesButton.svelte';
 import type { networkEngine } from '../../engine/network/engine.ts';
 import { RULE_TEXTS } from '../../engine/network/rule-texts.ts';
 import {
@@ -8,7 +9,7 @@ import {
   type NetworkState,
 } from '../../engine/network/types.ts';
 
-/** Delivery mode, which changes at the current frame, and two settings that restart the run. */
+/** Delivery mode, which changes at the current frame, the number of servers, and the rules. */
 interface Props {
   network: NetworkState;
   controller: StageController<typeof networkEngine> | undefined;
@@ -39,18 +40,7 @@ const configure = (change: Partial<NetworkConfig>): void =>
     {#each [3, 5] as count (count)}<option value={count}>{count}</option>{/each}
   </select>
 </label>
-<label class="rule" class:disabled={config.broken}>
-  Disable a rule
-  <select
-    value={config.broken ?? ''}
-    onchange={({ currentTarget }) =>
-      configure({ broken: NETWORK_RULES.find((rule) => rule === currentTarget.value) ?? null })}
-  >
-    <option value="">none</option>
-    {#each NETWORK_RULES as rule (rule)}<option value={rule}>{RULE_TEXTS[rule]}</option>{/each}
-  </select>
-</label>
-<p>Changing the servers or a rule restarts the run.</p>
+<RulesButton count={NETWORK_RULES.length} off={config.broken ? [RULE_TEXTS[config.broken]] : []} />
 
 <style>
 label {
@@ -63,21 +53,5 @@ label {
   @media (pointer: coarse) {
     --control-height: 44px;
   }
-}
-.rule {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-}
-.rule select {
-  padding: 0 2px;
-  font-size: 12.5px;
-}
-.disabled select {
-  color: var(--danger-ink);
-}
-p {
-  margin: 0;
-  font-size: 12px;
-  color: var(--soft);
 }
 </style>
