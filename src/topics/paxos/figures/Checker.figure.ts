@@ -9,5 +9,7 @@ export default {
   stage: CheckerStage,
   scenarios: gameScenarios,
   controls: CheckerControls,
+  pictureName: 'Board',
+  loadAlgorithm: () => import('./algorithm/source.ts'),
   loadFormalView: () => import('./formal/FormalPanel.svelte'),
 } satisfies FigureSpec;

@@ -108,12 +108,12 @@ export function readAppendReply(
   after: NetworkState,
   { server: leader, message: { from }, outcome }: DeliveryEvent,
 ): void {
-  const describe = (field: 'nextIndex' | 'matchIndex'): string =>
+  const formatField = (field: 'nextIndex' | 'matchIndex'): string =>
     formatChange(before.hosts[leader]![field][from]!, after.hosts[leader]![field][from]!);
   notes.note('on-reply', `${formatServer(leader)}, from ${formatServer(from)}`);
-  notes.run('retry', outcome === 'retry' ? `next ${describe('nextIndex')}` : 'not refused');
+  notes.run('retry', outcome === 'retry' ? `next ${formatField('nextIndex')}` : 'not refused');
   if (outcome === 'retry') return;
-  notes.run('match', `match ${describe('matchIndex')}`);
+  notes.run('match', `match ${formatField('matchIndex')}`);
 
   const { log, term, commit } = getServer(after, leader);
   const earlier = getServer(before, leader).commit;
