@@ -1,0 +1,96 @@
+import type { Colour } from '../colours.ts';
+
+/** Position in a picture. `x` is in CSS pixels or a percentage such as “35%”, and `y` in pixels. */
+export interface Position {
+  readonly x: number | string;
+  readonly y: number;
+}
+
+interface Part {
+  /** Identity of the part among its siblings, which lets the next frame reuse its element. */
+  readonly key: string;
+  /** Name of a colour's CSS custom property, without dashes. Each kind of part has a default. */
+  readonly colour?: string | undefined;
+}
+
+/** Rectangle behind or over the lanes. */
+export interface Area extends Part, Position {
+  readonly type: 'area';
+  /** `box` has an outline, `planned` a dashed one, and `focus` is only an outline. */
+  readonly kind: 'plain' | 'box' | 'planned' | 'now' | 'focus';
+  readonly width: number | string;
+  readonly height: number;
+}
+
+/** Part of a lifeline, a bar on it such as a lock that is `held`, or a line across the lanes. */
+export interface Line extends Part {
+  readonly type: 'line';
+  readonly kind: 'up' | 'down' | 'candidate' | 'leader' | 'partitioned' | 'held' | 'rule' | 'now';
+  readonly from: Position;
+  readonly to: Position;
+}
+
+export interface Arrow extends Part {
+  readonly type: 'arrow';
+  /** `flight` is a message on its way, and `planned` one that a later frame delivers. */
+  readonly kind: 'request' | 'reply' | 'refusal' | 'lost' | 'flight' | 'planned';
+  readonly from: Position;
+  readonly to: Position;
+  readonly hasHead: boolean;
+  readonly isBold?: boolean;
+}
+
+/** A colour stands for the piece of that value. */
+export type Shape = 'dot' | 'ring' | 'cross' | 'crash' | 'wall' | 'stop' | 'halo' | Colour;
+
+/** Small symbol, centred on its position. */
+export interface Mark extends Part, Position {
+  readonly type: 'mark';
+  readonly shape: Shape;
+  /** Whether the lane under the mark is vertical. */
+  readonly isTurned?: boolean;
+}
+
+/** Head of a machine, centred `dx` pixels right of its position. */
+export interface Party extends Part, Position {
+  readonly type: 'party';
+  readonly dx?: number;
+  readonly size: number;
+  readonly gaze: readonly [across: number, down: number];
+  readonly isCrashed?: boolean;
+  readonly hasHat?: boolean | undefined;
+}
+
+/** Text whose baseline is anchored `dx` pixels right of its position. */
+export interface Text extends Part, Position {
+  readonly type: 'text';
+  /** A `row` shrinks with the picture's width, so that it fits between two lanes. */
+  readonly kind: 'name' | 'detail' | 'note' | 'code' | 'row';
+  readonly text: string;
+  /** Replacement for the text on a phone. */
+  readonly short?: string | undefined;
+  readonly dx?: number;
+  /** Default: `middle`. */
+  readonly anchor?: 'start' | 'middle' | 'end';
+  /** Colour of the outline that keeps the text legible where a line crosses it. */
+  readonly halo?: string | undefined;
+  readonly isLight?: boolean;
+  /** Whether the text reads upwards. */
+  readonly isTurned?: boolean;
+}
+
+/** Parts that fade and move together. */
+export interface Group extends Part {
+  readonly type: 'group';
+  readonly parts: Scene;
+  /** ID by which the player animates the group between two frames. */
+  readonly sharedId?: string;
+  readonly isFaint?: boolean;
+}
+
+/** What a `SequenceDiagram` draws, from back to front. A layout function computes it. */
+export type Scene = readonly (Area | Line | Arrow | Mark | Party | Text | Group)[];
+
+/** Lists the parts of a scene, with those of a group in place of the group. */
+export const listParts = (scene: Scene): Scene =>
+  scene.flatMap((part) => (part.type === 'group' ? listParts(part.parts) : part));

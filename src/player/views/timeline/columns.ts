@@ -1,0 +1,135 @@
+import { formatCount } from '#core/format.ts';
+import type { History } from './history.ts';
+
+/** Frame indexes, both included. */
+export interface FrameRange {
+  readonly first: number;
+  readonly last: number;
+}
+
+/** One frame, or a band of folded frames. */
+export interface Column extends FrameRange {
+  /** Description of a band; `null` for a frame. */
+  readonly band: string | null;
+  /** Distance from the start of the axis, and extent along it, in CSS pixels. */
+  readonly start: number;
+  readonly size: number;
+}
+
+/** The time axis of a whole run. */
+export interface Axis {
+  readonly columns: readonly Column[];
+  /** For each frame, the column that contains it. */
+  readonly byFrame: readonly Column[];
+  /** Extent of a frame's column and of all columns, in CSS pixels. */
+  readonly pitch: number;
+  readonly length: number;
+}
+
+export interface AxisOptions {
+  readonly index: number;
+  /** Bands that the reader has opened. */
+  readonly opened: readonly FrameRange[];
+  /** Extent of the visible part of the axis and of a band, in CSS pixels. */
+  readonly room: number;
+  readonly bandSize: number;
+  readonly isStatic: boolean;
+}
+
+const MIN_FOLDED_FRAMES = 9;
+/** Extent of a column. A run that scrolls even at `min` gets `scrolling`, which is easier to read. */
+const PITCH_PX = { min: 9, scrolling: 12, max: 40 } as const;
+const STATIC_COLUMNS = 30;
+/** Part of the visible axis in which “now” stays while the run is stepped. */
+const NOW_SHARE = { min: 0.5, max: 0.8 } as const;
+
+export const clamp = (value: number, min: number, max: number): number =>
+  Math.max(min, Math.min(max, value));
+
+const contains = ({ first, last }: FrameRange, frame: number): boolean =>
+  first <= frame && frame <= last;
+
+/** Returns the round of a routine frame. It stays open as a whole, so that its arrows are whole. */
+function findRound({ routines, roundStarts }: History, index: number): FrameRange {
+  let [first, last] = [index, index];
+  if (!routines[index]) return { first, last };
+  while (!roundStarts.has(first) && routines[first - 1]) first -= 1;
+  while (!roundStarts.has(last + 1) && routines[last + 1]) last += 1;
+  return { first, last };
+}
+
+/** Divides a run into single frames, and stretches of one routine that are long enough to fold. */
+function fold({ routines }: History, open: readonly FrameRange[]): readonly FrameRange[] {
+  const names = routines.map((name, i) => (open.some((range) => contains(range, i)) ? null : name));
+  const ranges: FrameRange[] = [];
+  for (let first = 0; first < names.length; first = ranges.at(-1)!.last + 1) {
+    let last = first;
+    while (names[first] && names[last + 1] === names[first]) last += 1;
+    ranges.push({ first, last: last - first + 1 >= MIN_FOLDED_FRAMES ? last : first });
+  }
+  return ranges;
+}
+
+function describeBand({ routines, roundStarts }: History, { first, last }: FrameRange): string {
+  let rounds = 0;
+  for (let frame = first; frame <= last; frame += 1) if (roundStarts.has(frame)) rounds += 1;
+  const frames = `frames ${first}–${last}`;
+  return rounds > 0 ? `${formatCount(rounds, routines[first]!)}, ${frames}` : frames;
+}
+
+/** Returns the extent of a frame's column. It does not depend on the current frame. */
+function findPitch(history: History, { opened, room, bandSize, isStatic }: AxisOptions): number {
+  const ranges = fold(history, opened);
+  const folded = ranges.filter(({ first, last }) => last > first).length;
+  // The current round may split a band in two.
+  const bands = folded > 0 ? folded + 1 : 0;
+  const frames =
+    ranges.length - folded + history.hiddenFrames + (folded > 0 ? MIN_FOLDED_FRAMES : 0);
+  const fitted = (room - bands * bandSize) / frames;
+  if (isStatic) return clamp(Math.max(fitted, room / STATIC_COLUMNS), PITCH_PX.min, PITCH_PX.max);
+  return fitted < PITCH_PX.min ? PITCH_PX.scrolling : Math.min(fitted, PITCH_PX.max);
+}
+
+export function layOutAxis(history: History, options: AxisOptions): Axis {
+  const pitch = findPitch(history, options);
+  const columns: Column[] = [];
+  const byFrame: Column[] = [];
+  let length = 0;
+  for (const range of fold(history, [...options.opened, findRound(history, options.index)])) {
+    const band = range.last > range.first ? describeBand(history, range) : null;
+    const column = { ...range, band, start: length, size: band ? options.bandSize : pitch };
+    columns.push(column);
+    while (byFrame.length <= range.last) byFrame.push(column);
+    length += column.size;
+  }
+  return { columns, byFrame, pitch, length };
+}
+
+/** Returns the position of a frame on the axis. A fractional frame lies between two columns. */
+export function locateFrame({ byFrame }: Axis, frame: number): number {
+  const getCentre = ({ start, size }: Column) => start + size / 2;
+  const before = getCentre(byFrame[Math.floor(frame)]!);
+  return before + (frame % 1) * (getCentre(byFrame[Math.ceil(frame)]!) - before);
+}
+
+export const limitOffset = (axis: Axis, room: number, offset: number): number =>
+  clamp(offset, 0, axis.length - room);
+
+/** Scrolls as little as possible to keep a frame in its place, with more of the past in view. */
+export function followFrame(axis: Axis, room: number, offset: number, frame: number): number {
+  const position = locateFrame(axis, frame);
+  const nearest = clamp(offset, position - NOW_SHARE.max * room, position - NOW_SHARE.min * room);
+  return limitOffset(axis, room, nearest);
+}
+
+/** Returns the offset at which a frame is the last that is visible, unless the first ones fit. */
+export function endAtFrame(axis: Axis, room: number, frame: number): number {
+  const { start, size } = axis.byFrame[frame]!;
+  return limitOffset(axis, room, start + size - room);
+}
+
+/** Lists the columns whose centre is visible. */
+export const listVisible = ({ columns }: Axis, room: number, offset: number): readonly Column[] =>
+  columns.filter(
+    ({ start, size }) => start + size / 2 >= offset && start + size / 2 <= offset + room,
+  );

@@ -1,0 +1,113 @@
+import type { AnyFrame } from '#core/timeline.ts';
+import type { Lane, MarkEvent, Role, SendEvent, Series, TimelineSource } from './source.ts';
+
+/** Message with the indexes of its lanes and frames. */
+export interface Message extends Omit<SendEvent, 'kind' | 'id' | 'from' | 'to'> {
+  /** Position among the messages of the run. */
+  readonly number: number;
+  readonly from: number;
+  readonly to: number;
+  readonly sentAt: number;
+  /** Frame of the receipt or loss; infinite if the run ends first. */
+  endedAt: number;
+  isLost: boolean;
+}
+
+export interface LaneMark extends Omit<MarkEvent, 'kind' | 'lane'> {
+  /** Position among the marks of the run. */
+  readonly number: number;
+  readonly lane: number;
+  readonly frame: number;
+}
+
+/** Frames for which a lane has a role, or is partitioned. */
+export interface Span {
+  readonly lane: number;
+  readonly kind: Role | 'partitioned';
+  readonly colour?: Series | undefined;
+  readonly start: number;
+  /** Infinite if the run ends first. */
+  end: number;
+}
+
+/** Everything that a run's Timeline shows, whichever frame is current. Lists are in run order. */
+export interface History {
+  readonly lanes: readonly Lane[];
+  readonly messages: readonly Message[];
+  readonly marks: readonly LaneMark[];
+  readonly spans: readonly Span[];
+  /** For each frame, the name of its routine or `null`. */
+  readonly routines: readonly (string | null)[];
+  /** Frames in which a request is sent. */
+  readonly roundStarts: ReadonlySet<number>;
+  /** Number of later frames that were not traced. The axis keeps room for them. */
+  readonly hiddenFrames: number;
+}
+
+/** Traces a run up to `lastFrame`, and pairs each message's sending with its receipt or loss. */
+export function recordHistory(
+  source: TimelineSource,
+  run: readonly AnyFrame[],
+  lastFrame: number = run.length - 1,
+): History {
+  const frames = run.slice(0, lastFrame + 1);
+  const lanes = source.lanes(run.at(-1)!.state);
+  const laneIndexes = new Map(lanes.map(({ id }, i) => [id, i]));
+  const messages: Message[] = [];
+  const marks: LaneMark[] = [];
+  const spans = lanes.map((_, lane): Span => ({ lane, kind: 'up', start: 0, end: Infinity }));
+  const roles = [...spans];
+  const partitions = new Map<number, Span>();
+  const inFlight = new Map<string, Message[]>();
+
+  for (const frame of frames.slice(1)) {
+    const { index } = frame;
+    for (const event of source.trace(frames[index - 1]!.state, frame)) {
+      if (event.kind === 'send') {
+        const [from, to] = [laneIndexes.get(event.from)!, laneIndexes.get(event.to)!];
+        const course = { from, to, sentAt: index, endedAt: Infinity, isLost: false };
+        const message = { ...event, ...course, number: messages.length };
+        messages.push(message);
+        inFlight.set(event.id, [...(inFlight.get(event.id) ?? []), message]);
+        continue;
+      }
+      if ('id' in event) {
+        const message = inFlight.get(event.id)!.shift()!;
+        message.endedAt = index;
+        message.isLost = event.kind === 'lose';
+        continue;
+      }
+      // A party that the last state does not have gets no lane.
+      const lane = laneIndexes.get(event.lane);
+      if (lane === undefined) continue;
+      const extent = { lane, start: index, end: Infinity };
+      if (event.kind === 'mark') {
+        marks.push({ ...event, lane, frame: index, number: marks.length });
+      } else if (event.kind === 'role') {
+        roles[lane]!.end = index;
+        roles[lane] = { ...extent, kind: event.role, colour: event.colour };
+        spans.push(roles[lane]);
+      } else if (event.isPartitioned) {
+        partitions.set(lane, { ...extent, kind: 'partitioned' });
+        spans.push(partitions.get(lane)!);
+      } else partitions.get(lane)!.end = index;
+    }
+  }
+
+  const marked = new Set(marks.map(({ frame }) => frame));
+  const routines = frames.map((frame) =>
+    frame.index === 0 || marked.has(frame.index) ? null : (source.routine?.(frame) ?? null),
+  );
+  const roundStarts = new Set(messages.filter(({ tone }) => !tone).map(({ sentAt }) => sentAt));
+  return {
+    lanes,
+    messages,
+    marks,
+    spans,
+    routines,
+    roundStarts,
+    hiddenFrames: run.length - frames.length,
+  };
+}
+
+export const formatLane = ({ role, name }: Lane): string => (role ? `${role} ${name}` : name);

@@ -1,0 +1,74 @@
+import type { Scene } from '#drawing/sequence/scene.ts';
+import { layOutArrows, listFinalStrokes, type Stroke } from './arrows.ts';
+import { drawLabel, listLabels } from './labels.ts';
+import { layOutBands, layOutLifelines, layOutMarks, layOutParties } from './lanes.ts';
+import { placeLabels } from './place-labels.ts';
+import { type Box, toStrip } from './plot.ts';
+import { getAlong, isShown, type Viewport } from './viewport.ts';
+
+export interface Layout {
+  readonly scene: Scene;
+  /** Lines of the messages, for pointing at them. */
+  readonly strokes: readonly Stroke[];
+}
+
+const NOW_PX = { min: 12, max: 22 } as const;
+/** Half the size of the marks that no label may cover. Rings move with every step, so they may be. */
+const MARK_RADIUS_PX = { dot: 0, ring: 0, cross: 5, halo: 9, other: 8 } as const;
+
+function layOutNow(view: Viewport): Scene {
+  const { plot, axis, now } = view;
+  if (!isShown(view, now)) return [];
+  const half =
+    Math.max(plot.isDown ? plot.fontSize + 1 : NOW_PX.min, Math.min(NOW_PX.max, axis.pitch)) / 2;
+  const along = getAlong(view, now);
+  return [{ type: 'area', key: 'now', kind: 'now', ...toStrip(plot, along - half, along + half) }];
+}
+
+/** Lists the boxes of the marks and bands in a scene. */
+const listObstacles = (scene: Scene): readonly Box[] =>
+  scene.flatMap((part) => {
+    if (part.type === 'area') return { ...part, x: Number(part.x), width: Number(part.width) };
+    if (part.type !== 'mark') return [];
+    const radius = MARK_RADIUS_PX[part.shape as 'other'] ?? MARK_RADIUS_PX.other;
+    const box = {
+      x: Number(part.x) - radius,
+      y: part.y - radius,
+      width: 2 * radius,
+      height: 2 * radius,
+    };
+    return radius > 0 ? box : [];
+  });
+
+/** Lays out the visible part of a run. No label is placed on the `reserved` boxes. */
+export function layOutTimeline(view: Viewport, reserved: readonly Box[] = []): Layout {
+  const { plot } = view;
+  const [lifelines, arrows, marks] = [layOutLifelines(view), layOutArrows(view), layOutMarks(view)];
+  const bands = layOutBands(view);
+  // A column's band ends below the flags and above the frame numbers; only its text is kept free.
+  const bandTexts = listObstacles(bands).map((box) =>
+    plot.isDown ? box : { ...box, y: plot.lanes[0]!, height: plot.lanes.at(-1)! - plot.lanes[0]! },
+  );
+  const labels = placeLabels(
+    listLabels(view, arrows.strokes),
+    [...reserved, ...bandTexts, ...listObstacles([...arrows.past, ...marks.past])],
+    listFinalStrokes(view),
+  );
+  const toGroup = (key: string, parts: Scene, isFaint = false) =>
+    ({ type: 'group', key, parts, isFaint }) as const;
+  const scene = [
+    toGroup('now', layOutNow(view)),
+    toGroup('later lifelines', lifelines.later, true),
+    toGroup('lifelines', lifelines.past),
+    toGroup('bands', bands),
+    toGroup('later', [...arrows.later, ...marks.later], true),
+    toGroup('arrows', arrows.past),
+    toGroup('marks', marks.past),
+    toGroup('parties', layOutParties(view)),
+    toGroup(
+      'labels',
+      labels.flatMap(({ label, box }) => drawLabel(plot, label, box)),
+    ),
+  ];
+  return { scene, strokes: arrows.strokes };
+}

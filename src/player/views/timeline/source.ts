@@ -1,0 +1,69 @@
+import type { AnyEngine, FrameOf } from '#core/engine.ts';
+import type { Colour } from '#drawing/colours.ts';
+import type { Shape } from '#drawing/sequence/scene.ts';
+
+/** What a figure supplies for its Timeline: `TimelineSource<typeof engine>`. All of it is pure. */
+export interface TimelineSource<E extends AnyEngine = AnyEngine> {
+  /** Lists the lanes in their order, given the last state of the run. */
+  lanes(state: FrameOf<E>['state']): readonly Lane[];
+  /** Lists what happened between a state and the next frame, in order. */
+  trace(before: FrameOf<E>['state'], frame: FrameOf<E>): readonly TraceEvent[];
+  /** Names the round that a frame without news belongs to, such as “heartbeat”; else `null`. */
+  routine?(frame: FrameOf<E>): string | null;
+}
+
+export interface Lane {
+  readonly id: string;
+  readonly name: string;
+  /** Word before the name, such as “Acceptor”. */
+  readonly role?: string;
+  readonly colour?: Series | undefined;
+  readonly hasHat?: boolean;
+}
+
+/** Ballot or term, by which messages and lanes are coloured. */
+export interface Series {
+  /** Colour in `tokens.css`. */
+  readonly token: 'a' | 'b' | 'c' | 'd';
+  /** The legend shows the noun before the number: “ballot 1”. */
+  readonly noun: string;
+  readonly number: number;
+}
+
+export interface SendEvent {
+  readonly kind: 'send';
+  /** Copies of a message may share an ID. A receipt or a loss then ends the oldest copy. */
+  readonly id: string;
+  readonly from: string;
+  readonly to: string;
+  /** Text in the picture, shared by a broadcast or by the replies to one; `null` for none. */
+  readonly label: string | null;
+  /** The message with its fields, for pointing and for screen readers. */
+  readonly description: string;
+  readonly colour: Series;
+  readonly tone?: 'reply' | 'refusal' | undefined;
+  /** Value that is shown on the arrow, with a text after it. */
+  readonly cargo?: { readonly value: Colour; readonly text: string } | undefined;
+}
+
+export interface MarkEvent {
+  readonly kind: 'mark';
+  readonly lane: string;
+  readonly shape?: Shape;
+  /** Entry of the legend for the shape. */
+  readonly meaning?: string;
+  readonly label?: string;
+  /** Whether the label is a flag. */
+  readonly isDecisive?: boolean;
+  readonly isFailure?: boolean;
+}
+
+export type Role = 'up' | 'down' | 'candidate' | 'leader';
+
+/** Every lane starts `up` and connected. */
+export type TraceEvent =
+  | SendEvent
+  | { readonly kind: 'receive' | 'lose'; readonly id: string }
+  | MarkEvent
+  | { readonly kind: 'role'; readonly lane: string; readonly role: Role; readonly colour?: Series }
+  | { readonly kind: 'partition'; readonly lane: string; readonly isPartitioned: boolean };
