@@ -7,8 +7,9 @@ export default {
   extraHeight: 170,
   stage: SimulatorStage,
   scenarios: gameScenarios,
-  loadMoreControls: () => import('./board/PastedGame.svelte'),
   pictureName: 'Board',
+  loadTimeline: () => import('./timeline-source.ts'),
+  loadMoreControls: () => import('./board/PastedGame.svelte'),
   loadAlgorithm: () => import('./algorithm/source.ts'),
   loadFormalView: () => import('./formal/FormalPanel.svelte'),
 } satisfies FigureSpec;

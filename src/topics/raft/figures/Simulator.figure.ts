@@ -9,4 +9,5 @@ export default {
   scenarios: networkScenarios,
   pictureName: 'Cluster',
   loadAlgorithm: () => import('./algorithm/source.ts'),
+  loadTimeline: () => import('./network/timeline-source.ts'),
 } satisfies FigureSpec;
