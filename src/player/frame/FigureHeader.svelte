@@ -230,6 +230,19 @@ strong {
   --tab-face: 26px;
 }
 @container (max-width: 599px) {
+  /* The tabs take the place of two tools, which More or All controls has as well. */
+  .tabbed {
+    --tab-font: 13px;
+    --tab-padding: 5px;
+    gap: 4px;
+  }
+  .tabbed .tools > :global(:is(a, .sharing)) {
+    display: none;
+  }
+  .tabbed .name {
+    font-size: 15px;
+    line-height: 1.05;
+  }
   .tab-row {
     --tab-face: 34px;
     flex-wrap: wrap;

@@ -40,6 +40,13 @@ const hidesLaterFrames = $derived(figureId === undefined || isQuestionOpen(figur
   height: 100%;
 }
 :global {
+  .figure[data-viewing] > .stage {
+    min-height: max(var(--kept-height, 0px), var(--least-height, 0px));
+  }
+  /* A simulator has the window to itself. */
+  .figure[data-viewing].simulator {
+    --least-height: 432px;
+  }
   /* The exit layer also holds the previous caption. */
   .figure[data-viewing] .stage > :not(.view, .gone) {
     visibility: var(--picture-visibility, hidden);
@@ -62,11 +69,9 @@ const hidesLaterFrames = $derived(figureId === undefined || isQuestionOpen(figur
   }
   @container (min-width: 1000px) {
     .figure[data-viewing]:not(.teaching, .comparing, .sharing) {
-      --picture-width: 366px;
-
       & > .stage {
         --picture-visibility: inherit;
-        --view-left: calc(var(--picture-width) + var(--inset));
+        --view-left: calc(366px + var(--inset));
         padding-right: calc(100cqw - var(--view-left));
       }
       & > .stage > .view {

@@ -10,7 +10,7 @@ export function takePlace(view: HTMLElement): (() => void) | undefined {
   if (!figure.matches('.figure')) return undefined;
 
   const leave = (): void => {
-    stage.style.removeProperty('min-height');
+    stage.style.removeProperty('--kept-height');
     figure.removeAttribute('data-viewing');
   };
   const describeLayout = (): string =>
@@ -25,7 +25,8 @@ export function takePlace(view: HTMLElement): (() => void) | undefined {
     leave();
     const height = figure.scrollHeight;
     figure.setAttribute('data-viewing', '');
-    stage.style.minHeight = `${stage.offsetHeight + Math.max(0, height - figure.scrollHeight)}px`;
+    const lost = Math.max(0, height - figure.scrollHeight);
+    stage.style.setProperty('--kept-height', `${stage.offsetHeight + lost}px`);
     layout = describeLayout();
   };
   arrange();

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { MediaQuery } from 'svelte/reactivity';
 import { getStage } from '../../stage-context.ts';
 import type { ViewProps } from '../view.ts';
 import {
@@ -28,7 +29,9 @@ const canSwitch = $derived(Boolean(controller?.configure && scenario.configSchem
 const blocks = $derived(listBlocks(source, frames, frame.index));
 const recent = $derived(listRecentBlocks(source, frames, frame.index));
 const latest = $derived(recent.find((ids) => ids.length > 0) ?? [blocks[0]!.id]);
-const foldedCount = $derived(blocks.flatMap(({ lines }) => lines.filter(isFoldedAway)).length);
+const foldedCount = $derived(
+  blocks.flatMap(({ lines }) => lines.filter((line) => line.rule && isFoldedAway(line))).length,
+);
 let isUnfolded = $state(false);
 
 /** Blocks that the reader has opened or closed, until the next step. Switching a rule keeps them. */
@@ -42,9 +45,12 @@ let switched = $state<string>();
 
 let height = $state(0);
 let footerHeight = $state(0);
-const headingHeights: Record<string, number> = $state({});
 const bodyHeights: Record<string, number> = $state({});
-const PADDING_PX = 8;
+const PADDING_PX = 4;
+/** Height of an open block's heading. That of a closed one is a button, and needs more. */
+const HEADING_PX = 20;
+const touchScreen = new MediaQuery('pointer: coarse');
+const buttonPx = $derived(touchScreen.current ? 44 : 24);
 
 const open = $derived.by(() => {
   if (isStatic) return new Set(latest);
@@ -54,12 +60,12 @@ const open = $derived.by(() => {
     lines.some(({ isOff }) => isOff) ? id : [],
   );
   const isAllowed = (id: string): boolean => choices[id] !== false;
-  const headings = ids.reduce((sum, id) => sum + (headingHeights[id] ?? 0), 0);
+  const growth = ids.map((id) => [id, (bodyHeights[id] ?? 0) + HEADING_PX - buttonPx]);
   return chooseOpenBlocks(
     [...opened, ...latest].filter(isAllowed),
     [...withStruckLine, ...recent.flat(), ...ids].filter(isAllowed),
-    bodyHeights,
-    height - headings - footerHeight - PADDING_PX,
+    Object.fromEntries(growth),
+    height - ids.length * buttonPx - footerHeight - PADDING_PX,
   );
 });
 
@@ -97,6 +103,8 @@ function revealStep(listing: HTMLElement): void {
   class:static={isStatic}
   role="group"
   aria-label="Algorithm"
+  style:--heading-height="{HEADING_PX}px"
+  style:--button-height="{buttonPx}px"
   bind:clientHeight={height}
   {@attach revealStep}
 >
@@ -109,14 +117,13 @@ function revealStep(listing: HTMLElement): void {
           {block.runner ?? (isOpen ? '' : describeRules(block))}
         </span>
       {/snippet}
-      {#if isStatic || !controller}
-        <p class="heading" bind:offsetHeight={headingHeights[block.id]}>{@render heading()}</p>
+      {#if isStatic || (isOpen && !(block.id in choices))}
+        <p class="heading">{@render heading()}</p>
       {:else}
         <button
           type="button"
           class="heading"
           aria-expanded={isOpen}
-          bind:offsetHeight={headingHeights[block.id]}
           onclick={() => (choices = { ...choices, [block.id]: !isOpen })}
         >
           {@render heading()}
@@ -137,8 +144,8 @@ function revealStep(listing: HTMLElement): void {
     {#if controller && (isUnfolded || foldedCount > 0)}
       <button type="button" class="unfold" onclick={() => (isUnfolded = !isUnfolded)}>
         {isUnfolded
-          ? 'Show fewer lines'
-          : `Show ${foldedCount} more ${foldedCount === 1 ? 'line' : 'lines'}`}
+          ? 'Show fewer rules'
+          : `Show ${foldedCount} more ${foldedCount === 1 ? 'rule' : 'rules'}`}
       </button>
     {/if}
   </div>
@@ -146,11 +153,10 @@ function revealStep(listing: HTMLElement): void {
 
 <style>
 .algorithm {
-  --line-height: 20px;
-  --heading-height: 24px;
+  --line-height: 17px;
   position: relative;
   height: 100%;
-  padding-block: 4px;
+  padding-block: 2px;
   overflow: hidden auto;
   border-radius: 4px;
   background: var(--card);
@@ -179,6 +185,9 @@ function revealStep(listing: HTMLElement): void {
   line-height: 1.15;
   text-align: left;
   outline-offset: -2px;
+}
+button.heading {
+  min-height: var(--button-height);
 }
 button {
   cursor: pointer;
@@ -225,7 +234,7 @@ section:not(.open) + section {
 }
 .unfold {
   display: block;
-  height: var(--heading-height);
+  height: var(--button-height);
   margin-left: 46px;
   padding: 0;
   border: 0;
@@ -235,14 +244,8 @@ section:not(.open) + section {
   text-decoration: underline 1px;
   text-underline-offset: 0.18em;
 }
-@media (pointer: coarse) {
-  .algorithm:not(.static) {
-    --heading-height: 44px;
-  }
-}
 @container (max-width: 479px) {
   .algorithm {
-    --line-height: 18px;
     font-size: 13px;
   }
 }

@@ -14,6 +14,7 @@ const { line, ruleName, ontoggle }: Props = $props();
 
 <li
   class:ran={line.hasRun}
+  class:passed={line.isPassed}
   class:struck={line.isStruck}
   class:missed={line.isStruck && line.value}
   aria-current={line.hasRun ? 'step' : undefined}
@@ -41,7 +42,10 @@ const { line, ruleName, ontoggle }: Props = $props();
   {/if}
   <div>
     <code>{line.text}</code>
-    {#if line.value}<b>{line.value}</b>{/if}
+    {#if line.isPassed}<b class="check">
+        {line.value ?? ''} <span role="img" aria-label="passed">✓</span>
+      </b>
+    {:else if line.value}<b>{line.value}</b>{/if}
   </div>
 </li>
 
@@ -65,7 +69,8 @@ code {
   padding: 0;
   background: none;
   font: 1em / var(--line-height) var(--mono);
-  word-spacing: -0.15em;
+  letter-spacing: -0.03em;
+  word-spacing: -0.1em;
 }
 b {
   margin-left: auto;
@@ -75,6 +80,13 @@ b {
 .ran {
   background: var(--active);
   color: var(--on-active);
+}
+.passed {
+  background: var(--active-wash);
+  color: inherit;
+}
+.check {
+  font-weight: 500;
 }
 .struck {
   color: var(--danger-ink);
@@ -106,7 +118,7 @@ button {
   background: var(--fresh);
   forced-color-adjust: none;
 }
-.ran .track {
+.ran:not(.passed) .track {
   background: var(--green-side);
 }
 .track i {
@@ -131,11 +143,9 @@ button {
   li {
     padding-right: 4px;
   }
-  div {
-    display: grid;
-  }
+  /* A value goes under its line, unless it is short enough to follow it. */
   b {
-    margin: -2px 0 2px;
+    margin-left: 0;
   }
 }
 </style>

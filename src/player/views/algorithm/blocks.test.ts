@@ -20,7 +20,7 @@ const createFrames = (...steps: (Partial<StepReading> & { off?: string })[]): re
     index,
     action: null,
     events: [],
-    state: { ran: [], values: {}, ...step },
+    state: { ran: [], passed: [], values: {}, ...step },
   }));
 const listUnfolded = (frames: readonly AnyFrame[]): readonly string[] =>
   listBlocks(source, frames, 1)[1]!.lines.flatMap((line) => (isFoldedAway(line) ? [] : line.id));

@@ -5,6 +5,7 @@ import { isStruckOut } from './step-notes.ts';
 /** A line as it is drawn at one frame. */
 export interface LineView extends AlgorithmLine {
   readonly hasRun: boolean;
+  readonly isPassed: boolean;
   /** Whether the line's own rule is off. */
   readonly isOff: boolean;
   readonly isStruck: boolean;
@@ -22,7 +23,7 @@ export interface BlockView {
   readonly lines: readonly LineView[];
 }
 
-const NO_STEP: StepReading = { ran: [], values: {} };
+const NO_STEP: StepReading = { ran: [], passed: [], values: {} };
 
 /** Groups a source's lines into blocks, and marks what the step to a frame did. */
 export function listBlocks(
@@ -31,7 +32,8 @@ export function listBlocks(
   index: number,
 ): readonly BlockView[] {
   const frame = frames[index]!;
-  const { ran, values } = index > 0 ? source.read(frames[index - 1]!.state, frame) : NO_STEP;
+  const { ran, passed, values } =
+    index > 0 ? source.read(frames[index - 1]!.state, frame) : NO_STEP;
   const isOff = (rule: string): boolean => source.rules?.isOn(frame.state, rule) === false;
   const starts = source.lines.flatMap(({ depth }, i) => (depth === 0 ? i : []));
   return starts.map((start, i) => {
@@ -39,6 +41,7 @@ export function listBlocks(
     const lines = source.lines.slice(start + 1, starts[i + 1]).map((line) => ({
       ...line,
       hasRun: ran.includes(line.id),
+      isPassed: passed.includes(line.id),
       isOff: line.rule !== undefined && isOff(line.rule),
       isStruck: isStruckOut(line, isOff),
       value: values[line.id],

@@ -20,6 +20,8 @@ export interface AlgorithmLine {
 export interface StepReading {
   /** IDs of the lines that ran. A condition has run when it was tested. */
   readonly ran: readonly string[];
+  /** Those of them that are checks which the step has passed, so that their action was not taken. */
+  readonly passed: readonly string[];
   /**
    * Text beside a line, by ID: the values that it used or set. For a heading it names who runs the
    * block, and for a struck line what the line would have done in this step.

@@ -8,6 +8,7 @@ export const isStruckOut = (
 /** Builder of a `StepReading`, for a source's `read`. */
 export class StepNotes<Id extends string> implements StepReading {
   readonly ran: Id[] = [];
+  readonly passed: Id[] = [];
   readonly values: Record<string, string> = {};
   readonly #lines: readonly AlgorithmLine[];
   readonly #isOff: (rule: string) => boolean;
@@ -29,6 +30,13 @@ export class StepNotes<Id extends string> implements StepReading {
   run(id: Id, value: string | null = null): void {
     if (!this.ran.includes(id)) this.ran.push(id);
     this.note(id, value);
+  }
+
+  /** Marks a check as passed, unless it is struck out. */
+  pass(id: Id, value: string | null = null): void {
+    if (this.isStruck(id)) return;
+    this.run(id, value);
+    this.passed.push(id);
   }
 
   /** Marks a line as run. If it is struck out, notes instead what it would have done, if anything. */

@@ -17,11 +17,11 @@ export function readRun<E extends AnyEngine>(
 ): readonly ReadStep<E>[] {
   return frames.slice(1).map((frame, i) => {
     const before = frames[i]!.state;
-    const { ran, values } = source.read(before, frame);
+    const { ran, passed, values } = source.read(before, frame);
     const struck = source.lines
       .filter((line) => isStruckOut(line, (rule) => !source.rules!.isOn(frame.state, rule)))
       .map(({ id }) => id);
-    return { before, frame, ran, values, struck };
+    return { before, frame, ran, passed, values, struck };
   });
 }
 

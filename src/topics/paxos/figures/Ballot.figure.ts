@@ -1,12 +1,12 @@
 import type { FigureSpec } from '#player/stage.ts';
 import { presetScenarios } from '../scenarios/presets.ts';
 import BallotStage from './BallotStage.svelte';
+import { gameViews } from './views.ts';
 
 export default {
   title: 'One ballot, message by message',
   stage: BallotStage,
   scenarios: presetScenarios,
-  pictureName: 'Board',
-  loadAlgorithm: () => import('./algorithm/source.ts'),
+  ...gameViews,
   loadFormalView: () => import('./formal/FormalPanel.svelte'),
 } satisfies FigureSpec;

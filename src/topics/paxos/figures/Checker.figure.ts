@@ -2,6 +2,7 @@ import type { FigureSpec } from '#player/stage.ts';
 import { gameScenarios } from '../scenarios/game.ts';
 import CheckerStage from './CheckerStage.svelte';
 import CheckerControls from './checker/CheckerControls.svelte';
+import { gameViews } from './views.ts';
 
 export default {
   title: 'Model checking Paxos',
@@ -9,7 +10,6 @@ export default {
   stage: CheckerStage,
   scenarios: gameScenarios,
   controls: CheckerControls,
-  pictureName: 'Board',
-  loadAlgorithm: () => import('./algorithm/source.ts'),
+  ...gameViews,
   loadFormalView: () => import('./formal/FormalPanel.svelte'),
 } satisfies FigureSpec;

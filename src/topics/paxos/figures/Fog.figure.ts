@@ -1,13 +1,13 @@
 import type { FigureSpec } from '#player/stage.ts';
 import { gameScenarios } from '../scenarios/game.ts';
 import FogStage from './FogStage.svelte';
+import { gameViews } from './views.ts';
 
 export default {
   title: 'Lost, late and duplicated messages',
   extraHeight: 150,
   stage: FogStage,
   scenarios: gameScenarios,
-  pictureName: 'Board',
-  loadAlgorithm: () => import('./algorithm/source.ts'),
+  ...gameViews,
   loadFormalView: () => import('./formal/FormalPanel.svelte'),
 } satisfies FigureSpec;

@@ -42,7 +42,7 @@ export function readPrepare(
     notes.run('stale-prepare', `${comparison}: stops`);
     return;
   }
-  if (ballot > old.promised) notes.run('stale-prepare', comparison);
+  if (ballot > old.promised) notes.pass('stale-prepare', comparison);
   else notes.note('stale-prepare', `${comparison}, but forced`);
   notes.run('promise', formatChange(old.promisedText, now.promisedText));
   notes.run('reply-promise', `to ${memberName(getLeader(before, ballot))}`);
@@ -64,15 +64,18 @@ export function readAccept(
   const isStale = ballot < old.promised;
   const isIgnored = event.kind === 'ignore';
   notes.note('on-accept', `${memberName(member)}, b = ${ballot}, v = ${valueName(value)}`);
-  if (!isStale) notes.runOrMiss('stale-accept', comparison, null);
+  if (!isStale) notes.pass('stale-accept', comparison);
   else if (notes.isStruck('stale-accept')) {
     if (!isIgnored) notes.note('stale-accept', `${comparison}: it would have stopped`);
   } else if (isIgnored) {
     notes.run('stale-accept', `${comparison}: stops`);
     return;
   } else notes.note('stale-accept', `${comparison}, but forced`);
-  notes.run('duplicate', isIgnored ? 'already accepted: stops' : null);
-  if (isIgnored) return;
+  if (isIgnored) {
+    notes.run('duplicate', 'already accepted: stops');
+    return;
+  }
+  notes.pass('duplicate');
 
   const raise = ballot > old.promised ? `it would have promised ${ballot}` : null;
   notes.runOrMiss('raise', formatChange(old.promisedText, now.promisedText), raise);
@@ -81,7 +84,7 @@ export function readAccept(
     notes.run('store', formatChange(old.last, now.last));
   if (isLower)
     notes.runOrMiss('keep-higher', `keeps ${old.last}`, `it would have kept ${old.last}`);
-  else notes.runOrMiss('keep-higher', null, null);
+  else notes.pass('keep-higher');
   notes.run('reply-accepted', `to ${memberName(getLeader(before, ballot))}`);
 }
 

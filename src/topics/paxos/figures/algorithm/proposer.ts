@@ -121,14 +121,13 @@ function readQuorum(notes: Notes, state: GameState, ballot: number, senders: num
   const current = listReceivedPromises(state, ballot)
     .filter((promise) => promise.ballot === ballot)
     .reduce((set, { acceptor }) => set | (1 << acceptor), 0);
-  const all = getPromiseSenders(state, ballot);
-  const needsLate = all !== current && !isQuorum(current);
+  const needsLate = (senders & ~current) !== 0 && !isQuorum(senders & current);
   notes.runOrMiss(
     'only-b',
     null,
-    needsLate ? `it would have ignored ${formatSet(all & ~current)}` : null,
+    needsLate ? `it would have ignored ${formatSet(senders & ~current)}` : null,
   );
-  notes.runOrMiss('once', null, isQuorum(all) ? null : 'it would have waited');
+  notes.runOrMiss('once', null, isQuorum(senders) ? null : 'it would have waited');
 }
 
 function readValue(notes: Notes, reports: readonly Promise1b[], value: number): void {
@@ -155,7 +154,7 @@ export function readProposal(notes: Notes, before: GameState, { ballot, value }:
   readValue(notes, reports, value);
   notes.run('accept', `v = ${valueName(value)}`);
   const other = listProposedValues(before, ballot).find((each) => each !== value) ?? NONE;
-  if (other === NONE) notes.runOrMiss('one-value', null, null);
+  if (other === NONE) notes.pass('one-value');
   else {
     const outcome = notes.isStruck('one-value') ? ': it would have stopped' : ', but forced';
     notes.note('one-value', `${valueName(other)} was sent${outcome}`);

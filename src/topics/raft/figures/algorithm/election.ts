@@ -39,8 +39,11 @@ export function readVoteRequest(
   notes.note('on-request-vote', `${formatServer(server)}, from ${formatServer(from)}`);
   const vote = term > before.term ? NONE : before.vote;
   const ballot = vote === NONE ? 'no vote yet' : `voted for ${formatServer(vote)}`;
-  notes.run('voted', outcome === 'already-voted' ? `${ballot}: refuses` : ballot);
-  if (outcome === 'already-voted') return;
+  if (outcome === 'already-voted') {
+    notes.run('voted', `${ballot}: refuses`);
+    return;
+  }
+  notes.pass('voted', ballot);
 
   const own = getLastEntry(before.log);
   const byTerm = `last term ${compare(theirs.term, own.term)}`;
@@ -52,9 +55,14 @@ export function readVoteRequest(
     wouldGrant === isGranted
       ? null
       : `${theirs.term === own.term ? byLength : byTerm}: it would have ${wouldGrant ? 'voted' : 'refused'}`;
-  notes.runOrMiss('behind', isGranted ? reason : `${reason}: refuses`, correction);
-  if (!notes.isStruck('behind'))
-    notes.runOrMiss('last-terms', theirs.term === own.term ? byTerm : null, correction);
+  if (notes.isStruck('behind')) notes.note('behind', correction);
+  else {
+    if (isGranted) notes.pass('behind', reason);
+    else notes.run('behind', `${reason}: refuses`);
+    if (notes.isStruck('last-terms')) notes.note('last-terms', correction);
+    else if (isGranted) notes.pass('last-terms', reason === byTerm ? null : byTerm);
+    else notes.run('last-terms', reason === byTerm ? null : byTerm);
+  }
   if (!isGranted) return;
   notes.run('vote', `for ${formatServer(from)}`);
   notes.runOrMiss('vote-on-disk', null, 'it would have stored the vote');

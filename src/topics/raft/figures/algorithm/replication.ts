@@ -49,12 +49,12 @@ function readPreviousEntry(
     notes.run('no-previous', `none at ${prevIndex}: refuses`);
     return false;
   }
-  notes.run('no-previous', prevIndex === 0 ? 'prevIndex = 0' : `has index ${prevIndex}`);
+  notes.pass('no-previous', prevIndex === 0 ? 'prevIndex = 0' : `has index ${prevIndex}`);
   if (prevIndex === 0) return true;
   const [own, theirs] = [log, getSenderLog(state, request)].map(
     (each) => each[prevIndex - 1]!.term,
   );
-  if (own === theirs) notes.runOrMiss('previous-term', `${own} = ${theirs}`, null);
+  if (own === theirs) notes.pass('previous-term', `${own} = ${theirs}`);
   else {
     const terms = `${own} ≠ ${theirs}`;
     notes.runOrMiss('previous-term', `${terms}: refuses`, `${terms}: it would have refused`);
@@ -72,8 +72,11 @@ export function readEntries(
   const { from, prevIndex, lastIndex } = request;
   const now = getServer(after, server);
   notes.note('on-entries', `${formatServer(server)}, from ${formatServer(from)}`);
-  notes.run('rival', outcome === 'rival-leader' ? `leads term ${before.term}: stops` : null);
-  if (outcome === 'rival-leader') return;
+  if (outcome === 'rival-leader') {
+    notes.run('rival', `leads term ${before.term}: stops`);
+    return;
+  }
+  notes.pass('rival');
   // A candidate ignores the claim of an older term, even if it takes the entries.
   notes.run(
     'follow',
@@ -111,8 +114,11 @@ export function readAppendReply(
   const formatField = (field: 'nextIndex' | 'matchIndex'): string =>
     formatChange(before.hosts[leader]![field][from]!, after.hosts[leader]![field][from]!);
   notes.note('on-reply', `${formatServer(leader)}, from ${formatServer(from)}`);
-  notes.run('retry', outcome === 'retry' ? `next ${formatField('nextIndex')}` : 'not refused');
-  if (outcome === 'retry') return;
+  if (outcome === 'retry') {
+    notes.run('retry', `next ${formatField('nextIndex')}`);
+    return;
+  }
+  notes.pass('retry');
   notes.run('match', `match ${formatField('matchIndex')}`);
 
   const { log, term, commit } = getServer(after, leader);
@@ -127,6 +133,6 @@ export function readAppendReply(
   notes.run('commit', formatChange(earlier, commit));
   const entryTerm = log[highest - 1]!.term;
   const terms = `term ${compare(entryTerm, term)}`;
-  if (entryTerm === term) notes.runOrMiss('own-term', terms, null);
+  if (entryTerm === term) notes.pass('own-term', terms);
   else notes.runOrMiss('own-term', `${terms}: waits`, `${terms}: it would have waited`);
 }

@@ -18,13 +18,15 @@ import { readAppendReply, readBroadcast, readEntries } from './replication.ts';
 function readTerm(notes: Notes, { server, message, before, outcome }: DeliveryEvent): boolean {
   const terms = compare(message.term, before.term);
   notes.note('on-message', `${formatServer(server)} in term ${before.term}`);
-  notes.run('higher-term', message.term > before.term ? `${terms}: adopts` : terms);
+  if (message.term > before.term) notes.run('higher-term', `${terms}: adopts`);
+  else notes.pass('higher-term', terms);
   if (message.kind.endsWith('reply')) {
     const isLate = outcome === 'late' || outcome === 'newer-term';
-    notes.run('late', isLate ? 'stops' : null);
+    if (isLate) notes.run('late', 'stops');
+    else notes.pass('late');
     return !isLate;
   }
-  if (message.term >= before.term) notes.runOrMiss('lower-term', null, null);
+  if (message.term >= before.term) notes.pass('lower-term');
   else notes.runOrMiss('lower-term', `${terms}: refuses`, `${terms}: it would have refused`);
   return outcome !== 'old-term';
 }
