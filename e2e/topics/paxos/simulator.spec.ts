@@ -52,10 +52,11 @@ test('with two rules off, two values are chosen, and the address keeps the run',
   page,
 }) => {
   const figure = await openSimulator(page);
+  await figure.press('Switch off a rule');
   await pressControl(figure, 'rule-ignore-votes');
-  await figure.root.getByText('9 more rules').click();
+  await figure.press('Show 6 more rules');
   await pressControl(figure, 'rule-count-twice');
-  await figure.root.getByText('9 more rules').click();
+  await figure.press('Board');
   for (const [ballot, colour] of ['green', 'blue'].entries()) {
     await runPhase1(figure, ballot);
     await runPhase2(figure, colour);
@@ -66,6 +67,7 @@ test('with two rules off, two values are chosen, and the address keeps the run',
   await page.reload();
   await figure.waitUntilReady();
   await figure.expectFrame(frame);
+  await figure.press('Change the rules');
   await expect(figure.root.locator('[role=switch][aria-checked=false]')).toHaveCount(2);
   await expect(figure.picture.locator('.cell.conflict')).toHaveCount(10);
 });

@@ -40,10 +40,16 @@ const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive))
   </button>
 {/snippet}
 
+{#snippet allControls(isNarrowOnly: boolean)}
+  <button type="button" class="all" class:narrow={isNarrowOnly} onclick={fullScreen.fillWindow}>
+    {#if hasTabs}<Icon name="expand" />{/if}<span>All controls</span>
+  </button>
+{/snippet}
+
 {#snippet teachingTools()}
   {#if hasSimulatorLink}<SimulatorLink {figure} />{/if}
   {@render embedButton()}
-  <button type="button" onclick={fullScreen.fillWindow}>All controls</button>
+  {@render allControls(false)}
   {#if figure.isDocked}
     <button type="button" class="undock" aria-label="Close">
       <Icon name="close" />
@@ -79,7 +85,7 @@ const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive))
     </button>
   {/if}
   {#if text && !fullScreen.isActive}
-    <button type="button" class="narrow" onclick={fullScreen.fillWindow}>All controls</button>
+    {@render allControls(true)}
   {/if}
   <button
     type="button"
@@ -224,6 +230,9 @@ strong {
     padding: 0 6px;
   }
 }
+.all > :global(.icon) {
+  display: none;
+}
 .tabbed {
   --tab-font: 14px;
   --tab-padding: 8px;
@@ -240,8 +249,23 @@ strong {
     display: none;
   }
   .tabbed .name {
+    display: -webkit-box;
+    overflow: hidden;
     font-size: 15px;
-    line-height: 1.05;
+    line-height: 1.15;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+  }
+  .tabbed .all span {
+    position: absolute;
+    width: 1px;
+    overflow: hidden;
+    clip-path: inset(50%);
+    white-space: nowrap;
+  }
+  .tabbed .all > :global(.icon) {
+    display: inline;
   }
   .tab-row {
     --tab-face: 34px;
@@ -254,6 +278,12 @@ strong {
   .tab-row > :global(.view-tabs) {
     order: 1;
     width: calc(100% - var(--inset));
+  }
+}
+@container (max-width: 359px) {
+  .tabbed {
+    --tab-font: 12px;
+    --tab-padding: 3px;
   }
 }
 @media print {

@@ -2,6 +2,7 @@
 import { SPEEDS } from '../machine.ts';
 import type { FigureState } from './figure-state.svelte.ts';
 import ScenarioMenu from './ScenarioMenu.svelte';
+import SimulatorLink from './SimulatorLink.svelte';
 import StepBy from './StepBy.svelte';
 
 /** Playback settings, other views and exports, and the tools for which a narrow header has no room. */
@@ -59,6 +60,9 @@ async function exportAs(kind: 'svg' | 'png' | 'json') {
       <button type="button" class="button" onclick={() => figure.toggleDrawer('share')}>
         Embed or copy link
       </button>
+    {/if}
+    {#if figure.options.hasSimulatorLink && figure.views.names.length > 0}
+      <span class="simulator-link"><SimulatorLink {figure} /></span>
     {/if}
     <StepBy {player} />
     <button
@@ -131,6 +135,14 @@ p {
 }
 p:empty {
   display: none;
+}
+.simulator-link {
+  line-height: 44px;
+}
+@container (min-width: 600px) {
+  .simulator-link {
+    display: none;
+  }
 }
 @container (min-width: 900px) {
   .panel .narrow {

@@ -70,12 +70,16 @@ const hidesLaterFrames = $derived(figureId === undefined || isQuestionOpen(figur
   @container (min-width: 1000px) {
     .figure[data-viewing]:not(.teaching, .comparing, .sharing) {
       & > .stage {
-        --picture-visibility: inherit;
+        --picture-visibility: visible;
         --view-left: calc(366px + var(--inset));
         padding-right: calc(100cqw - var(--view-left));
       }
       & > .stage > .view {
         background: none;
+      }
+      /* The picture's phone layout may be higher than the window has room for. */
+      &.simulator > .stage > .view {
+        max-height: max(var(--kept-height), var(--least-height), 100dvh - 290px);
       }
       &[role] > .side.side > .legend {
         display: block;

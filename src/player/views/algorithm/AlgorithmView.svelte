@@ -40,8 +40,8 @@ let choices = $derived.by<Readonly<Record<string, boolean>>>(() => {
   void index;
   return {};
 });
-/** Block whose switch was used last, which stays open so that the switch stays in reach. */
-let switched = $state<string>();
+/** Block whose switch led to the current frame. It stays open, so that the switch stays in reach. */
+let switched = $state.raw<{ readonly id: string; readonly frame: unknown }>();
 
 let height = $state(0);
 let footerHeight = $state(0);
@@ -55,7 +55,9 @@ const buttonPx = $derived(touchScreen.current ? 44 : 24);
 const open = $derived.by(() => {
   if (isStatic) return new Set(latest);
   const ids = blocks.map(({ id }) => id);
-  const opened = ids.filter((id) => choices[id] ?? (isUnfolded || id === switched));
+  const opened = ids.filter(
+    (id) => choices[id] ?? (isUnfolded || (id === switched?.id && frame === switched.frame)),
+  );
   const withStruckLine = blocks.flatMap(({ id, lines }) =>
     lines.some(({ isOff }) => isOff) ? id : [],
   );
@@ -77,10 +79,10 @@ function describeRules({ lines }: BlockView): string {
 }
 
 function toggleRule(block: BlockView, { rule, isOff, isFolded }: LineView): void {
-  switched = block.id;
   // A folded line would vanish under the pointer once it is switched on again.
   if (isFolded && isOff) isUnfolded = true;
   controller!.configure!(source.rules!.withRule(frame.state, rule!, isOff));
+  switched = { id: block.id, frame };
 }
 
 /** Scrolls the listing, and not the page, to the lines of the step. */
@@ -244,8 +246,14 @@ section:not(.open) + section {
   text-decoration: underline 1px;
   text-underline-offset: 0.18em;
 }
+@container (min-height: 480px) {
+  .algorithm:not(.static) {
+    --line-height: 20px;
+  }
+}
 @container (max-width: 479px) {
-  .algorithm {
+  .algorithm:not(.static) {
+    --line-height: 19px;
     font-size: 13px;
   }
 }

@@ -72,8 +72,10 @@ code {
   letter-spacing: -0.03em;
   word-spacing: -0.1em;
 }
+/* A value goes under its line if it does not fit beside it. */
 b {
   margin-left: auto;
+  text-align: right;
   font-size: max(12px, 0.96em);
   line-height: var(--line-height);
 }
@@ -141,11 +143,7 @@ button {
 }
 @container (max-width: 479px) {
   li {
-    padding-right: 4px;
-  }
-  /* A value goes under its line, unless it is short enough to follow it. */
-  b {
-    margin-left: 0;
+    padding-right: 6px;
   }
 }
 </style>

@@ -43,7 +43,9 @@ const quorumText = $derived.by(() => {
 const rulesOff = $derived(listBrokenRules(board).map((rule) => RULE_TEXTS[rule].name));
 
 const change = (update: SettingChange): void =>
-  controller?.configure?.(changeSetting(config, update));
+  controller?.configure?.(changeSetting(config, update), {
+    startsNewRun: update.setting === 'acceptors',
+  });
 </script>
 
 <div class="menus">
@@ -61,6 +63,7 @@ const change = (update: SettingChange): void =>
   {/each}
 </div>
 <p class:disjoint={!intersects}>{quorumText}</p>
+<p>Changing the number of acceptors starts a new run.</p>
 <RulesButton count={BROKEN_RULES.length} off={rulesOff} />
 
 <style>
@@ -89,7 +92,7 @@ select {
 p {
   font-size: 13px;
   color: var(--soft);
-  margin: 3px 0 6px;
+  margin: 3px 0 0;
 }
 .disjoint {
   color: var(--danger-ink);

@@ -3,11 +3,7 @@ import type { StageController } from '#player/stage.ts';
 import RulesButton from '#player/views/RulesButton.svelte';
 import type { networkEngine } from '../../engine/network/engine.ts';
 import { RULE_TEXTS } from '../../engine/network/rule-texts.ts';
-import {
-  NETWORK_RULES,
-  type NetworkConfig,
-  type NetworkState,
-} from '../../engine/network/types.ts';
+import { NETWORK_RULES, type NetworkState } from '../../engine/network/types.ts';
 
 /** Delivery mode, which changes at the current frame, the number of servers, and the rules. */
 interface Props {
@@ -16,8 +12,8 @@ interface Props {
 }
 const { network, controller }: Props = $props();
 const { config, hasTimers } = $derived(network);
-const configure = (change: Partial<NetworkConfig>): void =>
-  controller?.configure?.({ ...config, ...change });
+const setServers = (servers: number): void =>
+  controller?.configure?.({ ...config, servers }, { startsNewRun: true });
 </script>
 
 <label>
@@ -32,10 +28,10 @@ const configure = (change: Partial<NetworkConfig>): void =>
   </select>
 </label>
 <label>
-  Servers
+  <span>Servers <small>(starts a new run)</small></span>
   <select
     value={config.servers}
-    onchange={({ currentTarget }) => configure({ servers: Number(currentTarget.value) })}
+    onchange={({ currentTarget }) => setServers(Number(currentTarget.value))}
   >
     {#each [3, 5] as count (count)}<option value={count}>{count}</option>{/each}
   </select>
@@ -53,5 +49,9 @@ label {
   @media (pointer: coarse) {
     --control-height: 44px;
   }
+}
+small {
+  font-size: 12px;
+  color: var(--soft);
 }
 </style>
