@@ -50,6 +50,9 @@ export const MODULES = {
     'player/room.ts',
     'player/share/',
     'player/slide/',
+    'player/views/RulesButton.svelte',
+    'player/views/algorithm/',
+    'player/views/timeline/',
   ],
   /** Figures of tables and consoles draw none of these. */
   shapes: ['Block', 'Door', 'Hat', 'Machine', 'Packet', 'Tile', 'Value'].map(

@@ -56,7 +56,6 @@ test('with two rules off, two values are chosen, and the address keeps the run',
   await pressControl(figure, 'rule-ignore-votes');
   await figure.press('Show 6 more rules');
   await pressControl(figure, 'rule-count-twice');
-  await figure.press('Board');
   for (const [ballot, colour] of ['green', 'blue'].entries()) {
     await runPhase1(figure, ballot);
     await runPhase2(figure, colour);
@@ -67,7 +66,6 @@ test('with two rules off, two values are chosen, and the address keeps the run',
   await page.reload();
   await figure.waitUntilReady();
   await figure.expectFrame(frame);
-  await figure.press('Change the rules');
   await expect(figure.root.locator('[role=switch][aria-checked=false]')).toHaveCount(2);
   await expect(figure.picture.locator('.cell.conflict')).toHaveCount(10);
 });

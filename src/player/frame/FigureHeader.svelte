@@ -238,6 +238,13 @@ strong {
   --tab-padding: 8px;
   --tab-face: 26px;
 }
+/* The Embed panel has Copy link too. */
+@container (max-width: 1199px) {
+  .tabbed .sharing.wide,
+  .tabbed .menu::before {
+    display: none;
+  }
+}
 @container (max-width: 599px) {
   /* The tabs take the place of two tools, which More or All controls has as well. */
   .tabbed {

@@ -25,7 +25,7 @@ export function takePlace(view: HTMLElement): (() => void) | undefined {
     leave();
     const height = figure.scrollHeight;
     figure.setAttribute('data-viewing', '');
-    const lost = Math.max(0, height - figure.scrollHeight);
+    const lost = height - figure.scrollHeight;
     stage.style.setProperty('--kept-height', `${stage.offsetHeight + lost}px`);
     layout = describeLayout();
   };

@@ -156,6 +156,7 @@ function revealStep(listing: HTMLElement): void {
 <style>
 .algorithm {
   --line-height: 17px;
+  --switch-height: var(--button-height);
   position: relative;
   height: 100%;
   padding-block: 2px;
@@ -167,6 +168,7 @@ function revealStep(listing: HTMLElement): void {
 }
 .static {
   --line-height: 1.42;
+  --switch-height: auto;
   display: grid;
   align-content: safe center;
   overflow: hidden;

@@ -102,13 +102,13 @@ b {
 .switch {
   display: grid;
   place-items: center;
+  height: var(--switch-height);
   padding: 0 0 0 2px;
   border: 0;
   background: none;
   outline-offset: -2px;
 }
 button {
-  height: 24px;
   cursor: pointer;
 }
 .track {
@@ -135,11 +135,6 @@ button {
 }
 .locked {
   opacity: 0.6;
-}
-@media (pointer: coarse) {
-  button {
-    height: 44px;
-  }
 }
 @container (max-width: 479px) {
   li {

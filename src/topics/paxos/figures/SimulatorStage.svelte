@@ -13,6 +13,7 @@ import MessageList from './messages/MessageList.svelte';
 import { listMessages, type MessageView } from './messages/message-view.ts';
 import AcceptorMenu from './simulator/AcceptorMenu.svelte';
 import BoardControls from './simulator/BoardControls.svelte';
+import ProposeButtons from './simulator/ProposeButtons.svelte';
 import Settings from './simulator/Settings.svelte';
 import { shareUnchanged } from './simulator/share-unchanged.ts';
 import {
@@ -99,6 +100,7 @@ const { messages, view, citedCells } = $derived(drawn);
     {#if controller}<AcceptorMenu state={gameState} {controller} />{/if}
   {/snippet}
 </MessageList>
+{#if controller}<ProposeButtons state={gameState} {ballot} {controller} />{/if}
 
 <style>
 .legend {

@@ -226,6 +226,17 @@ button:disabled {
     grid-area: 1 / 3 / 3;
   }
 }
+/* Beside a view, the picture has to fit a laptop's window. */
+@media (pointer: fine) {
+  @container (max-width: 479px) {
+    :global([data-viewing]) :is(header, ul) {
+      --row-height: 35px;
+    }
+    :global([data-viewing]) li.empty {
+      font-size: 14px;
+    }
+  }
+}
 @container (max-width: 479px) {
   li .effect {
     display: none;

@@ -144,6 +144,18 @@ const title = $derived(
     padding-left: 2px;
   }
 }
+/* Beside a view, rows and buttons have to fit a laptop's window, so the legend comes last. */
+@container (max-width: 479px) {
+  :global([data-viewing]) .network {
+    --row-height: 57px;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+
+    & > :global(:has(ul[aria-label='Legend'])) {
+      order: 1;
+    }
+  }
+}
 @container (width >= 660px) {
   .columns {
     display: grid;

@@ -127,7 +127,7 @@ function deliverAll(): void {
 p {
   order: 2;
   flex-basis: 100%;
-  margin: -2px 0 -4px;
+  margin: -2px 0 0;
   color: var(--soft);
   font-size: 13px;
   line-height: 1.25;
@@ -168,6 +168,13 @@ p {
   }
   .commands .button {
     flex: auto;
+  }
+}
+@media (pointer: fine) {
+  @container (max-width: 479px) {
+    :global([data-viewing]) .button {
+      min-height: 27px;
+    }
   }
 }
 </style>
