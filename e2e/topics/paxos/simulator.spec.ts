@@ -8,14 +8,20 @@ import { locateAlert, locateControl, pressControl } from './support.ts';
 const openSimulator = (page: Page): Promise<FigureView> =>
   FigureView.open(page, '/simulators/paxos/', 'simulator');
 
+/** Presses Deliver all, and skips the playback of its frames. */
+async function deliverAll(figure: FigureView): Promise<void> {
+  await figure.press('Deliver all');
+  await figure.root.press('End');
+}
+
 async function runPhase1(figure: FigureView, ballot: number): Promise<void> {
   await figure.press(`Send prepare(${ballot})`);
-  await figure.press('Deliver all');
+  await deliverAll(figure);
 }
 
 async function runPhase2(figure: FigureView, colour: string): Promise<void> {
   await figure.press(`Propose ${colour}`);
-  await figure.press('Deliver all');
+  await deliverAll(figure);
 }
 
 for (const width of [1280, 390]) {
