@@ -46,16 +46,25 @@ const heads = $derived(
 {#snippet draw(parts: Scene)}
   {#each parts as part (part.key)}
     {#if part.type === 'arrow'}
-      <line
-        class={['arrow', part.isBold && 'bold']}
-        data-kind={part.kind}
-        x1={part.from.x}
-        y1={part.from.y}
-        x2={part.to.x}
-        y2={part.to.y}
-        marker-end={part.hasHead ? `url(#${getHead(part).name})` : undefined}
-        style:stroke={toPaint(part.colour ?? 'ink')}
-      />
+      {@const { from, via, to } = part}
+      {@const name = ['arrow', part.isBold && 'bold']}
+      {@const head = part.hasHead ? `url(#${getHead(part).name})` : undefined}
+      {@const stroke = toPaint(part.colour ?? 'ink')}
+      {#if via}
+        {@const d = `M${from.x} ${from.y}Q${via.x} ${via.y} ${to.x} ${to.y}`}
+        <path class={name} data-kind={part.kind} {d} marker-end={head} style:stroke />
+      {:else}
+        <line
+          class={name}
+          data-kind={part.kind}
+          x1={from.x}
+          y1={from.y}
+          x2={to.x}
+          y2={to.y}
+          marker-end={head}
+          style:stroke
+        />
+      {/if}
     {:else if part.type === 'mark'}
       <svg x={part.x} y={part.y} overflow="visible" data-kind={part.shape}>
         <SequenceMark
@@ -121,7 +130,7 @@ const heads = $derived(
 
 <style>
 .faint {
-  opacity: 0.25;
+  opacity: 0.3;
 }
 rect {
   fill: var(--well);
@@ -145,7 +154,9 @@ rect {
     stroke-width: 2;
   }
 }
-line {
+line,
+.arrow {
+  fill: none;
   stroke: var(--edge);
   stroke-width: 1.5;
   &[data-kind='down'] {
@@ -191,10 +202,10 @@ line {
     stroke-width: 1.1;
     stroke-dasharray: 3 4;
   }
-  &.arrow.bold {
+  &.bold {
     stroke-width: 3;
   }
-  &.arrow.bold[data-kind='flight'] {
+  &.bold[data-kind='flight'] {
     stroke-width: 2;
   }
 }

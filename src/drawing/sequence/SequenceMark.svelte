@@ -16,8 +16,8 @@ const { shape, paint, isTurned }: Props = $props();
   <circle r="3.5" style:fill={paint} />
 {:else if shape === 'ring'}
   <circle class="ring" r="4" style:stroke={paint} />
-{:else if shape === 'halo'}
-  <circle class="halo" r="13" style:stroke={paint} />
+{:else if shape === 'circle' || shape === 'halo'}
+  <circle class="halo" r={shape === 'halo' ? 13 : 8} style:stroke={paint} />
 {:else if shape === 'cross'}
   <path class="cross" d="M-4-4l8 8m0-8l-8 8" />
 {:else if shape === 'crash'}

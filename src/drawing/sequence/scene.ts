@@ -36,12 +36,23 @@ export interface Arrow extends Part {
   readonly kind: 'request' | 'reply' | 'refusal' | 'lost' | 'flight' | 'planned';
   readonly from: Position;
   readonly to: Position;
+  /** Control point that curves the arrow. All three positions must then be in pixels. */
+  readonly via?: Position | undefined;
   readonly hasHead: boolean;
   readonly isBold?: boolean;
 }
 
 /** A colour stands for the piece of that value. */
-export type Shape = 'dot' | 'ring' | 'cross' | 'crash' | 'wall' | 'stop' | 'halo' | Colour;
+export type Shape =
+  | 'dot'
+  | 'ring'
+  | 'cross'
+  | 'crash'
+  | 'wall'
+  | 'stop'
+  | 'circle'
+  | 'halo'
+  | Colour;
 
 /** Small symbol, centred on its position. */
 export interface Mark extends Part, Position {

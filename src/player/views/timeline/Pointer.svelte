@@ -37,9 +37,9 @@ const scene = $derived.by((): Scene => {
   if (!point) return [outline];
   const faint = { type: 'group', key: 'faint', isFaint: true, parts: [outline] } as const;
   if (!stroke) return [faint];
-  const { from, to, message } = stroke;
+  const { from, via, to, message } = stroke;
   const look = { colour: getColour(message), hasHead: false, isBold: true };
-  return [faint, { type: 'arrow', key: 'arrow', kind: 'request', from, to, ...look }];
+  return [faint, { type: 'arrow', key: 'arrow', kind: 'request', from, via, to, ...look }];
 });
 const { x, y } = $derived(point ?? { x: box.x + box.width / 2, y: box.y + box.height / 2 });
 /** The description goes to the side of the column that has more room. */

@@ -1,4 +1,5 @@
 import type { Arrow, Mark, Scene } from '#drawing/sequence/scene.ts';
+import { clamp } from './columns.ts';
 import type { Message } from './history.ts';
 import { clipLine, getDistance, mix, type Point, toPoint, toStrip } from './plot.ts';
 import { getAlong, isShown, type Viewport } from './viewport.ts';
@@ -8,6 +9,8 @@ export interface Stroke {
   readonly message: Message;
   readonly from: Point;
   readonly to: Point;
+  /** Control point of a curved line. */
+  readonly via?: Point | undefined;
 }
 
 /** Distance from its receiver's lane at which a message is lost or waits, as a share of a gap. */
@@ -34,6 +37,26 @@ function getEnd(view: Viewport, message: Message): Point {
   const { band, size } = view.axis.byFrame[message.endedAt]!;
   const across = stopShort(view, message, message.isLost ? SHORTFALL.lost * view.plot.gap : 0);
   return toPoint(view.plot, getAlong(view, message.endedAt) - (band ? size / 2 : 0), across);
+}
+
+/**
+ * Curves a line that would run through the ends of its broadcast's shorter lines, where it would
+ * look like a message that is passed on.
+ */
+function bend({ history: { messages }, plot }: Viewport, stroke: Stroke): Stroke {
+  const { message, from, to } = stroke;
+  const getPace = (each: Message) => (each.endedAt - each.sentAt) / (each.to - each.from);
+  const { length } = plot.lanes;
+  const passed = messages
+    .slice(Math.max(0, message.number - length), message.number + length)
+    .filter(({ sentAt, from }) => sentAt === message.sentAt && from === message.from)
+    .filter((each) => each.endedAt < message.endedAt && getPace(each) === getPace(message));
+  if (passed.length === 0) return stroke;
+  const [early, middle] = [
+    mix(from, to, Math.max(0.06, 0.34 - 0.08 * passed.length)),
+    mix(from, to, 0.5),
+  ];
+  return { ...stroke, via: plot.isDown ? { ...middle, y: early.y } : { ...middle, x: early.x } };
 }
 
 /** Cuts a line to the visible columns; `null` if nothing is left. */
@@ -86,8 +109,10 @@ export function layOutArrows(view: Viewport): Arrows {
     const isEndShown = isShown(view, endedAt);
     const clearance = CLEARANCE_PX[covered.has(`${lane} ${endedAt}`) ? 'mark' : 'lane'];
     const share = isLost || !isEndShown ? 1 : 1 - clearance / getDistance(from, end);
-    const stroke = share > 0 && clip(view, message, from, mix(from, end, share));
-    if (stroke) {
+    const straight = share > 0 && clip(view, message, from, mix(from, end, share));
+    if (straight) {
+      const isRemainder = parts === later && message.sentAt <= now;
+      const stroke = isRemainder ? straight : bend(view, straight);
       strokes.push(stroke);
       parts.push({
         type: 'arrow',
@@ -95,6 +120,7 @@ export function layOutArrows(view: Viewport): Arrows {
         kind: isLost ? 'lost' : (tone ?? 'request'),
         from: stroke.from,
         to: stroke.to,
+        via: stroke.via,
         colour: getColour(message),
         hasHead: isEndShown && !isLost,
         isBold: parts === past && endedAt === Math.ceil(now),
@@ -149,15 +175,25 @@ export function layOutArrows(view: Viewport): Arrows {
 export const getColour = ({ tone, colour }: Message): string =>
   tone === 'refusal' ? 'danger' : colour.token;
 
+function getDistanceToLine(point: Point, from: Point, to: Point): number {
+  const dot = (point.x - from.x) * (to.x - from.x) + (point.y - from.y) * (to.y - from.y);
+  return getDistance(point, mix(from, to, clamp(dot / getDistance(from, to) ** 2, 0, 1)));
+}
+
 /** Finds the line nearest to a point, within `reach` pixels. */
 export function findStroke(strokes: readonly Stroke[], point: Point, reach: number): Stroke | null {
   let best: Stroke | null = null;
   let bestDistance = reach;
   for (const stroke of strokes) {
-    const { from, to } = stroke;
-    const dot = (point.x - from.x) * (to.x - from.x) + (point.y - from.y) * (to.y - from.y);
-    const share = Math.max(0, Math.min(1, dot / getDistance(from, to) ** 2));
-    const distance = getDistance(point, mix(from, to, share));
+    const { from, via, to } = stroke;
+    const corners = via
+      ? [0, 0.25, 0.5, 0.75, 1].map((share) =>
+          mix(mix(from, via, share), mix(via, to, share), share),
+        )
+      : [from, to];
+    const distance = Math.min(
+      ...corners.slice(1).map((end, i) => getDistanceToLine(point, corners[i]!, end)),
+    );
     if (distance <= bestDistance) [best, bestDistance] = [stroke, distance];
   }
   return best;

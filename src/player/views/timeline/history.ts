@@ -111,3 +111,7 @@ export function recordHistory(
 }
 
 export const formatLane = ({ role, name }: Lane): string => (role ? `${role} ${name}` : name);
+
+/** Tests whether a mark's place also has a shape, such as the piece that a flag is about. */
+export const isOnShape = ({ marks }: History, { lane, frame }: LaneMark): boolean =>
+  marks.some((other) => other.shape && other.lane === lane && other.frame === frame);

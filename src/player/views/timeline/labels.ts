@@ -2,7 +2,7 @@ import type { Colour } from '#drawing/colours.ts';
 import type { Scene } from '#drawing/sequence/scene.ts';
 import { getColour, type Stroke } from './arrows.ts';
 import { clamp } from './columns.ts';
-import type { LaneMark, Message } from './history.ts';
+import { isOnShape, type LaneMark, type Message } from './history.ts';
 import type { Candidate } from './place-labels.ts';
 import { type Box, measureText, mix, type Plot, type Point, toPoint } from './plot.ts';
 import { getAlong, isShown, type Viewport } from './viewport.ts';
@@ -12,14 +12,15 @@ export interface Label extends Candidate {
   readonly text: string;
   readonly look: 'tick' | 'now' | 'note' | 'flag' | 'cargo';
   readonly colour?: string;
-  /** Point on a lane to which a flag's stem leads. */
-  readonly foot?: Point;
+  /** Ring on a lane to which a flag's stem leads. */
+  readonly foot?: Point & { readonly radius: number };
   readonly value?: Colour;
 }
 
 const RANK = { tick: 0, reply: 1, cargo: 2, request: 3, mark: 4, current: 5, flag: 6, now: 7 };
-/** Distances from a lane to a label beside it, and to a flag, which has to clear its ring. */
-const CLEARANCE_PX = { note: 9, flag: 16 } as const;
+/** Distances from a lane to a label beside it, and from the ring on a lane to its flag. */
+const CLEARANCE_PX = { note: 9, flag: 4 } as const;
+const RING_RADIUS_PX = { onLane: 8, onShape: 13 } as const;
 const VALUE_PX = 20;
 const TICK_STEPS = [1, 5, 10];
 
@@ -36,16 +37,18 @@ function getBounds({ isDown, width, height, start, fontSize, lineHeight }: Plot)
 }
 
 /**
- * Lists the places around a point on a lane. `side` is the side of the lane, 1 or -1, that the
- * label's own arrows leave free.
+ * Lists the places for the label of a point on a lane. Its own arrows lead inwards, so the outer
+ * side comes first. A label whose colour or stem shows where it belongs `mayLeave` its lane.
  */
 function listPlaces(
   plot: Plot,
   { x, y }: Point,
   { width, height }: Pick<Box, 'width' | 'height'>,
-  side: number,
   clearance: number,
+  mayLeave: boolean,
 ): readonly Point[] {
+  const [first, last] = [plot.lanes[0]!, plot.lanes.at(-1)!];
+  const side = 2 * (plot.isDown ? x : y) < first + last ? -1 : 1;
   if (plot.isDown) {
     const beside = (towards: number, dy: number, far = 0) => ({
       x: x + towards * (width / 2 + clearance + far),
@@ -53,22 +56,20 @@ function listPlaces(
     });
     const [up, far] = [-height / 2 - 1, 1.2 * plot.gap];
     return [
-      ...[beside(side, 0), beside(-side, up), beside(-side, up, far), beside(-side, 0)],
-      ...[beside(-side, 0, far), beside(side, up), beside(-side, -up), beside(side, -up)],
+      ...[beside(side, 0), beside(-side, up), beside(-side, 0)],
+      ...(mayLeave ? [beside(-side, up, far), beside(-side, 0, far)] : []),
+      ...[beside(side, up), beside(-side, -up), beside(side, -up)],
       ...[-1, 1].map((towards) => ({ x, y: y + towards * (height / 2 + clearance) })),
     ];
   }
   const inRow = (row: number) =>
     [0, 1, -1].map((shift) => ({ x: x + shift * (width / 2 - 4), y: row }));
   const beside = (lane: number, towards: number) => lane + towards * (height / 2 + clearance);
-  const [top, bottom] = [beside(plot.lanes[0]!, -1), beside(plot.lanes.at(-1)!, 1)];
-  const near = beside(y, side);
-  const rows = side < 0 ? [near, top, top - plot.lineHeight] : [near, bottom];
-  return [...new Set([...rows, beside(y, -side), side < 0 ? bottom : top])].flatMap(inRow);
+  const outerLane = side < 0 ? first : last;
+  const margin = beside(outerLane, side);
+  const margins = mayLeave || y === outerLane ? [margin, margin + side * plot.lineHeight] : [];
+  return [...new Set([beside(y, side), ...margins, beside(y, -side)])].flatMap(inRow);
 }
-
-const getOuterSide = ({ lanes }: Plot, lane: number): number =>
-  2 * lane < lanes.length - 1 ? -1 : 1;
 
 /** Labels a broadcast at its sender, and the replies to it where the first of them arrives. */
 function listMessageLabels(view: Viewport): readonly Label[] {
@@ -92,7 +93,7 @@ function listMessageLabels(view: Viewport): readonly Label[] {
       ...size,
       look: 'note',
       colour: getColour(message),
-      places: listPlaces(plot, point, size, getOuterSide(plot, lane), CLEARANCE_PX.note),
+      places: listPlaces(plot, point, size, CLEARANCE_PX.note, true),
       bounds: getBounds(plot),
       rank: RANK[frame === now ? 'current' : message.tone ? 'reply' : 'request'],
       frame,
@@ -105,14 +106,15 @@ function toMarkLabel(view: Viewport, mark: LaneMark): Label {
   const { number, frame, lane, label, isDecisive, isFailure } = mark;
   const size = measure(plot, label!, isDecisive ? 7 : 3);
   const foot = toPoint(plot, getAlong(view, frame), plot.lanes[lane]!);
-  const clearance = CLEARANCE_PX[isDecisive ? 'flag' : 'note'];
+  const radius = RING_RADIUS_PX[isOnShape(view.history, mark) ? 'onShape' : 'onLane'];
+  const clearance = isDecisive ? radius + CLEARANCE_PX.flag : CLEARANCE_PX.note;
   return {
     key: `label ${number}`,
     ...size,
     look: isDecisive ? 'flag' : 'note',
     colour: isDecisive ? (isFailure ? 'danger' : 'fresh') : isFailure ? 'danger-ink' : 'ink',
-    foot,
-    places: listPlaces(plot, foot, size, getOuterSide(plot, lane), clearance),
+    foot: { ...foot, radius },
+    places: listPlaces(plot, foot, size, clearance, isDecisive ?? false),
     bounds: getBounds(plot),
     rank: RANK[isDecisive ? 'flag' : frame === now ? 'current' : 'mark'],
     frame,
@@ -187,7 +189,7 @@ function drawStem({ key, foot, colour }: Label, { x, y, width, height }: Box): S
     x: clamp(foot!.x, x + 4, x + width - 4),
     y: clamp(foot!.y, y + 4, y + height - 4),
   };
-  const to = mix(foot!, from, 13 / Math.hypot(from.x - foot!.x, from.y - foot!.y));
+  const to = mix(foot!, from, foot!.radius / Math.hypot(from.x - foot!.x, from.y - foot!.y));
   return [{ type: 'line', key: `stem ${key}`, kind: 'up', from, to, colour }];
 }
 

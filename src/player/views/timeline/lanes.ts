@@ -1,6 +1,6 @@
 import type { Line, Scene, Text } from '#drawing/sequence/scene.ts';
 import { clamp } from './columns.ts';
-import { formatLane, type Span } from './history.ts';
+import { formatLane, isOnShape, type Span } from './history.ts';
 import { MARGIN_PX, measureText, toPoint, toStrip } from './plot.ts';
 import { getAlong, isShown, type Viewport } from './viewport.ts';
 
@@ -159,12 +159,15 @@ export function layOutMarks(view: Viewport): { readonly past: Scene; readonly la
   }
   const past = [...dots.values()];
   const later: Scene[number][] = [];
-  for (const { number, frame, lane, shape, isDecisive, isFailure } of history.marks) {
+  for (const event of history.marks) {
+    const { number, frame, lane, shape, isDecisive, isFailure } = event;
     if (!isShown(view, frame)) continue;
     const mark = { type: 'mark', key: `mark ${number}`, ...locate(frame, lane) } as const;
     if (shape) (frame > now ? later : past).push({ ...mark, shape, isTurned: plot.isDown });
-    else if (isDecisive && frame <= now)
-      past.push({ ...mark, shape: 'halo', colour: isFailure ? 'danger' : 'fresh' });
+    else if (isDecisive && frame <= now) {
+      const ring = isOnShape(history, event) ? 'halo' : 'circle';
+      past.push({ ...mark, shape: ring, colour: isFailure ? 'danger' : 'fresh' });
+    }
   }
   return { past, later };
 }

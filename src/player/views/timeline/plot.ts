@@ -40,6 +40,8 @@ export interface Plot extends Sheet {
 /** Width under which time runs downwards. */
 const MIN_ACROSS_PX = 460;
 const MAX_GAP_PX = 120;
+/** Distance between lanes from which they give up room for more labels. */
+const ROOMY_GAP_PX = 50;
 export const MARGIN_PX = 10;
 
 /** Estimates the width of bold text in the site's sans-serif font, erring on the wide side. */
@@ -73,8 +75,10 @@ export function layOutPlot(lanes: readonly Lane[], sheet: Sheet): Plot {
     const room = height - start - MARGIN_PX;
     return { ...common, ...places, isDown: true, start, room, partySize, edges: [4, width - 4] };
   }
-  // Above the lanes are a line for “now” and flags, and one for labels; below, labels and frames.
-  const places = spread(lanes.length, 2 * lineHeight + 8, height - 2 * lineHeight - 8);
+  // Two lines of labels are above the lanes. Below are one or two, and the frame numbers.
+  const top = 2 * lineHeight + 11;
+  const isRoomy = height - 2 * top - lineHeight >= ROOMY_GAP_PX * (lanes.length - 1);
+  const places = spread(lanes.length, top, height - top - (isRoomy ? lineHeight : 4));
   const partySize = clamp(places.gap - 6, 10, 20);
   const names = Math.max(...lanes.map((lane) => measureText(formatLane(lane), fontSize)));
   const start = Math.max(MARGIN_PX + partySize + 12 + names, 4.2 * fontSize);
