@@ -69,7 +69,7 @@ svg {
 }
 p {
   display: grid;
-  max-width: 24em;
+  max-width: 32em;
   margin: 0;
   padding: 5px 9px;
   border-radius: 4px;

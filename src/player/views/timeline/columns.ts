@@ -73,8 +73,7 @@ function fold({ routines }: History, open: readonly FrameRange[]): readonly Fram
 function describeBand({ routines, roundStarts }: History, { first, last }: FrameRange): string {
   let rounds = 0;
   for (let frame = first; frame <= last; frame += 1) if (roundStarts.has(frame)) rounds += 1;
-  const frames = `frames ${first}–${last}`;
-  return rounds > 0 ? `${formatCount(rounds, routines[first]!)}, ${frames}` : frames;
+  return `${formatCount(rounds, routines[first]!)}, frames ${first}–${last}`;
 }
 
 /** Returns the extent of a frame's column. It does not depend on the current frame. */

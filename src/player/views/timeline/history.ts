@@ -36,7 +36,10 @@ export interface History {
   readonly messages: readonly Message[];
   readonly marks: readonly LaneMark[];
   readonly spans: readonly Span[];
-  /** For each frame, the name of its routine or `null`. */
+  /**
+   * For each frame, the name of its routine or `null`. A routine starts with a request, so the last
+   * replies of the round before it are not folded.
+   */
   readonly routines: readonly (string | null)[];
   /** Frames in which a request is sent. */
   readonly roundStarts: ReadonlySet<number>;
@@ -94,11 +97,13 @@ export function recordHistory(
     }
   }
 
-  const marked = new Set(marks.map(({ frame }) => frame));
-  const routines = frames.map((frame) =>
-    frame.index === 0 || marked.has(frame.index) ? null : (source.routine?.(frame) ?? null),
-  );
   const roundStarts = new Set(messages.filter(({ tone }) => !tone).map(({ sentAt }) => sentAt));
+  const marked = new Set(marks.map(({ frame }) => frame));
+  const routines: (string | null)[] = [null];
+  for (const frame of frames.slice(1)) {
+    const name = marked.has(frame.index) ? null : (source.routine?.(frame) ?? null);
+    routines.push(roundStarts.has(frame.index) || name === routines.at(-1) ? name : null);
+  }
   return {
     lanes,
     messages,

@@ -21,6 +21,8 @@ const RANK = { tick: 0, reply: 1, cargo: 2, request: 3, mark: 4, current: 5, fla
 /** Distances from a lane to a label beside it, and from the ring on a lane to its flag. */
 const CLEARANCE_PX = { note: 9, flag: 4 } as const;
 const RING_RADIUS_PX = { onLane: 8, onShape: 13 } as const;
+/** A flag rather covers lines than moves away, since a long stem looks like an arrow. */
+const FLAG_DETOUR_COST = 3;
 const VALUE_PX = 20;
 const TICK_STEPS = [1, 5, 10];
 
@@ -114,6 +116,7 @@ function toMarkLabel(view: Viewport, mark: LaneMark): Label {
     look: isDecisive ? 'flag' : 'note',
     colour: isDecisive ? (isFailure ? 'danger' : 'fresh') : isFailure ? 'danger-ink' : 'ink',
     foot: { ...foot, radius },
+    detourCost: isDecisive ? FLAG_DETOUR_COST : undefined,
     places: listPlaces(plot, foot, size, clearance, isDecisive ?? false),
     bounds: getBounds(plot),
     rank: RANK[isDecisive ? 'flag' : frame === now ? 'current' : 'mark'],

@@ -14,7 +14,7 @@ export interface Layout {
 
 const NOW_PX = { min: 12, max: 22 } as const;
 /** Half the size of the marks that no label may cover. Rings move with every step, so they may be. */
-const MARK_RADIUS_PX = { dot: 0, ring: 0, cross: 5, circle: 7, halo: 10, other: 8 } as const;
+const MARK_RADIUS_PX = { dot: 4, ring: 0, cross: 5, circle: 7, halo: 10, other: 8 } as const;
 
 function layOutNow(view: Viewport): Scene {
   const { plot, axis, now } = view;

@@ -8,15 +8,14 @@ export interface Candidate {
   readonly height: number;
   /** Possible centres, the best first. */
   readonly places: readonly Point[];
+  /** Cost of taking the next of the places, where covering one line costs 1. Default: 0.6. */
+  readonly detourCost?: number | undefined;
   /** Area into which the label is pushed. */
   readonly bounds: Box;
   /** Of two labels that collide, that of the higher rank wins, and then that of the later frame. */
   readonly rank: number;
   readonly frame: number;
 }
-
-/** Cost of taking the next place in a label's list, where covering one line costs 1. */
-const DETOUR_COST = 0.6;
 
 export const overlaps = (a: Box, b: Box): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
@@ -34,17 +33,17 @@ export function placeLabels<Label extends Candidate>(
   return labels
     .toSorted((a, b) => b.rank - a.rank || b.frame - a.frame)
     .flatMap((label) => {
-      const { width, height, bounds, places } = label;
+      const { width, height, bounds, places, detourCost = 0.6 } = label;
       let best: { box: Box; cost: number } | null = null;
       for (const [i, place] of places.entries()) {
-        if (best && best.cost <= i * DETOUR_COST) break;
+        if (best && best.cost <= i * detourCost) break;
         const x = clamp(place.x - width / 2, bounds.x, bounds.x + bounds.width - width);
         const y = clamp(place.y - height / 2, bounds.y, bounds.y + bounds.height - height);
         const box = { x, y, width, height };
         if (taken.some((other) => overlaps(box, other))) continue;
         const covered =
           places.length > 1 ? lines.filter(({ from, to }) => clipLine(from, to, box)) : [];
-        const cost = i * DETOUR_COST + covered.length;
+        const cost = i * detourCost + covered.length;
         if (!best || cost < best.cost) best = { box, cost };
       }
       if (!best) return [];

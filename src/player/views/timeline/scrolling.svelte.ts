@@ -19,7 +19,7 @@ export class Scrolling {
   /** Frame that the reader has just clicked, which stays under the pointer. */
   #clicked: number | null = null;
   /** Latest position, with the frame and the geometry that it was chosen for. */
-  #last = { offset: 0, index: -1, room: 0, shift: 0 };
+  #last = { offset: 0, index: -1, room: 0, frameCount: 0, shift: 0 };
   #requested = $state.raw<{ readonly offset: number } | null>(null);
   #handled: unknown = null;
 
@@ -30,15 +30,17 @@ export class Scrolling {
   readonly #position = $derived.by(() => {
     const { axis, plot, index } = this.#getInputs();
     const { room } = plot;
+    const frameCount = axis.byFrame.length;
     const last = this.#last;
     let { offset } = this.#requested && this.#requested !== this.#handled ? this.#requested : last;
     this.#handled = this.#requested;
     const hasMoved = index !== last.index && index !== this.#clicked;
-    if (hasMoved || room !== last.room) offset = followFrame(axis, room, offset, index);
+    if (hasMoved || room !== last.room || frameCount !== last.frameCount)
+      offset = followFrame(axis, room, offset, index);
     else if (index !== last.index) offset = this.#reveal(offset, index);
     offset = limitOffset(axis, room, offset);
     if (index !== last.index) this.#clicked = null;
-    this.#last = { offset, index, room, shift: hasMoved ? offset - last.offset : 0 };
+    this.#last = { offset, index, room, frameCount, shift: hasMoved ? offset - last.offset : 0 };
     return this.#last;
   });
 
