@@ -3,7 +3,7 @@ import Machine from '../Machine.svelte';
 import SequenceMark from './SequenceMark.svelte';
 import { type Arrow, listParts, type Scene, type Text } from './scene.ts';
 
-/** Draws a sequence diagram into an SVG. `layOutLanes` and `layOutLadder` compute its scene. */
+/** Draws a sequence diagram into an SVG. A function such as `layOutLadder` computes its scene. */
 const { scene }: { scene: Scene } = $props();
 const id = $props.id();
 
@@ -29,7 +29,7 @@ const heads = $derived(
 
 {#snippet write(part: Text, content: string, onlyOn?: 'wide' | 'narrow')}
   <text
-    class={[onlyOn, part.isLight && 'light']}
+    class={[part.className, onlyOn, part.isLight && 'light']}
     data-kind={part.kind}
     x={part.isTurned ? undefined : part.x}
     y={part.isTurned ? undefined : part.y}
@@ -67,11 +67,13 @@ const heads = $derived(
       {/if}
     {:else if part.type === 'mark'}
       <svg x={part.x} y={part.y} overflow="visible" data-kind={part.shape}>
-        <SequenceMark
-          shape={part.shape}
-          paint={toPaint(part.colour ?? 'ink')!}
-          isTurned={part.isTurned ?? false}
-        />
+        <g transform="translate({part.dx ?? 0}) scale({part.scale ?? 1})">
+          <SequenceMark
+            shape={part.shape}
+            paint={toPaint(part.colour ?? 'ink')!}
+            isTurned={part.isTurned ?? false}
+          />
+        </g>
       </svg>
     {:else if part.type === 'text'}
       {@render write(part, part.text, part.short ? 'wide' : undefined)}
@@ -82,6 +84,8 @@ const heads = $derived(
       <line data-kind={part.kind} {...ends} style:stroke={toPaint(part.colour)} />
     {:else if part.type === 'area'}
       <rect
+        class={part.className}
+        data-shared-id={part.sharedId}
         data-kind={part.kind}
         x={part.x}
         y={part.y}
@@ -103,17 +107,19 @@ const heads = $derived(
         </g>
       </svg>
     {:else}
-      <g class:faint={part.isFaint} data-shared-id={part.sharedId}>{@render draw(part.parts)}</g>
+      <g class={[part.className, part.isFaint && 'faint']} data-shared-id={part.sharedId}>
+        {@render draw(part.parts)}
+      </g>
     {/if}
   {/each}
 {/snippet}
 
 {#each heads.values() as { name, colour, size, isHollow } (name)}
-  <!-- The tip reaches past the end of the line, which would otherwise blunt it. -->
+  <!-- A bold tip reaches past the end of its line, which would otherwise blunt it. -->
   <marker
     id={name}
     viewBox="-9 -5 10 10"
-    refX="-2"
+    refX={size === HEAD_PX.bold ? -2 : 0}
     markerWidth={size * 1.2}
     markerHeight={size * 1.2}
     markerUnits="userSpaceOnUse"
@@ -176,6 +182,9 @@ line,
   &[data-kind='held'] {
     stroke: var(--active);
     stroke-width: 10;
+  }
+  &[data-kind='bar'] {
+    stroke-width: 6;
   }
   &.outline {
     stroke: var(--active-line);

@@ -1,7 +1,7 @@
 <script lang="ts" module>
 import type { Arrow, Line, Scene, Shape } from './scene.ts';
 
-const ENDS = { from: { x: -11, y: 0 }, to: { x: 10, y: 0 } };
+const ENDS = { from: { x: -9, y: 0 }, to: { x: 9, y: 0 } };
 
 const toLine = (kind: Line['kind'], colour?: string): Scene => [
   { type: 'line', key: kind, kind, colour, ...ENDS },
@@ -16,7 +16,7 @@ const SAMPLES = {
   reply: toArrow('reply'),
   refusal: toArrow('refusal', 'danger'),
   planned: toArrow('planned', 'soft'),
-  flight: [...toArrow('flight'), ...toMark('ring', 7)],
+  flight: [...toArrow('flight'), ...toMark('ring', 6)],
   down: toLine('down'),
   candidate: toLine('candidate', 'ink'),
   leader: toLine('leader', 'ink'),
@@ -40,9 +40,11 @@ interface Props {
   alsoFor?: readonly KeyKind[];
 }
 const { kind, meaning, alsoFor = [] }: Props = $props();
-const isLong = $derived(kind in SAMPLES);
-const scene = $derived(isLong ? SAMPLES[kind as keyof typeof SAMPLES] : toMark(kind as Shape));
+
+const scene = $derived(
+  kind in SAMPLES ? SAMPLES[kind as keyof typeof SAMPLES] : toMark(kind as Shape),
+);
 const drawnAs = $derived([kind, ...alsoFor].map((each) => `[data-kind="${each}"]`).join());
 </script>
 
-<LegendItem {meaning} width={isLong ? 24 : 16} {drawnAs}><SequenceDiagram {scene} /></LegendItem>
+<LegendItem {meaning} {drawnAs}><SequenceDiagram {scene} /></LegendItem>

@@ -20,6 +20,10 @@ const { shape, paint, isTurned }: Props = $props();
   <circle class="halo" r={shape === 'halo' ? 13 : 8} style:stroke={paint} />
 {:else if shape === 'cross'}
   <path class="cross" d="M-4-4l8 8m0-8l-8 8" />
+{:else if shape === 'pause'}
+  <path class="cross" d="M-4-4v8m8-8v8" />
+{:else if shape === 'badge'}
+  <circle class="badge" r="8" style:fill={paint} />
 {:else if shape === 'crash'}
   <circle class="disc" r="8" />
   <path class="cross inverse" d="M-3-3l6 6m0-6l-6 6" />
@@ -46,6 +50,9 @@ const { shape, paint, isTurned }: Props = $props();
   stroke: var(--danger);
   stroke-width: 2.4;
   stroke-linecap: round;
+}
+.badge {
+  stroke: var(--danger-ink);
 }
 .disc {
   fill: var(--danger);

@@ -13,8 +13,15 @@ interface Part {
   readonly colour?: string | undefined;
 }
 
+/** Part that a figure can animate, or adjust with styles of its own. */
+interface NamedPart extends Part {
+  /** ID by which the player animates an area or a group between two frames. */
+  readonly sharedId?: string;
+  readonly className?: string | undefined;
+}
+
 /** Rectangle behind or over the lanes. */
-export interface Area extends Part, Position {
+export interface Area extends NamedPart, Position {
   readonly type: 'area';
   /** `box` has an outline, `planned` a dashed one, and `focus` is only an outline. */
   readonly kind: 'plain' | 'box' | 'planned' | 'now' | 'focus';
@@ -25,7 +32,16 @@ export interface Area extends Part, Position {
 /** Part of a lifeline, a bar on it such as a lock that is `held`, or a line across the lanes. */
 export interface Line extends Part {
   readonly type: 'line';
-  readonly kind: 'up' | 'down' | 'candidate' | 'leader' | 'partitioned' | 'held' | 'rule' | 'now';
+  readonly kind:
+    | 'up'
+    | 'down'
+    | 'candidate'
+    | 'leader'
+    | 'partitioned'
+    | 'held'
+    | 'bar'
+    | 'rule'
+    | 'now';
   readonly from: Position;
   readonly to: Position;
 }
@@ -42,7 +58,7 @@ export interface Arrow extends Part {
   readonly isBold?: boolean;
 }
 
-/** A colour stands for the piece of that value. */
+/** A colour stands for the piece of that value. A `badge` is a disc for a number. */
 export type Shape =
   | 'dot'
   | 'ring'
@@ -50,14 +66,18 @@ export type Shape =
   | 'crash'
   | 'wall'
   | 'stop'
+  | 'pause'
+  | 'badge'
   | 'circle'
   | 'halo'
   | Colour;
 
-/** Small symbol, centred on its position. */
+/** Small symbol, centred `dx` pixels right of its position. */
 export interface Mark extends Part, Position {
   readonly type: 'mark';
   readonly shape: Shape;
+  readonly dx?: number;
+  readonly scale?: number;
   /** Whether the lane under the mark is vertical. */
   readonly isTurned?: boolean;
 }
@@ -73,7 +93,7 @@ export interface Party extends Part, Position {
 }
 
 /** Text whose baseline is anchored `dx` pixels right of its position. */
-export interface Text extends Part, Position {
+export interface Text extends Omit<NamedPart, 'sharedId'>, Position {
   readonly type: 'text';
   /** A `row` shrinks with the picture's width, so that it fits between two lanes. */
   readonly kind: 'name' | 'detail' | 'note' | 'code' | 'row';
@@ -91,11 +111,9 @@ export interface Text extends Part, Position {
 }
 
 /** Parts that fade and move together. */
-export interface Group extends Part {
+export interface Group extends NamedPart {
   readonly type: 'group';
   readonly parts: Scene;
-  /** ID by which the player animates the group between two frames. */
-  readonly sharedId?: string;
   readonly isFaint?: boolean;
 }
 

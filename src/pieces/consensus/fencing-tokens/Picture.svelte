@@ -1,9 +1,11 @@
 <script lang="ts">
 import Legend from '#drawing/Legend.svelte';
 import MoveButtons from '#drawing/MoveButtons.svelte';
-import Sequence from '#drawing/Sequence.svelte';
-import SequenceKey from '#drawing/SequenceKey.svelte';
 import Stage from '#drawing/Stage.svelte';
+import { layOutLifelines } from '#drawing/sequence/lifelines-layout.ts';
+import SequenceDiagram from '#drawing/sequence/SequenceDiagram.svelte';
+import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
+import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import type { LockAction, lockEngine } from '#topics/once/engine/lock.ts';
@@ -42,16 +44,24 @@ const moves = $derived(
 </script>
 
 <Stage height={HEIGHT_PX} isPanelBrief>
-  {#snippet picture()}<Sequence {...diagram} now={getNow()} height={HEIGHT_PX} />{/snippet}
+  {#snippet picture()}
+    <TwoLayouts>
+      {#snippet children(layout)}
+        <SequenceDiagram
+          scene={layOutLifelines({ ...diagram, now: getNow() }, HEIGHT_PX, layout)}
+        />
+      {/snippet}
+    </TwoLayouts>
+  {/snippet}
   {#snippet panel()}
     <MoveButtons {moves} columns={3} act={controller?.act} />
     <StateTable rows={listStateRows(lock)} previous={listStateRows(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend>
-      <SequenceKey kind="span" meaning="valid lease" />
-      <SequenceKey kind="message" meaning="message" />
-      <SequenceKey kind="undelivered" meaning="later message" />
+      <SequenceKey kind="held" meaning="valid lease" />
+      <SequenceKey kind="request" meaning="message" />
+      <SequenceKey kind="planned" meaning="later message" />
       <SequenceKey kind="now" meaning="now" />
       <li>write(2): with token 2</li>
     </Legend>

@@ -1,5 +1,5 @@
 import type { FrameOf } from '#core/engine.ts';
-import type { SequenceDiagram, SequenceMessage, SequenceNote } from '#drawing/sequence-diagram.ts';
+import type { Lifelines, SequenceMessage, SequenceNote } from '#drawing/sequence/lifelines.ts';
 import {
   type LockEvent,
   type LockState,
@@ -38,7 +38,7 @@ function listNotes({ index: at, state, action, events: [event] }: LockFrame): Se
 }
 
 /** Creates the sequence diagram of a branch, as it stands at one of its frames. */
-export function createDiagram(frames: readonly LockFrame[], index: number): SequenceDiagram {
+export function createDiagram(frames: readonly LockFrame[], index: number): Lifelines {
   const leases = frames.filter(({ action }) => action?.type === 'take');
   return {
     duration: Math.max(MIN_FRAMES, frames.length - 1) + 0.8,

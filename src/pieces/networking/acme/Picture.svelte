@@ -1,8 +1,9 @@
 <script lang="ts">
-import Ladder from '#drawing/Ladder.svelte';
-import LadderKey from '#drawing/LadderKey.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
+import { layOutLadder } from '#drawing/sequence/ladder-layout.ts';
+import SequenceDiagram from '#drawing/sequence/SequenceDiagram.svelte';
+import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
 import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
@@ -52,13 +53,15 @@ function listRows(state: AcmeState) {
 
 <Stage height={376}>
   {#snippet picture()}
-    <Ladder
-      lanes={listLanes(frame.state)}
-      steps={frames.map(toStep)}
-      index={frame.index}
-      rows={11}
-      lastPreview={frames.findIndex(({ state }) => state.order === 'valid')}
-      rowHeight={23}
+    <SequenceDiagram
+      scene={layOutLadder({
+        lanes: listLanes(frame.state),
+        steps: frames.map(toStep),
+        index: frame.index,
+        rows: 11,
+        lastPreview: frames.findIndex(({ state }) => state.order === 'valid'),
+        rowHeight: 23,
+      })}
     />
     <Validity site={frame.state} y={299} />
   {/snippet}
@@ -81,7 +84,7 @@ function listRows(state: AcmeState) {
         ['danger', 'failure'],
       ]}
     >
-      <LadderKey />
+      <SequenceKey kind="planned" meaning="still to come" />
     </Legend>
   {/snippet}
 </Stage>

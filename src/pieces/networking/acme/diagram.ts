@@ -5,7 +5,7 @@ import {
   type LadderStep,
   toMessage,
   toNote,
-} from '#drawing/ladder.ts';
+} from '#drawing/sequence/ladder.ts';
 import {
   type AcmeState,
   type acmeEngine,

@@ -1,10 +1,11 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
-import Ladder from '#drawing/Ladder.svelte';
-import LadderKey from '#drawing/LadderKey.svelte';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
+import { layOutLadder } from '#drawing/sequence/ladder-layout.ts';
+import SequenceDiagram from '#drawing/sequence/SequenceDiagram.svelte';
+import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
 import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
@@ -48,13 +49,15 @@ const describeLease = (lease: string | undefined) =>
 
 <Stage height={378}>
   {#snippet picture()}
-    <Ladder
-      lanes={[getLane(0), { name: 'DHCP server', left: 0.5 }, getLane(1)]}
-      steps={frames.map(toStep)}
-      index={frame.index}
-      rows={9}
-      lastPreview={frames.findIndex(({ state }) => state.bound[0] !== null)}
-      rowHeight={29}
+    <SequenceDiagram
+      scene={layOutLadder({
+        lanes: [getLane(0), { name: 'DHCP server', left: 0.5 }, getLane(1)],
+        steps: frames.map(toStep),
+        index: frame.index,
+        rows: 9,
+        lastPreview: frames.findIndex(({ state }) => state.bound[0] !== null),
+        rowHeight: 29,
+      })}
     />
     <text class="small" x="50%" y="323" text-anchor="middle">Leases in 10.0.0.x</text>
     {#each [0, 1] as i (i)}
@@ -113,7 +116,7 @@ const describeLease = (lease: string | undefined) =>
         ['danger', 'duplicate address'],
       ]}
     >
-      <LadderKey />
+      <SequenceKey kind="planned" meaning="still to come" />
     </Legend>
   {/snippet}
 </Stage>

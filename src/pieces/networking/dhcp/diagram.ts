@@ -1,5 +1,5 @@
 import type { FrameOf } from '#core/engine.ts';
-import { type LadderEntry, type LadderStep, toMessage, toState } from '#drawing/ladder.ts';
+import { type LadderEntry, type LadderStep, toMessage, toState } from '#drawing/sequence/ladder.ts';
 import { type DhcpState, type dhcpEngine, getIdentifier, hasConflict, isAsking } from './engine.ts';
 
 const SERVER = 1;

@@ -1,9 +1,10 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
-import Ladder from '#drawing/Ladder.svelte';
-import LadderKey from '#drawing/LadderKey.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
+import { layOutLadder } from '#drawing/sequence/ladder-layout.ts';
+import SequenceDiagram from '#drawing/sequence/SequenceDiagram.svelte';
+import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
 import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
@@ -40,13 +41,15 @@ const ROUTING_MENU = [
 
 <Stage height={342}>
   {#snippet picture()}
-    <Ladder
-      {lanes}
-      {steps}
-      index={frame.index}
-      {rows}
-      rowHeight={ROWS_HEIGHT_PX / rows}
-      lastPreview={LAST_PREVIEW}
+    <SequenceDiagram
+      scene={layOutLadder({
+        lanes,
+        steps,
+        index: frame.index,
+        rows,
+        rowHeight: ROWS_HEIGHT_PX / rows,
+        lastPreview: LAST_PREVIEW,
+      })}
     />
     {#each facts as [heading, text, tone], i (i)}
       <DataCell
@@ -92,7 +95,7 @@ const ROUTING_MENU = [
         ['danger', 'failure'],
       ]}
     >
-      <LadderKey />
+      <SequenceKey kind="planned" meaning="still to come" />
     </Legend>
   {/snippet}
 </Stage>

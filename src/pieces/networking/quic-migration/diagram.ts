@@ -1,5 +1,11 @@
 import type { FrameOf } from '#core/engine.ts';
-import { type LadderEntry, type LadderLane, toMessage, toNote, toState } from '#drawing/ladder.ts';
+import {
+  type LadderEntry,
+  type LadderLane,
+  toMessage,
+  toNote,
+  toState,
+} from '#drawing/sequence/ladder.ts';
 import type { migrationEngine } from './engine.ts';
 import {
   getConnectionId,

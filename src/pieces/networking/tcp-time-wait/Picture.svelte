@@ -1,10 +1,11 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
 import DataCell from '#drawing/DataCell.svelte';
-import Ladder from '#drawing/Ladder.svelte';
-import LadderKey from '#drawing/LadderKey.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
+import { layOutLadder } from '#drawing/sequence/ladder-layout.ts';
+import SequenceDiagram from '#drawing/sequence/SequenceDiagram.svelte';
+import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
 import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
@@ -61,21 +62,23 @@ const counts = $derived(
 
 <Stage height={366}>
   {#snippet picture()}
-    <Ladder
-      lanes={[
-        {
-          name: 'Client',
-          detail: `port ${PORTS[port]}`,
-          left: 0,
-          right: 0.34,
-        },
-        { name: 'Server', detail: 'port 80', left: 0.66, right: 1 },
-      ]}
-      steps={frames.map(toStep)}
-      index={frame.index}
-      lastPreview={Infinity}
-      rows={frame.state.config.closer === 'server' ? 9 : 8}
-      rowHeight={frame.state.config.closer === 'server' ? 23 : 26}
+    <SequenceDiagram
+      scene={layOutLadder({
+        lanes: [
+          {
+            name: 'Client',
+            detail: `port ${PORTS[port]}`,
+            left: 0,
+            right: 0.34,
+          },
+          { name: 'Server', detail: 'port 80', left: 0.66, right: 1 },
+        ],
+        steps: frames.map(toStep),
+        index: frame.index,
+        lastPreview: Infinity,
+        rows: frame.state.config.closer === 'server' ? 9 : 8,
+        rowHeight: frame.state.config.closer === 'server' ? 23 : 26,
+      })}
     />
     <text class="heading" x="50%" y="19" text-anchor="middle">Connection {Math.max(1, drawn)}</text>
     <DataCell
@@ -114,7 +117,7 @@ const counts = $derived(
         ['calm', 'closed, but still reserved'],
       ]}
     >
-      <LadderKey />
+      <SequenceKey kind="planned" meaning="still to come" />
     </Legend>
   {/snippet}
 </Stage>

@@ -1,9 +1,10 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
-import Ladder from '#drawing/Ladder.svelte';
-import LadderKey from '#drawing/LadderKey.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
+import { layOutLadder } from '#drawing/sequence/ladder-layout.ts';
+import SequenceDiagram from '#drawing/sequence/SequenceDiagram.svelte';
+import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
 import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
@@ -42,13 +43,15 @@ const MENUS = {
 
 <Stage height={374}>
   {#snippet picture()}
-    <Ladder
-      lanes={LANES}
-      steps={frames.map(toStep)}
-      index={frame.index}
-      rows={8}
-      rowHeight={26}
-      lastPreview={LAST_PREVIEW}
+    <SequenceDiagram
+      scene={layOutLadder({
+        lanes: LANES,
+        steps: frames.map(toStep),
+        index: frame.index,
+        rows: 8,
+        rowHeight: 26,
+        lastPreview: LAST_PREVIEW,
+      })}
     />
     <DataCell
       name="clock"
@@ -96,7 +99,7 @@ const MENUS = {
         ['danger', 'dropped, or clock is behind'],
       ]}
     >
-      <LadderKey />
+      <SequenceKey kind="planned" meaning="still to come" />
     </Legend>
   {/snippet}
 </Stage>

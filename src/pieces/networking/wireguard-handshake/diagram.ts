@@ -1,5 +1,11 @@
 import type { FrameOf } from '#core/engine.ts';
-import { type LadderEntry, type LadderStep, toMessage, toNote, toState } from '#drawing/ladder.ts';
+import {
+  type LadderEntry,
+  type LadderStep,
+  toMessage,
+  toNote,
+  toState,
+} from '#drawing/sequence/ladder.ts';
 import { getKeys, type handshakeEngine } from './engine.ts';
 
 type Frame = FrameOf<typeof handshakeEngine>;

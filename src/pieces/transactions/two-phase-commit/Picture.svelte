@@ -1,8 +1,10 @@
 <script lang="ts">
 import Legend from '#drawing/Legend.svelte';
-import Sequence from '#drawing/Sequence.svelte';
-import SequenceKey from '#drawing/SequenceKey.svelte';
 import Stage from '#drawing/Stage.svelte';
+import { layOutLifelines } from '#drawing/sequence/lifelines-layout.ts';
+import SequenceDiagram from '#drawing/sequence/SequenceDiagram.svelte';
+import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
+import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import { createDiagram } from './diagram.ts';
@@ -28,16 +30,24 @@ function toggleCrash(): void {
 </script>
 
 <Stage height={HEIGHT_PX} panelWidth={280} isPanelBrief>
-  {#snippet picture()}<Sequence {...diagram} now={getNow()} height={HEIGHT_PX} />{/snippet}
+  {#snippet picture()}
+    <TwoLayouts>
+      {#snippet children(layout)}
+        <SequenceDiagram
+          scene={layOutLifelines({ ...diagram, now: getNow() }, HEIGHT_PX, layout)}
+        />
+      {/snippet}
+    </TwoLayouts>
+  {/snippet}
   {#snippet panel()}
     <NodeTable nodes={listNodeStates(frame.state)} previous={listNodeStates(previous.state)} />
   {/snippet}
   {#snippet legend()}
     <Legend>
-      <SequenceKey kind="span" meaning="rows locked" />
-      <SequenceKey kind="message" meaning="message" />
+      <SequenceKey kind="held" meaning="rows locked" />
+      <SequenceKey kind="request" meaning="message" />
       {#if hasCrashed}<SequenceKey kind="crash" meaning="crash" />
-      {:else}<SequenceKey kind="undelivered" meaning="later message" />{/if}
+      {:else}<SequenceKey kind="planned" meaning="later message" />{/if}
       <SequenceKey kind="now" meaning="this frame" />
     </Legend>
   {/snippet}

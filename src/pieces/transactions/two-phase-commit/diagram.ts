@@ -1,5 +1,5 @@
 import type { EngineAction, FrameOf } from '#core/engine.ts';
-import type { SequenceDiagram, SequenceMessage, SequenceNote } from '#drawing/sequence-diagram.ts';
+import type { Lifelines, SequenceMessage, SequenceNote } from '#drawing/sequence/lifelines.ts';
 import { type commitEngine, getName, inferOutcome, isInDoubt } from './engine.ts';
 
 type CommitFrame = FrameOf<typeof commitEngine>;
@@ -65,7 +65,7 @@ function listNotes({ time: at, action }: Moment): SequenceNote[] {
 }
 
 /** Creates the sequence diagram of a whole branch, as it stands at one of its frames. */
-export function createDiagram(frames: readonly CommitFrame[], index: number): SequenceDiagram {
+export function createDiagram(frames: readonly CommitFrame[], index: number): Lifelines {
   const moments = listMoments(frames);
   const { state, time } = moments[index]!;
   const participants = [...state.participants.keys()];

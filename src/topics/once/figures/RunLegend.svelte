@@ -1,13 +1,14 @@
 <script lang="ts">
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
+import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
 
 /** Legend of the sequence diagram and, unless the figure has no failures, of the table of cases. */
 const { hasCases = true }: { hasCases?: boolean } = $props();
 </script>
 
 <Legend colours={[['active-wash', 'this step']]}>
-  <LegendItem meaning="not run yet"><path class="future" d="M-9 0H2M2-3 9 0 2 3z" /></LegendItem>
+  <SequenceKey kind="planned" meaning="not run yet" />
   {#if hasCases}
     <LegendItem meaning="crash point" width={16}><circle r="7" /></LegendItem>
     <LegendItem meaning="transaction" width={6}>
@@ -20,12 +21,6 @@ const { hasCases = true }: { hasCases?: boolean } = $props();
 </Legend>
 
 <style>
-.future {
-  fill: var(--soft);
-  stroke: var(--soft);
-  stroke-width: 1.6;
-  opacity: 0.55;
-}
 circle {
   fill: var(--card);
   stroke: var(--danger-ink);

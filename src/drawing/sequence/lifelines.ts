@@ -1,5 +1,5 @@
-/** Content of a sequence diagram. Lanes are indices, and times run from 0 to its `duration`. */
-export interface SequenceDiagram {
+/** Input of `layOutLifelines`. Lanes are indices, and times run from 0 to its `duration`. */
+export interface Lifelines {
   readonly lanes: readonly SequenceLane[];
   readonly messages: readonly SequenceMessage[];
   readonly spans?: readonly SequenceSpan[];

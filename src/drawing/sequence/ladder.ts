@@ -1,4 +1,4 @@
-import type { Tone } from './tones.ts';
+import type { Tone } from '../tones.ts';
 
 /** Party of a ladder diagram. Its edges are fractions of the picture's width. */
 export interface LadderLane {
@@ -64,7 +64,7 @@ export const toNote = (text: string, options?: Options): LadderEntry => ({
   ...options,
 });
 
-type PlacedEntry = LadderEntry & { readonly step: number; readonly row: number };
+export type PlacedEntry = LadderEntry & { readonly step: number; readonly row: number };
 
 /** Returns the first row that an entry can have after those on the page. */
 function findRow(page: readonly PlacedEntry[], entry: LadderEntry): number {
