@@ -16,8 +16,14 @@ export interface StepTimes {
   readonly p95: number;
 }
 
+export function summarizeTimes(times: readonly number[]): Omit<StepTimes, 'path'> {
+  const sorted = times.toSorted((a, b) => a - b);
+  const getQuantile = (share: number) => sorted[Math.floor(sorted.length * share)]!;
+  return { median: getQuantile(0.5), p95: getQuantile(0.95) };
+}
+
 /** Times presses of Step, with the microtasks that they queue. At its end a run begins again. */
-const timeSteps = (page: Page, count: number): Promise<number[]> =>
+export const timeSteps = (page: Page, count: number): Promise<number[]> =>
   page.evaluate(async (steps) => {
     const find = (selector: string) => document.querySelector<HTMLElement>(selector)!;
     const nextFrame = () => new Promise(requestAnimationFrame);
@@ -72,9 +78,7 @@ export async function measureStepTimes(): Promise<readonly StepTimes[]> {
     const results: StepTimes[] = [];
     for (const { path, presets } of pages) {
       const times = await timePage(page, origin + path, presets);
-      times.sort((a, b) => a - b);
-      const getQuantile = (share: number) => times[Math.floor(times.length * share)]!;
-      results.push({ path, median: getQuantile(0.5), p95: getQuantile(0.95) });
+      results.push({ path, ...summarizeTimes(times) });
     }
     return results;
   });

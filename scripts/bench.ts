@@ -11,6 +11,7 @@ import { checkModel } from '#topics/paxos/engine/packed/check.ts';
 import { createModelConfig } from '#topics/paxos/engine/spec/model-config.ts';
 import { measureStepTimes } from './bench-steps.ts';
 import { getBlockingTime, measureScrolling, measureStarts, type PageTasks } from './bench-tasks.ts';
+import { measureTimelineSteps } from './bench-timeline.ts';
 
 /** One piece of work, done by an optimised engine and by the plain one that it has to agree with. */
 interface EnginePair {
@@ -99,6 +100,13 @@ async function printSteps(): Promise<void> {
   );
 }
 
+async function printTimelineSteps(): Promise<void> {
+  print(
+    ['One of 200 steps of a Raft run', 'median, ms', 'p95, ms'],
+    (await measureTimelineSteps()).map(({ title, median, p95 }) => [title, median, p95]),
+  );
+}
+
 function printTasks(heading: string, pages: readonly PageTasks[]): void {
   print(
     [heading, 'blocking', 'longest', 'over 100'],
@@ -114,6 +122,7 @@ function printTasks(heading: string, pages: readonly PageTasks[]): void {
 const BENCHMARKS: Readonly<Record<string, () => void | Promise<void>>> = {
   engines: printEngines,
   steps: printSteps,
+  timeline: printTimelineSteps,
   starts: async () => printTasks('Tasks of a slow phone’s start, ms', await measureStarts()),
   scrolling: async () => printTasks('Tasks while scrolling, ms', await measureScrolling()),
 };
