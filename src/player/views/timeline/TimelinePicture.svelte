@@ -19,7 +19,7 @@ interface Props {
   sheet: Sheet;
   index: number;
   isStatic: boolean;
-  /** Returns the caption of a frame, which describes one without messages or marks. */
+  /** Returns the caption of a frame, which describes one without messages. */
   getCaption: (frame: number) => string;
   onselect: (index: number) => void;
   onrange: (range: FrameRange) => void;

@@ -15,7 +15,7 @@ export function describeMessage(history: History, message: Message): readonly st
   ];
 }
 
-/** Describes the messages and labelled marks of each frame in a range, in one sentence each. */
+/** Describes each frame of a range that has messages, with a sentence for each and for each label. */
 export function describeFrames(
   history: History,
   { first, last }: FrameRange,
@@ -44,7 +44,7 @@ export function describeFrames(
   }
   for (const message of ended) if (message.sentAt === message.endedAt) addEnd(message);
   for (const { frame, label } of history.marks) {
-    if (label && isInRange(frame)) add(frame, label.includes('=') ? label : capitalize(label));
+    if (label && sentences.has(frame)) add(frame, label.includes('=') ? label : capitalize(label));
   }
   return sentences;
 }

@@ -95,7 +95,7 @@ function listMessageLabels(view: Viewport): readonly Label[] {
       ...size,
       look: 'note',
       colour: getColour(message),
-      places: listPlaces(plot, point, size, CLEARANCE_PX.note, true),
+      places: listPlaces(plot, point, size, CLEARANCE_PX.note, !message.tone),
       bounds: getBounds(plot),
       rank: RANK[frame === now ? 'current' : message.tone ? 'reply' : 'request'],
       frame,

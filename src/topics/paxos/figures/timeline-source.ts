@@ -149,11 +149,11 @@ function listMarks(
         { lane, shape: 'crash', label: `${name} crashes`, isFailure: true },
       ];
     case 'restart': {
-      const label = `${name} restarts${forgets ? ' without its state' : ''}`;
+      const label = forgets ? 'state lost' : `${name} restarts`;
       return [{ lane, shape: 'dot', label, isFailure: forgets ?? false }];
     }
     case 'prune':
-      return [{ lane, shape: 'dot', label: `${name} erases its state`, isFailure: true }];
+      return [{ lane, shape: 'dot', label: 'state erased', isFailure: true }];
     default:
       return [];
   }

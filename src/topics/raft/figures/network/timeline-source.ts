@@ -57,6 +57,8 @@ function nameMessage(
     const description = `AppendEntries (${content}, ${term})`;
     if (cause.kind === 'write') return { label: `write ${commands.at(-1)}`, description };
     if (cause.kind === 'heartbeat') return { label: 'heartbeat', description };
+    if (cause.kind === 'deliver' && cause.outcome === 'retry')
+      return { label: 'retry', description };
     return { label: commands.length > 0 ? `append ${content}` : content, description };
   }
   if (message.kind === 'RequestVote reply' && message.isGranted)
@@ -132,24 +134,37 @@ function traceServer(
   return events;
 }
 
-function traceDelivery(state: NetworkState, event: DeliveryEvent): readonly MarkEvent[] {
-  const { server, outcome, before } = event;
+/** Flags the writes that a leader commits. Those that an earlier leader had committed are no news. */
+function labelCommit(
+  previous: NetworkState,
+  state: NetworkState,
+  { server, before }: DeliveryEvent,
+): Pick<MarkEvent, 'label' | 'isDecisive'> {
+  const { log, commit, term } = getServer(state, server);
+  const known = Math.max(
+    ...previous.raft.termRecords.flat().map(({ leaderCommit }) => leaderCommit),
+  );
+  const commands = listCommands(state, log, before.commit, commit);
+  const writes = commands.filter((command, i) => {
+    const index = before.commit + i + 1;
+    return command !== 'no-op' && (index > known || log[index - 1]!.term === term);
+  });
+  return {
+    label: `${summarize(writes) || commands.at(-1)} committed`,
+    isDecisive: writes.length > 0,
+  };
+}
+
+function traceDelivery(
+  previous: NetworkState,
+  state: NetworkState,
+  event: DeliveryEvent,
+): readonly MarkEvent[] {
+  const { server, outcome } = event;
   const mark = { kind: 'mark', lane: formatServer(server) } as const;
   if (outcome === 'elected')
     return [{ ...mark, label: `${mark.lane} is elected`, isDecisive: true }];
-  if (outcome === 'committed') {
-    const { log, commit } = getServer(state, server);
-    const writes = listCommands(state, log, before.commit, commit).filter(
-      (each) => each !== 'no-op',
-    );
-    return [
-      {
-        ...mark,
-        label: `${summarize(writes) || 'no-op'} committed`,
-        isDecisive: writes.length > 0,
-      },
-    ];
-  }
+  if (outcome === 'committed') return [{ ...mark, ...labelCommit(previous, state, event) }];
   const truncated = outcome === 'accepted' ? diffLog(state, event).truncated : [];
   return truncated.length > 0
     ? [{ ...mark, shape: 'dot', label: `${summarize(truncated)} truncated`, isFailure: true }]
@@ -197,7 +212,7 @@ export default {
     return [
       ...traceMessages(before, state, cause),
       ...state.hosts.flatMap((_, server) => traceServer(before, state, server)),
-      ...(cause.kind === 'deliver' ? traceDelivery(state, cause) : []),
+      ...(cause.kind === 'deliver' ? traceDelivery(before, state, cause) : []),
       ...traceViolations(before, state, cause),
     ];
   },
