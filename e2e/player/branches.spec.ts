@@ -96,3 +96,26 @@ test('choosing another scenario starts it from its first frame', async ({ page }
   const { engine, config, seed } = other;
   await expect(figure.caption).toHaveText(engine.caption(engine.init(config, seed), []));
 });
+
+test('on a phone no tab is cut, with two branches and with six', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const figure = await FigureView.open(page, '/simulators/paxos/', 'simulator');
+  const listCutTabs = () =>
+    figure.tabs.evaluateAll((tabs) =>
+      tabs
+        .filter((tab) => tab.scrollWidth > tab.clientWidth || tab.scrollHeight > tab.clientHeight)
+        .map((tab) => tab.textContent),
+    );
+  const selected = figure.root.getByRole('tab', { selected: true });
+  for (let count = 2; count <= 6; count += 1) {
+    await figure.slider.fill(String(count));
+    await figure.takeFirstChoice();
+    await expect(figure.tabs).toHaveCount(count);
+    await expect(selected).toBeInViewport({ ratio: 0.99 });
+    expect(await listCutTabs()).toEqual([]);
+    // Right goes from the last tab to the first.
+    await selected.press('ArrowRight');
+    await expect(figure.tabs.first()).toBeInViewport({ ratio: 0.99 });
+    expect(await listCutTabs()).toEqual([]);
+  }
+});

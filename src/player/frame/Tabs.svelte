@@ -22,19 +22,24 @@ function getTitle({ title, forkAt, run, frames }: Branch): string {
 function revealSelected(list: HTMLElement) {
   void player.branch;
   const tab = list.querySelector<HTMLElement>('[aria-selected=true]');
-  const overflow = tab ? tab.getBoundingClientRect().right - list.getBoundingClientRect().right : 0;
-  if (overflow > 0) list.scrollLeft += overflow;
+  if (!tab) return;
+  const [outer, inner] = [list.getBoundingClientRect(), tab.getBoundingClientRect()];
+  // In the middle of the row, the tab has a part of each neighbour beside it.
+  if (inner.left < outer.left || inner.right > outer.right)
+    list.scrollLeft += inner.left - outer.left - Math.max(0, outer.width - inner.width) / 2;
 }
 
 function onkeydown(event: KeyboardEvent) {
   const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
   if (step === 0) return;
+  // The key would also scroll the row.
+  event.preventDefault();
   const { branches } = player.timeline;
   const at = branches.findIndex((b) => b.id === player.branchId);
   const next = branches[(at + step + branches.length) % branches.length]!;
   player.showBranch(next.id);
-  const list = event.currentTarget as HTMLElement;
-  queueMicrotask(() => list.querySelector<HTMLElement>('[aria-selected=true]')?.focus());
+  const tabs = (event.currentTarget as HTMLElement).children;
+  (tabs[branches.indexOf(next)] as HTMLElement).focus({ preventScroll: true });
 }
 </script>
 
@@ -50,16 +55,19 @@ function onkeydown(event: KeyboardEvent) {
   >
     {#each player.timeline.branches as branch (branch.id)}
       {@const selected = branch.id === player.branchId}
+      {@const title = getTitle(branch)}
+      {@const origin = branch.parent === null ? '' : `from ${branch.forkAt}`}
       <button
         type="button"
         role="tab"
+        style:--letters={title.length + origin.length}
         aria-selected={selected}
         tabindex={selected ? 0 : -1}
         onclick={() => player.showBranch(branch.id)}
       >
         {#if branch.parent !== null}<Icon name="fork" />{/if}
-        {getTitle(branch)}
-        {#if branch.parent !== null}<span class="at">from {branch.forkAt}</span>{/if}
+        {title}
+        {#if origin}<span class="at">{origin}</span>{/if}
       </button>
     {/each}
   </div>
@@ -133,20 +141,39 @@ button {
     display: none;
   }
   .object,
-  .at,
   [role='tab'] :global(svg) {
     display: none;
   }
-  /* The other tabs shrink first, so that the selected one stays readable. */
-  [role='tab'] {
-    min-width: 64px;
-    padding-inline: 8px;
-    overflow: hidden;
-    text-overflow: ellipsis;
+  /* A shadow marks an edge with more tabs beyond it. At the row's end, a layer that scrolls hides it. */
+  .tabs {
+    --shadow: color-mix(in oklab, var(--ink) 35%, transparent);
+    gap: 4px;
+    background:
+      linear-gradient(to right, var(--well) 50%, transparent) left / 28px 100% local no-repeat,
+      linear-gradient(to left, var(--well) 50%, transparent) right / 28px 100% local no-repeat,
+      linear-gradient(to right, var(--shadow), transparent) left / 12px 100% no-repeat,
+      linear-gradient(to left, var(--shadow), transparent) right / 12px 100% no-repeat;
+    scrollbar-width: none;
   }
-  [aria-selected='true'] {
-    flex: none;
-    max-width: calc(100% - 70px);
+  /* A title is never cut: a tab shrinks until it has two lines, and then the row scrolls. */
+  [role='tab'] {
+    min-width: min(100%, var(--letters) * 0.45ch + 6ch);
+    padding-inline: 6px;
+    font-size: 13px;
+    line-height: 1.1;
+    white-space: normal;
+  }
+  .at {
+    margin-left: 0;
+    font-family: inherit;
+    white-space: nowrap;
+
+    &::before {
+      content: '(';
+    }
+    &::after {
+      content: ')';
+    }
   }
   .close {
     min-width: 44px;
