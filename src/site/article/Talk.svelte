@@ -2,6 +2,7 @@
 import { onMount, untrack } from 'svelte';
 import QrCode from '#player/QrCode.svelte';
 import { openRoom, type Room, type TalkUpdate } from '#player/room.ts';
+import { followTranslation } from '#player/translation.ts';
 
 /** Slide of a presented article: a frame, with the sentence and paragraph that point to it. */
 interface TalkSlide {
@@ -107,6 +108,7 @@ function openNotes() {
 }
 
 onMount(() => {
+  followTranslation(dialog);
   dialog.showModal();
   dialog.requestFullscreen?.().catch(() => {});
   return () => notesWindow?.close();

@@ -1,4 +1,4 @@
-import { flushSync, hydrate, mount as mountComponent } from 'svelte';
+import { flushSync } from 'svelte';
 import type { ResolvedFigure } from '#catalog/figures.ts';
 import { loadConfig } from '#core/engine.ts';
 import { runInSlices, yieldToEventLoop } from '#core/slices.ts';
@@ -8,6 +8,7 @@ import { getPageUrl } from '#player/page-url.ts';
 import { Player } from '#player/player.svelte.ts';
 import { prepareTimeline } from '#player/prepare-timeline.ts';
 import type { FigureSpec } from '#player/stage.ts';
+import { startComponent } from '#player/start-component.ts';
 import { listViews, type ViewName } from '#player/views/view.ts';
 import type { LinkedRun } from './linked-run.ts';
 
@@ -59,7 +60,7 @@ export async function startFigure(
   await yieldToEventLoop();
   const needsBridge = isEmbed() && (window.parent !== window || hasEmbedParameters(searchParams));
   const embed = needsBridge ? createEmbedConnector(mount.topic, searchParams) : undefined;
-  const component = (element.firstChild ? hydrate : mountComponent)(Figure, {
+  const component = startComponent(Figure, {
     target: element,
     props: {
       ...mount,

@@ -1,11 +1,11 @@
-import { hydrate } from 'svelte';
 import { findGame } from '#catalog/games.ts';
 import Game from '#player/game/Game.svelte';
 import { GamePlayer } from '#player/game/game-player.svelte.ts';
+import { startComponent } from '#player/start-component.ts';
 
 /** Hydrates the game that `Game.astro` prerendered. */
 const target = document.querySelector<HTMLElement>('[data-game]')!;
 const { figure, id, ...game } = JSON.parse(target.dataset.game!);
 const address = { topic: game.topic, figure, challenge: id };
 const { challenge, spec } = await findGame(address, target.dataset.script);
-hydrate(Game, { target, props: { ...game, spec, player: new GamePlayer(challenge) } });
+startComponent(Game, { target, props: { ...game, spec, player: new GamePlayer(challenge) } });

@@ -2,6 +2,7 @@ import { type ComponentProps, mount } from 'svelte';
 import type { ResolvedGame } from '#catalog/games.ts';
 import { yieldToEventLoop } from '#core/slices.ts';
 import { GamePlayer } from '#player/game/game-player.svelte.ts';
+import { followTranslation } from '#player/translation.ts';
 import DayGame from './DayGame.svelte';
 
 type Options = Omit<ComponentProps<typeof DayGame>, 'player' | 'spec'> &
@@ -21,4 +22,5 @@ export async function mountDayGame(
   await yieldToEventLoop();
   const spec = { title: challenge.title, stage, scenarios: [] };
   mount(DayGame, { target, props: { ...props, player, spec } });
+  followTranslation(target);
 }

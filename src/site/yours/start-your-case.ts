@@ -6,12 +6,12 @@ const target = document.querySelector('[data-your-case]')!;
 const hasText = location.hash.includes('text=') || hasHandover();
 if (!hasText) await prefetchAllowed;
 try {
-  const [{ hydrate }, { default: YourCase }] = await Promise.all([
-    import('svelte'),
+  const [{ startComponent }, { default: YourCase }] = await Promise.all([
+    import('#player/start-component.ts'),
     import('./YourCase.svelte'),
   ]);
   if (!hasText) await readerPresent;
-  hydrate(YourCase, { target });
+  startComponent(YourCase, { target, props: {} });
 } catch (error) {
   // A failed dynamic import fires no event, and `EarlyInput.astro` shows its notice on this one.
   document.querySelector('script')!.dispatchEvent(new Event('error'));

@@ -1,4 +1,5 @@
 import { flushSync, mount, unmount } from 'svelte';
+import { followTranslation } from '#player/translation.ts';
 import InlineCheck from './InlineCheck.svelte';
 
 let current: ReturnType<typeof mount> | undefined;
@@ -7,6 +8,7 @@ let current: ReturnType<typeof mount> | undefined;
 export function startCheck(target: HTMLElement): void {
   if (current) unmount(current);
   current = mount(InlineCheck, { target });
+  followTranslation(target);
   flushSync();
   target.firstElementChild!.scrollIntoView({ block: 'nearest' });
 }
