@@ -44,6 +44,7 @@ export const MODULES = {
     'player/QrCode.svelte',
     'player/Search',
     'player/Still.svelte',
+    'player/access/',
     'player/ask/',
     'player/embed/',
     'player/game/',

@@ -61,7 +61,7 @@ test('a button keeps Space for itself, and the arrows still step', async ({ page
   await figure.expectFrame(2);
 });
 
-test('handled keys do not propagate, others do, and without focus none is handled', async ({
+test('handled keys do not propagate, others do, and without focus only the arrows are handled', async ({
   page,
 }) => {
   const run = await loadDefaultRun();
@@ -98,8 +98,21 @@ test('handled keys do not propagate, others do, and without focus none is handle
   await page.evaluate(() => (document.activeElement as HTMLElement).blur());
   const before = await figure.getFrame();
   for (const key of ['ArrowRight', 'End', 'Space']) await page.keyboard.press(key);
-  expect(await figure.getFrame()).toBe(before);
+  await figure.expectFrame(before + 1);
   await figure.expectMode('paused');
+});
+
+test('the figures of an article leave the arrows alone until one has the focus', async ({
+  page,
+}) => {
+  await page.goto(articles[0]!);
+  const id = (await page.locator('section.figure').first().getAttribute('id'))!;
+  const figure = new FigureView(page, id);
+  await figure.waitUntilReady();
+  await page.waitForLoadState('networkidle');
+  const before = await figure.getFrame();
+  await page.keyboard.press('ArrowRight');
+  expect(await figure.getFrame()).toBe(before);
 });
 
 test('a figure takes no focus when the page loads', async ({ page }) => {

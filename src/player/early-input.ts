@@ -14,6 +14,8 @@ declare global {
   interface Window {
     /** Events recorded by the inline script of `EarlyInput.astro`. */
     early: EarlyInput[];
+    /** Presses of Left and Right, which the same script records until `bindPageKeys` takes over. */
+    earlyArrows?: KeyboardEvent[];
   }
 }
 

@@ -6,36 +6,50 @@ interface KeyActions {
   escape(): boolean;
 }
 
-/** Tests whether the event's target handles a key itself. `data-arrows` claims the arrow keys. */
+/** Elements in which the arrow keys move something else. `data-arrows` claims them for any other. */
+const ARROW_OWNERS =
+  'dialog, [popover], video, [data-arrows], [role=dialog], [role=menu], [role=slider], [role=tablist]';
+
+function scrollsSideways(element: Element | null): boolean {
+  if (!element || element === document.body) return false;
+  const isWider = element.scrollWidth > element.clientWidth + 1;
+  if (isWider && /auto|scroll/.test(getComputedStyle(element).overflowX)) return true;
+  return scrollsSideways(element.parentElement);
+}
+
+/** Tests whether the event's target handles a key itself. */
 export function handlesKeyItself(target: EventTarget | null, key: string): boolean {
   if (!(target instanceof Element)) return false;
+  if (target.matches('[type=checkbox]')) return key === ' ';
   if (target.matches('input:not([type=range]), textarea, select')) return key !== 'Escape';
   // Sliders other than the scrubber keep their native keys.
   if (target.matches('[type=range]') && !target.closest('.scrubber')) {
     return /^(Arrow|Home|End|Page)/.test(key);
   }
   if (key === ' ') return target.closest('button, a, summary, select, [role=button]') !== null;
-  return target.closest('[role=tablist], [data-arrows]') !== null && key.startsWith('Arrow');
+  return key.startsWith('Arrow') && (!!target.closest(ARROW_OWNERS) || scrollsSideways(target));
+}
+
+/** Returns the step that Left or Right asks for; `undefined` for other keys, and with a modifier. */
+export function getArrowStep(event: KeyboardEvent): { type: 'STEP' | 'BACK' } | undefined {
+  if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return undefined;
+  if (event.key === 'ArrowRight') return { type: 'STEP' };
+  return event.key === 'ArrowLeft' ? { type: 'BACK' } : undefined;
 }
 
 /** Handles a figure's shortcuts, and stops their propagation so that a deck does not react too. */
 export function handleKey(event: KeyboardEvent, player: Player, actions: KeyActions): void {
   if (event.altKey || event.ctrlKey || event.metaKey) return;
   if (handlesKeyItself(event.target, event.key)) return;
-  const handled = runShortcut(event.key, player, actions);
-  if (!handled) return;
+  const step = getArrowStep(event);
+  if (step) player.send(step);
+  else if (!runShortcut(event.key, player, actions)) return;
   event.preventDefault();
   event.stopPropagation();
 }
 
 function runShortcut(key: string, player: Player, actions: KeyActions): boolean {
   switch (key) {
-    case 'ArrowRight':
-      player.send({ type: 'STEP' });
-      return true;
-    case 'ArrowLeft':
-      player.send({ type: 'BACK' });
-      return true;
     case 'Home':
       player.send({ type: 'FIRST' });
       return true;

@@ -100,6 +100,7 @@ function bindClicker(context: EmbedContext): void {
     if (dir) goToAdjacentStop(context, dir);
   }
   delete window.earlyKeys;
+  delete window.earlyArrows;
 }
 
 /** Returns the focus to the host on Escape. With `steps=1`, handles the clicker's keys. */

@@ -67,7 +67,9 @@ const longestLabel = $derived(
     {:else if hasButton}
       <div class="action" data-longest={longestLabel}>
         {#if next}
-          <button type="button" class="button main" onclick={onnext}>{next.buttonLabel}</button>
+          <button type="button" class="button main follow-up" onclick={onnext}>
+            {next.buttonLabel}
+          </button>
         {:else if nextPage}
           <a class="button main" href={nextPage.path} {@attach openFromSite(nextPage.path)}>
             {nextPage.buttonLabel}

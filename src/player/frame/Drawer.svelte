@@ -16,7 +16,7 @@ const { player } = $derived(figure);
   {/await}
 {:else if figure.drawer === 'keys'}
   {#await import('./KeyHelp.svelte') then { default: KeyHelp }}
-    <KeyHelp framed={window.parent !== window} />
+    <KeyHelp isAlone={figure.isAlone} framed={window.parent !== window} />
   {/await}
 {:else if figure.drawer === 'list'}
   {#await import('./FrameList.svelte') then { default: FrameList }}

@@ -1,5 +1,10 @@
 <script lang="ts">
-const { framed }: { framed: boolean } = $props();
+interface Props {
+  /** Whether the figure is the only one of its page. */
+  isAlone: boolean;
+  framed: boolean;
+}
+const { isAlone, framed }: Props = $props();
 const KEYS = [
   [['→'], 'step'],
   [['←'], 'step back'],
@@ -23,9 +28,13 @@ const KEYS = [
     {/each}
   </dl>
   <p>
-    The keys work while the figure has focus{framed
-      ? '. Esc returns the keyboard to the surrounding page'
-      : ''}.
+    {#if isAlone && !framed}
+      ← and → work anywhere on this page, except in a field, menu or slider. The other keys work
+      while the figure has the focus.
+    {:else}
+      The keys work while the figure has the focus.
+    {/if}
+    {#if framed}Esc returns the keyboard to the surrounding page.{/if}
   </p>
 </div>
 

@@ -6,7 +6,7 @@ import FirstButton from './FirstButton.svelte';
 import PlayButton from './PlayButton.svelte';
 import Scrubber from './Scrubber.svelte';
 
-/** First, Back, Step, Play and the scrubber. A disabled button keeps the focus, for the keys. */
+/** First, Back, Step, Play and the scrubber. A disabled button can keep the focus, for the keys. */
 interface Props {
   player: Player;
   /** Whether First and Play are left out. */

@@ -12,7 +12,7 @@ onMount(() => box.querySelector<HTMLElement>('button')?.focus());
 </script>
 
 <div class="anchor">
-  <div class="what-if" bind:this={box} role="group" aria-label="What if">
+  <div class="what-if" bind:this={box} role="group" aria-label="What if" data-arrows="">
     <p>
       {#if choices.length > 0}
         Choose what happens after frame {player.index}. The current run stays open in a tab.

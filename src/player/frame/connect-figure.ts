@@ -2,6 +2,7 @@ import { tick } from 'svelte';
 import type { AnyScenario } from '#core/engine.ts';
 import { replayEarlyInput } from '../early-input.ts';
 import { onFigureRequest } from '../figure-events.ts';
+import { loadAssistance } from '../load-assistance.ts';
 import { pauseWhileHidden } from '../pause-while-hidden.ts';
 import type { FigureState } from './figure-state.svelte.ts';
 
@@ -21,7 +22,10 @@ export function connectFigure(figure: FigureState, page: PageConnection): () => 
   const initialized = initialize(figure, page);
   const stopRequests = onFigureRequest(id, (request) => figure.handleRequest(request, initialized));
   const stopPausing = pauseWhileHidden(player, root);
+  const pagePlayer = figure.isAlone ? player : undefined;
+  const stopAssisting = loadAssistance({ root, pagePlayer }, initialized);
   return () => {
+    stopAssisting();
     stopRequests();
     stopPausing();
     player.destroy();

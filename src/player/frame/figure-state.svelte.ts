@@ -1,4 +1,3 @@
-import { tick } from 'svelte';
 import type { AnyScenario } from '#core/engine.ts';
 import { type Branch, resolveFrame } from '#core/timeline.ts';
 import { PanelOutlet } from '#drawing/panel-outlet.svelte.ts';
@@ -115,6 +114,14 @@ export class FigureState {
     return (this.options.text === 'article' || this.isDocked) && !this.fullScreen.isActive;
   }
 
+  /** Whether the figure is the only one of its page: a simulator, a piece or an embed page. */
+  get isAlone(): boolean {
+    const { simulator, text, onleave } = this.options;
+    return (
+      !onleave && (!!simulator || text === 'piece' || document.documentElement.matches('.embed'))
+    );
+  }
+
   shows(control: OptionalControl): boolean {
     return !this.isTeaching || (this.options.keeps?.includes(control) ?? false);
   }
@@ -196,11 +203,7 @@ export class FigureState {
 
   #switchScenario(open: () => void): void {
     this.#compared = null;
-    const focused = this.root.contains(document.activeElement) && document.activeElement;
     open();
-    // If the focused button was removed, the figure takes the focus.
-    if (focused)
-      void tick().then(() => focused.isConnected || this.root.focus({ preventScroll: true }));
   }
 
   toggleDrawer(drawer: Drawer): void {

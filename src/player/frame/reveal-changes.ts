@@ -17,7 +17,7 @@ function findChanged(state: HTMLElement, changes: readonly MutationRecord[]): El
 }
 
 /** Scrolls a state, and never the page, just far enough to show one of its elements. */
-function reveal(state: HTMLElement, element: Element): void {
+export function reveal(state: HTMLElement, element: Element): void {
   const [outer, inner] = [state.getBoundingClientRect(), element.getBoundingClientRect()];
   const distance = Math.min(inner.top - outer.top, Math.max(0, inner.bottom - outer.bottom));
   // Rectangles include the figure's scale, but scroll positions do not.

@@ -4,6 +4,7 @@ import { assertWon, formatMoves, getGameStatus } from '#core/challenge.ts';
 import { Cancelled } from '#core/slices.ts';
 import { getBranch } from '#core/timeline.ts';
 import { replayEarlyInput } from '../early-input.ts';
+import { loadAssistance } from '../load-assistance.ts';
 import StageFrame from '../StageFrame.svelte';
 import type { AnyStageController, FigureSpec } from '../stage.ts';
 import { storeResult } from './best.ts';
@@ -163,6 +164,7 @@ async function openSharedGame(searchParams: URLSearchParams) {
   }
 }
 
+onMount(() => loadAssistance({ root: board }));
 onMount(async () => {
   const searchParams = new URLSearchParams(location.search);
   if (props.days) {
@@ -238,8 +240,10 @@ onMount(async () => {
             <button
               type="button"
               class="button"
-              disabled={isDemonstrating || isSearching}
-              onclick={player.hint ? playHint : showHint}
+              disabled={isDemonstrating}
+              aria-disabled={isSearching}
+              aria-busy={isSearching}
+              onclick={() => isSearching || (player.hint ? playHint() : showHint())}
             >
               {player.hint ? 'Follow the hint' : 'Hint'}
             </button>

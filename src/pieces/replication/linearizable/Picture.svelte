@@ -89,12 +89,6 @@ function placeLabel(from: number, to: number): readonly [x: number, anchor: stri
   return getX(to) > 0.7 ? [getX(to) - 0.005, 'end'] : [getX((from + to) / 2), 'middle'];
 }
 
-let overlayElement = $state<HTMLElement>();
-// A move can disable the button that made it. The keyboard then continues at the calls.
-$effect(() => {
-  if (frame && game === 'daily' && document.activeElement?.matches('.moves :disabled'))
-    overlayElement?.querySelector('button')?.focus({ preventScroll: true });
-});
 function pressCall(call: number) {
   if (picks.includes(call)) controller?.act({ type: 'unpin' });
   else controller?.act({ type: claim === false ? 'pick' : 'pin', call });
@@ -232,7 +226,7 @@ const actions = $derived([
     {/each}
   {/snippet}
   {#snippet overlay()}
-    <div bind:this={overlayElement}>
+    <div>
       {#each controller && game !== 'quiz' ? calls : [] as call, i (i)}
         {@const { x, width } = getSpan(call.from - MARGIN, call.to + MARGIN)}
         <button

@@ -25,12 +25,6 @@ async function compareBy(typed: DiffGranularity) {
   );
   controller?.playToEnd('end');
 }
-
-function editTexts({ currentTarget }: Event): void {
-  // The button is removed at frame 0, so the figure takes the focus.
-  (currentTarget as Element).closest<HTMLElement>('section.figure')?.focus({ preventScroll: true });
-  controller?.goToFrame(0);
-}
 </script>
 
 <div class="figure-controls" role="group" aria-label="Reported merges">
@@ -61,7 +55,9 @@ function editTexts({ currentTarget }: Event): void {
           {label}
         </option>{/each}
     </select>
-    <button type="button" class="button" onclick={editTexts}>Edit the texts</button>
+    <button type="button" class="button" onclick={() => controller?.goToFrame(0)}>
+      Edit the texts
+    </button>
   {/if}
 </div>
 

@@ -28,11 +28,8 @@ const WIDE = { editsHeight: 228, resultsY: 27, causeY: 234 } as const;
 const verdict = $derived(current.phase === 'verdict' ? current.blame : null);
 const resultsTitle = $derived(isAsking ? 'Which merged text do you expect?' : 'Merged text');
 
-let overlayElement = $state<HTMLElement>();
-
 /** The guess is a part of the run from its start, so that a link holds it. */
 async function submitGuess(guess: string) {
-  overlayElement?.closest<HTMLElement>('section.figure')?.focus({ preventScroll: true });
   await controller?.open(withCustomConfig(scenario, { ...current.config, guess }));
   controller?.playToEnd('through');
 }
@@ -86,7 +83,7 @@ async function submitGuess(guess: string) {
 </Stage>
 
 {#snippet presses()}
-  <section class="merge-overlay" bind:this={overlayElement}>
+  <section class="merge-overlay">
     {#if card}
       <p>
         <span>Reported as</span>

@@ -60,13 +60,6 @@ function getPlace(index: number, isNarrow: boolean): { x: string; width: string;
     },
   };
 }
-
-function merge({ currentTarget }: Event): void {
-  // The button is removed with the keys, so the board takes the focus.
-  if (canMerge)
-    (currentTarget as Element).closest<HTMLElement>('[tabindex]')?.focus({ preventScroll: true });
-  controller?.act({ type: 'merge' });
-}
 </script>
 
 <Stage height={HEIGHT} overlay={controller && !current.isMerged ? presses : undefined}>
@@ -132,7 +125,7 @@ function merge({ currentTarget }: Event): void {
     class="button merge"
     class:main={canMerge}
     data-name="merge"
-    onclick={merge}
+    onclick={() => controller?.act({ type: 'merge' })}
   >
     Merge the replicas
   </button>

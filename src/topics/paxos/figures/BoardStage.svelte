@@ -64,9 +64,7 @@ const forceAction = $derived(refusedAction && createForceAction(gameState, refus
 let search = $state.raw<{ readonly at: typeof frame; readonly text: string } | null>(null);
 
 /** Forces the refused action, then plays the shortest run to two chosen values. */
-async function force({ currentTarget }: Event, action: GameAction): Promise<void> {
-  // The button disappears with the refusal.
-  (currentTarget as Element).closest<HTMLElement>('.figure')?.focus({ preventScroll: true });
+async function force(action: GameAction): Promise<void> {
   controller?.act(action);
   const at = frame;
   search = { at, text: 'Searching for a safety violation…' };
@@ -83,12 +81,7 @@ async function force({ currentTarget }: Event, action: GameAction): Promise<void
 {#snippet notice()}
   {#if forceAction}
     A rule forbids that.
-    <button
-      type="button"
-      class="anyway"
-      data-name="anyway"
-      onclick={(event) => force(event, forceAction)}
-    >
+    <button type="button" class="anyway" data-name="anyway" onclick={() => force(forceAction)}>
       Do it anyway
     </button>
   {:else}

@@ -1,5 +1,4 @@
 <script lang="ts">
-import { tick } from 'svelte';
 import Machine from '#drawing/Machine.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -53,14 +52,8 @@ function getVoteX(cell: GridCell, vote: number): string {
 const describeMove = (name: string, ballot: number, { verb, value }: CellMove) =>
   `${name}, ballot ${ballot}: ${VERBS[verb]}${value === null ? '' : ` ${valueName(value)}`}`;
 
-/** Runs the action, and restores keyboard focus if it removed the pressed button. */
-async function act(event: Event, action: GameAction | null) {
-  if (action === null) return;
-  const button = event.currentTarget as HTMLElement;
-  const cell = button.closest('li');
-  controller?.act(action);
-  await tick();
-  if (!button.isConnected) cell?.querySelector('button')?.focus();
+function act(action: GameAction | null): void {
+  if (action !== null) controller?.act(action);
 }
 </script>
 
@@ -148,7 +141,7 @@ async function act(event: Event, action: GameAction | null) {
             class="move"
             data-name="restart-{member}"
             aria-label="{name}: restart without its state"
-            onclick={(event) => act(event, { type: 'crash', member })}
+            onclick={() => act({ type: 'crash', member })}
           >
             restart
           </button>
@@ -169,7 +162,7 @@ async function act(event: Event, action: GameAction | null) {
                 ? ''
                 : `-${valueName(move.value)}`}"
               aria-label={describeMove(name, cell.ballot, move)}
-              onclick={(event) => act(event, move.action)}
+              onclick={() => act(move.action)}
             >
               {VERBS[move.verb]}
               {#if move.value !== null}<svg
@@ -187,7 +180,7 @@ async function act(event: Event, action: GameAction | null) {
               class="idle"
               data-name="cell-{member}-{cell.ballot}"
               aria-label={describeCell(cell)}
-              onclick={(event) => act(event, getCellAction(gameState, cell))}
+              onclick={() => act(getCellAction(gameState, cell))}
             ></button>
           {/each}
         </li>

@@ -48,7 +48,6 @@ async function merge(event: Event): Promise<void> {
   const customCase: CustomCase = { ...unmerged, typed, ...(got && { got }) };
   error = getValidationError(customCase, wanted);
   if (error || !controller) return;
-  (event.target as Element).closest<HTMLElement>('section.figure')?.focus({ preventScroll: true });
   await controller.open(
     withCustomConfig(scenario, {
       ...current.config,

@@ -29,7 +29,6 @@ async function closeMenu(byKey: boolean): Promise<void> {
 function act(action: TraversalAction): void {
   picked = null;
   onact(action);
-  layer.closest<HTMLElement>('section[tabindex]')?.focus({ preventScroll: true });
 }
 </script>
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { type Snippet, tick } from 'svelte';
+import type { Snippet } from 'svelte';
 import Panel from '#drawing/Panel.svelte';
 import type { StageController } from '#player/stage.ts';
 import type { gameEngine } from '../../engine/game/engine.ts';
@@ -28,15 +28,9 @@ interface Props {
 const { state, messages, nextAction, controller, emptyText, tools }: Props = $props();
 const sorted = $derived(sortMessages(messages, nextAction));
 const canDeliver = $derived(messages.some(({ isHeld, isBlocked }) => !isHeld && !isBlocked));
-let list: HTMLElement;
 
-/** Takes actions, and keeps the keyboard focus in the figure if the pressed button is gone. */
-async function act(...actions: readonly GameAction[]): Promise<void> {
+function act(...actions: readonly GameAction[]): void {
   controller?.actInTurn(actions);
-  await tick();
-  if (list.contains(document.activeElement)) return;
-  const next = list.querySelector<HTMLElement>('button:enabled') ?? list.closest('.figure');
-  next?.focus({ preventScroll: true });
 }
 </script>
 
@@ -60,7 +54,7 @@ async function act(...actions: readonly GameAction[]): Promise<void> {
       {/if}
     </header>
     <!-- The list updates in place, like a panel beside the picture. The pills show the motion. -->
-    <ul bind:this={list} aria-label="Messages in flight" data-shared-id="message list">
+    <ul aria-label="Messages in flight" data-shared-id="message list">
       {#each sorted as message (message.id)}
         {@const { id, text, route, copies, isHeld } = message}
         {@const name = id.replaceAll(' ', '_')}

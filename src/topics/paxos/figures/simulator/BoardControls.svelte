@@ -23,12 +23,6 @@ const unusedBallots = $derived(listUnusedBallots(state, layout.columns));
 const isRunning = (ballot: number): boolean => !isCrashed(state, getLeader(state, ballot));
 /** Ballot whose button invites the first press. */
 const firstBallot = $derived(getHighestBallot(state) < 0 ? unusedBallots.find(isRunning) : null);
-
-/** Moves the focus to the figure first, since the button disappears. */
-function start({ currentTarget }: Event, ballot: number): void {
-  (currentTarget as Element).closest<HTMLElement>('.figure')?.focus({ preventScroll: true });
-  controller.act({ type: 'ask', ballot });
-}
 </script>
 
 <div>
@@ -42,7 +36,7 @@ function start({ currentTarget }: Event, ballot: number): void {
       data-name="prepare-{ballot}"
       aria-label="Send prepare({ballot})"
       style="left: {layout.getX(ballot)}; width: {layout.cellWidth}"
-      onclick={(event) => start(event, ballot)}
+      onclick={() => controller.act({ type: 'ask', ballot })}
     >
       <span class="face" class:main={ballot === firstBallot} class:off={!isRunning(ballot)}>
         <FittedText isHtml wordings={layout.fit(wordings, { letterPx: 6.8, reservedPx: 12 })} />

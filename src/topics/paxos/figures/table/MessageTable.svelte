@@ -1,5 +1,5 @@
 <script lang="ts" generics="Message">
-import { type Snippet, tick } from 'svelte';
+import type { Snippet } from 'svelte';
 import Hat from '#drawing/Hat.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
@@ -51,18 +51,6 @@ const ballots = $derived(rows[0]?.cells.length ?? 0);
 const columnX = (ballot: number, share = 0) =>
   `${BOARD_X_PERCENT + ((100 - BOARD_X_PERCENT) * (ballot + 0.97 * share)) / ballots}%`;
 const width = $derived(`${((100 - BOARD_X_PERCENT) * 0.97) / ballots}%`);
-
-/** Runs the action, and restores keyboard focus if it removed the pressed button. */
-async function press(event: Event, act: () => void) {
-  const button = event.currentTarget as HTMLElement;
-  const sheet = button.closest('.table')?.parentElement;
-  const lane = button.closest('ul');
-  act();
-  await tick();
-  if (sheet?.contains(document.activeElement)) return;
-  const next = lane?.isConnected ? lane.querySelector('button') : null;
-  (next ?? sheet?.querySelector('button'))?.focus();
-}
 </script>
 
 <Stage height={HEADER_HEIGHT + ROW_HEIGHT * rows.length} overlay={overlay ?? table}>
@@ -172,7 +160,7 @@ async function press(event: Event, act: () => void) {
               class="message has-content"
               data-name={message.name.replaceAll(' ', '-')}
               disabled={messageAction === null}
-              onclick={(event) => press(event, () => onmessage(message))}
+              onclick={() => onmessage(message)}
             >
               <svg
                 viewBox="{-PACKET_SIZE.width / 2 - 1} {-height / 2 - 0.5} {PACKET_SIZE.width +
@@ -208,7 +196,7 @@ async function press(event: Event, act: () => void) {
           aria-label={ariaLabel}
           style="left: calc({MACHINE_X_PERCENT}% - 24px); top: {y(member)}px; height: {ROW_HEIGHT -
             6}px"
-          onclick={(event) => press(event, () => onmachine(one))}
+          onclick={() => onmachine(one)}
         ></button>
       {/if}
     {/each}

@@ -1,0 +1,17 @@
+import type { Player } from '../player.svelte.ts';
+import { keepFocus } from './keep-focus.ts';
+import { bindPageKeys } from './page-keys.ts';
+
+/** Figure or game that has started. */
+export interface Assisted {
+  /** Element that takes the focus if no control can. */
+  readonly root: HTMLElement;
+  /** Player that Left and Right step from anywhere; present for a page's only figure. */
+  readonly pagePlayer?: Player | undefined;
+}
+
+/** Adds the support for keyboards and screen readers, until `signal` aborts. */
+export function assist({ root, pagePlayer }: Assisted, signal: AbortSignal): void {
+  keepFocus(root, signal);
+  if (pagePlayer) bindPageKeys(root, pagePlayer, signal);
+}

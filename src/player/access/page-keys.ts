@@ -1,0 +1,26 @@
+import { getArrowStep, handlesKeyItself } from '../keys.ts';
+import type { Player } from '../player.svelte.ts';
+
+/** Returns the element that a key is meant for. After a click on plain text, that is the text's. */
+function getOrigin(target: Element): Element {
+  return target === document.body ? (getSelection()?.anchorNode?.parentElement ?? target) : target;
+}
+
+/**
+ * Steps a page's only figure on Left and Right, wherever the focus is. This includes the keys that
+ * were pressed before the figure started.
+ */
+export function bindPageKeys(root: HTMLElement, player: Player, signal: AbortSignal): void {
+  const onkeydown = (event: KeyboardEvent): void => {
+    const step = getArrowStep(event);
+    // The figure is inert while another one covers the page.
+    if (!step || event.defaultPrevented || root.closest('[inert]')) return;
+    if (handlesKeyItself(getOrigin(event.target as Element), event.key)) return;
+    event.preventDefault();
+    player.send(step);
+  };
+  addEventListener('keydown', onkeydown, { signal });
+  const earlyArrows = window.earlyArrows ?? [];
+  delete window.earlyArrows;
+  earlyArrows.forEach(onkeydown);
+}
