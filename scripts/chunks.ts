@@ -32,7 +32,7 @@ export const MODULES = {
     'drawing/Toggle.svelte',
     'drawing/arrow-keys.ts',
     'drawing/colours.ts',
-    'drawing/frame-caption.ts',
+    'drawing/description.svelte.ts',
     'drawing/panel-outlet.svelte.ts',
     'drawing/percent.ts',
   ],

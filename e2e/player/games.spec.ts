@@ -36,7 +36,7 @@ test('a game is counted to its end, its best is kept, and its link replays it', 
   await play(page, SHORTEST);
   await expectWonIn(page, 6);
   await expect(page.getByText('6 moves, par 6', { exact: true })).toBeVisible();
-  const end = await picture(page).getAttribute('aria-label');
+  const end = await picture(page).textContent();
   const text = await locateResult(page).inputValue();
   expect(text).toContain('6 moves, par 6\n🟩🟩⬜ ⬜🟦🟦 ⬜⬜⬜\n');
 
@@ -47,7 +47,7 @@ test('a game is counted to its end, its best is kept, and its link replays it', 
   await expectOutcome(page, 'shared');
   await expect(page.locator('.game-caption')).toHaveText(mentions(6));
   await press(page, 'Watch it');
-  await expect(picture(page)).toHaveAttribute('aria-label', end!, { timeout: 15_000 });
+  await expect(picture(page)).toHaveText(end!, { timeout: 15_000 });
   await press(page, 'Play it yourself');
   await expect(page.getByText('0 moves, par 6')).toBeVisible();
 });

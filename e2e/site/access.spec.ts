@@ -44,3 +44,24 @@ test('axe finds nothing with every panel open', async ({ page }) => {
   await FigureView.open(page, `${run.path}?v=77`);
   await expectAccessible(page, 'notice');
 });
+
+test('a screen reader gets the state as a table that follows the steps, except on a slide', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, '/embed/pieces/clocks/');
+  const events = figure.root.getByRole('table', { name: 'Events' });
+  await figure.press('Event at Ann');
+  await figure.press(/Ann.*Ben/);
+  await figure.press('Ben receives');
+  // A receiver's Lamport clock becomes max(0, 2) + 1, and its vector takes the sender's.
+  const received = events.getByRole('row').last().locator('th, td');
+  await expect(received).toHaveText(['Ben', /Ann/, '3', '2, 1, 0']);
+  await expect(figure.picture).toHaveAccessibleName(/Events/);
+  await expect(figure.picture.getByRole('img')).toHaveCount(0);
+  await figure.press('Back');
+  await expect(received).toHaveText(['Ann', /Ben.*in transit/, '2', '2, 0, 0']);
+
+  await FigureView.open(page, '/embed/pieces/clocks/?f=3&view=slide');
+  await page.waitForLoadState('networkidle');
+  await expect(events).toHaveCount(0);
+});

@@ -1,9 +1,14 @@
 <script lang="ts">
+import { describePicture } from './description.svelte.ts';
 import { toPercent } from './percent.ts';
 import { TONES, type Tone } from './tones.ts';
 
 /** Pages or slots in a row or a grid. A phone has room for 12 columns of two characters. */
 interface Props {
+  /** Title for screen readers; `null` if the stage describes this part itself. */
+  title: string | null;
+  /** Names of the rows, for screen readers. Default: their numbers. */
+  rowNames?: readonly string[];
   /** Prefix of the shared IDs, unique in the picture. */
   name: string;
   /** Rows of cells. A `null` cell is an empty slot, and a row may end early. */
@@ -35,6 +40,8 @@ interface Cell {
   readonly id?: string | number;
 }
 const {
+  title,
+  rowNames,
   name,
   rows,
   columns = rows[0]?.length ?? 1,
@@ -69,6 +76,25 @@ const slots = $derived(
     })),
   ),
 );
+
+const formatCell = ({ text, note, isStruck }: Cell): string =>
+  [text, note, isStruck && 'struck out'].filter((part) => part || part === 0).join(', ');
+describePicture((mark) => {
+  if (title === null) return {};
+  const texts = rows.map((cells) =>
+    cells.map((cell) => (cell ? mark(formatCell(cell), cell.tone) : 'empty')),
+  );
+  if (texts.length === 1 && !rowNames)
+    return {
+      [title]: texts[0]!.map((text, i) => (i < headings.length ? `${headings[i]}: ${text}` : text)),
+    };
+  const names = Array.from({ length: columns }, (_, i) => headings[i] ?? i + 1);
+  const named = texts.map((cells, row) => [
+    rowNames?.[row] ?? row + 1,
+    ...names.map((_, i) => cells[i] ?? 'empty'),
+  ]);
+  return { [title]: [['Row', ...names], ...named.filter((_, row) => rows[row]!.length > 0)] };
+});
 </script>
 
 {#each headings as heading, column (column)}

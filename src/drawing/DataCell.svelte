@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from './description.svelte.ts';
 import { toPercent } from './percent.ts';
 
 /** Cell with a short value. Its horizontal position and width are fractions of the picture. */
@@ -14,10 +15,15 @@ interface Props {
   text?: string | number;
   /** Smaller line above the text. */
   heading?: string;
+  /** Title for screen readers, or `true` to use the heading. Default: the cell is not described. */
+  title?: string | true;
 }
-const { name, left, width, y, height = 30, tone, text = '', heading }: Props = $props();
+const { name, left, width, y, height = 30, tone, text = '', heading, title }: Props = $props();
 const centre = $derived(toPercent(left + width / 2));
 const middle = $derived(y + height / 2);
+// svelte-ignore state_referenced_locally: most cells have no title, and need not register
+if (title)
+  describePicture(() => ({ [title === true ? heading! : title!]: text === '' ? 'empty' : text }));
 </script>
 
 <g class="data-cell is-{tone}" data-shared-id={name}>

@@ -1,10 +1,13 @@
 <script lang="ts">
+import { describePicture } from './description.svelte.ts';
 import { toPercent } from './percent.ts';
 import { locate, type Span } from './span.ts';
 import { TONES, type Tone } from './tones.ts';
 
 /** Lanes of bars over time, drawn up to `now`. Put a `SpanAxis` with the same span below them. */
 interface Props {
+  /** Title for screen readers; `null` if the stage describes this part itself. */
+  title: string | null;
   lanes: readonly {
     /** Label at the left edge of the picture. */
     readonly name: string;
@@ -29,7 +32,7 @@ interface Props {
   /** Current time, usually from `interpolate`. Default: no line, and all bars in full. */
   now?: number;
 }
-const { lanes, span, y, height, now }: Props = $props();
+const { title, lanes, span, y, height, now }: Props = $props();
 
 const GAP_PX = 3;
 /** Width of a letter, as a fraction of a phone's picture. */
@@ -37,6 +40,26 @@ const LETTER_WIDTH = 0.026;
 const pitch = $derived(height / lanes.length);
 const barHeight = $derived(pitch - GAP_PX);
 const end = $derived(now ?? span.max);
+
+const DESCRIBED_BARS = 6;
+const round = (time: number): number => Number(time.toFixed(1));
+describePicture((mark) => {
+  if (title === null) return {};
+  const rows = lanes
+    .filter(({ name }) => name)
+    .map(({ name, note, bars }) => {
+      const periods = bars
+        .filter(({ from, to }) => from < Math.min(to, end))
+        .map(({ from, to, tone, text }) => {
+          const period = `${text ? `${text} ` : ''}${round(from)} to ${round(Math.min(to, end))}`;
+          return tone === 'hatched' ? `${period} (waiting)` : mark(period, tone);
+        });
+      const earlier = periods.length > DESCRIBED_BARS ? 'most recently ' : '';
+      return [name, earlier + periods.slice(-DESCRIBED_BARS).join(', ') || 'none', note || 'none'];
+    });
+  const table = [['Lane', 'Periods', 'Result'], ...rows];
+  return { [title]: lanes.some(({ note }) => note) ? table : table.map((row) => row.slice(0, 2)) };
+});
 </script>
 
 {#each lanes as { name, note, isNoteWrong, bars }, lane (lane)}

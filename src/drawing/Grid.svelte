@@ -18,6 +18,7 @@ export interface Cell<Action> {
 </script>
 
 <script lang="ts" generics="Action">
+import { describePicture } from './description.svelte.ts';
 import { attachArrowKeys } from './arrow-keys.ts';
 import Machine from './Machine.svelte';
 import type { StageParts } from './panel-outlet.svelte.ts';
@@ -27,7 +28,7 @@ import Value from './Value.svelte';
 
 /** Table with a row for each machine. A cell shows its value, or the values that it may take. */
 interface Props extends StageParts {
-  /** Text alternative of the picture. Default: the frame's caption. */
+  /** Name of the picture for screen readers. Default: the titles of its description. */
   label?: string;
   columns: readonly { readonly title: string; readonly note: string; readonly outcome: string }[];
   rows: readonly {
@@ -51,6 +52,16 @@ const left = (column: number, part = 0, parts = 1) =>
   `${(100 * (column + (0.98 * part) / parts)) / columns.length}%`;
 const width = (parts = 1) => `${98 / parts / columns.length}%`;
 const isColour = (symbol: string): symbol is Colour => ['green', 'blue', 'red'].includes(symbol);
+
+describePicture(() => ({
+  [columns.map(({ title }) => title).join(', ')]: [
+    ['Machine', ...columns.map(({ title, note, outcome }) => `${title}, ${note}: ${outcome}`)],
+    ...rows.map(({ name, isLeader, cells }) => [
+      isLeader ? `${name}, leader` : name,
+      ...cells.map(({ note, tone }) => (tone === 'plain' ? note : `${note} (${tone})`)),
+    ]),
+  ],
+}));
 </script>
 
 <Stage {label} {height} hasLaneNames overlay={onchoose && buttons} {...parts}>

@@ -1,9 +1,12 @@
 <script lang="ts">
+import { describePicture } from './description.svelte.ts';
 import { toPercent } from './percent.ts';
 import { TONES, type Tone } from './tones.ts';
 
 /** Row of narrow cells that stay in place. A phone has room for 23 cells of one character. */
 interface Props {
+  /** Title for screen readers; `null` if the stage describes this part itself. */
+  title: string | null;
   /** A `null` cell is empty, and a `dashed` cell has only an outline. */
   cells: readonly ({ readonly text: string | number; readonly tone: Tone | 'dashed' } | null)[];
   y: number;
@@ -14,10 +17,20 @@ interface Props {
   /** Number of the first cell, if the cells are numbered above. A phone shows every second number. */
   firstNumber?: number;
 }
-const { cells, y, height, left = 0, right = 1, firstNumber }: Props = $props();
+const { title, cells, y, height, left = 0, right = 1, firstNumber }: Props = $props();
 
 const GAP = 0.004;
 const pitch = $derived((right - left) / cells.length);
+
+describePicture((mark) => {
+  if (title === null) return {};
+  const texts = cells.map((cell) => (cell ? mark(cell.text, cell.tone) : 'empty'));
+  return {
+    [title]: texts.map((text, i) =>
+      firstNumber === undefined ? text : `${firstNumber + i}: ${text}`,
+    ),
+  };
+});
 </script>
 
 {#each cells as cell, i (i)}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from './description.svelte.ts';
 import { toPercent } from './percent.ts';
 import { locate, type Span } from './span.ts';
 
@@ -61,6 +62,15 @@ const lines = $derived.by(() => {
     lowestFree = line.labelY - LABEL_HEIGHT_PX;
   }
   return clipped;
+});
+
+const round = (value: number): number => Number(value.toFixed(2));
+describePicture(() => {
+  const values = lines.map(({ name, points }) => {
+    const [latest, highest] = [points.at(-1)![1], Math.max(...points.map(([, value]) => value))];
+    return `${name ? `${name} ` : ''}now ${round(latest)}, highest so far ${round(highest)}`;
+  });
+  return { [title]: values.join('; ') };
 });
 </script>
 

@@ -1,8 +1,11 @@
 <script lang="ts">
+import { describePicture } from './description.svelte.ts';
 import { toPercent } from './percent.ts';
 
 /** Lines of code or of a log, each with its result. Horizontal values are fractions of the picture. */
 interface Props {
+  /** Title for screen readers; `null` if the stage describes this part itself. */
+  title: string | null;
   /** Prefix of the lines' shared IDs, unique in the picture. */
   name: string;
   left: number;
@@ -22,7 +25,26 @@ interface Props {
   capacity?: number;
   lineHeight?: number;
 }
-const { name, left, width, y, lines, capacity = lines.length, lineHeight = 26 }: Props = $props();
+const {
+  title,
+  name,
+  left,
+  width,
+  y,
+  lines,
+  capacity = lines.length,
+  lineHeight = 26,
+}: Props = $props();
+
+const STATES = { plain: '', active: 'this step', wrong: 'fault', waiting: '' };
+describePicture(() => {
+  if (title === null) return {};
+  const texts = lines.map(({ text, result = '', tone, isDeleted }) => {
+    const notes = [result, isDeleted ? 'deleted' : STATES[tone]].filter((note) => note !== '');
+    return notes.length > 0 ? `${text} (${notes.join(', ')})` : text;
+  });
+  return { [title]: texts };
+});
 </script>
 
 <rect

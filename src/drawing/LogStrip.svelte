@@ -1,6 +1,8 @@
 <script lang="ts">
 import type { ComponentProps } from 'svelte';
+import { formatCount } from '#core/format.ts';
 import DataCell from './DataCell.svelte';
+import { describePicture } from './description.svelte.ts';
 import { toPercent } from './percent.ts';
 import SharedElement from './SharedElement.svelte';
 
@@ -9,6 +11,8 @@ import SharedElement from './SharedElement.svelte';
  * the picture. A pointer or a row of notes needs 20 px beside the cells, and a bracket 26 px.
  */
 interface Props {
+  /** Title for screen readers; `null` if the stage describes this part itself. */
+  title: string | null;
   /** Prefix of the shared IDs, unique in the picture. */
   name: string;
   left?: number;
@@ -53,6 +57,7 @@ interface Mark {
   readonly isWrong?: boolean;
 }
 const {
+  title,
   name,
   left = 0,
   width = 1,
@@ -79,6 +84,22 @@ function placeLabel(from: number, to: number) {
   if (middle > capacity * (1 - END_ZONE)) return { x: getX(to) - gap / 2, anchor: 'end' };
   return { x: getX(middle), anchor: 'middle' };
 }
+
+describePicture((mark) => {
+  if (title === null) return {};
+  const records = cells.map(({ heading, text, note, tone }) =>
+    mark([heading, text, note].filter((part) => part || part === 0).join(', '), tone),
+  );
+  const marks = [
+    ...pointers.map(
+      ({ name, text = name, at }) => `${text}, after ${formatCount(Math.floor(at), 'record')}`,
+    ),
+    ...brackets
+      .filter(({ text, from, to }) => text && from < to)
+      .map(({ text, from, to }) => `${text}: records ${from + 1} to ${to} of the list`),
+  ];
+  return { [title]: records, [`${title}, marks`]: marks.length > 0 && marks };
+});
 </script>
 
 {#each { length: capacity }, i (i)}

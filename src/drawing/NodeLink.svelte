@@ -1,10 +1,13 @@
 <script lang="ts">
 import type { ComponentProps } from 'svelte';
 import DataCell from './DataCell.svelte';
+import { describePicture } from './description.svelte.ts';
 import { toPercent } from './percent.ts';
 
 /** Directed graph whose nodes are `DataCell`s at given positions. */
 interface Props {
+  /** Title for screen readers; `null` if the stage describes this part itself. */
+  title: string | null;
   nodes: readonly Node[];
   links: readonly {
     /** Names of two nodes. In the same row, `from` must be left of `to`. */
@@ -17,7 +20,7 @@ interface Props {
   }[];
 }
 type Node = ComponentProps<typeof DataCell> & { readonly height: number };
-const { nodes, links }: Props = $props();
+const { title, nodes, links }: Props = $props();
 const id = $props.id();
 
 const TONES = ['plain', 'followed', 'broken'] as const;
@@ -39,6 +42,22 @@ function getEnds(from: Node, to: Node) {
   };
 }
 const getNode = (name: string): Node => nodes.find((node) => node.name === name)!;
+
+const getLabel = ({ heading, text = '' }: Node): string =>
+  heading ? `${heading}, ${text}` : `${text}`;
+describePicture((mark) => {
+  if (title === null) return {};
+  const rows = nodes.map((node) => {
+    const arrows = links
+      .filter(({ from }) => from === node.name)
+      .map(({ to, label, tone = 'plain' }) => {
+        const target = `${label ? `${label}: ` : ''}${getLabel(getNode(to))}`;
+        return tone === 'plain' ? target : mark(target, tone === 'broken' ? 'danger' : 'accent');
+      });
+    return [mark(getLabel(node), node.tone), arrows.join('; ') || 'none'];
+  });
+  return { [title]: [['Node', 'Arrows to'], ...rows] };
+});
 </script>
 
 {#each TONES as tone (tone)}

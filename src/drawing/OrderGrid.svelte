@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from './description.svelte.ts';
 import type { OrderTile } from './order-grid.ts';
 import { toPercent } from './percent.ts';
 
@@ -14,6 +15,13 @@ const { title, tiles, y }: Props = $props();
 const COLUMNS = 4;
 const ROWS = 6;
 const ROW_HEIGHT = 20;
+
+const TOKENS = { neutral: 'card', good: 'fresh', bad: 'danger' };
+describePicture((mark) => ({
+  [title]: tiles.map(({ text, tone, isCurrent }) =>
+    mark(isCurrent ? `${text}, still possible` : text, TOKENS[tone]),
+  ),
+}));
 </script>
 
 <text class="small" y={y + 13}>{title}</text>

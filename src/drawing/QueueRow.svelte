@@ -1,9 +1,12 @@
 <script lang="ts">
+import { describePicture } from './description.svelte.ts';
 import { toPercent } from './percent.ts';
 import { TONES, type Tone } from './tones.ts';
 
 /** Queue whose oldest item is on the right. Items beyond its cells are counted as “+n”. */
 interface Props {
+  /** Title for screen readers; `null` if the stage describes this part itself. */
+  title: string | null;
   /** Items, oldest first. */
   items: readonly {
     /** Shared ID, for an item that travels between frames. Omit it under an interpolated clock. */
@@ -23,7 +26,7 @@ interface Props {
   /** Distance, in cells, that the items have yet to advance after the oldest has left. */
   lag?: number;
 }
-const { items, left, right, y, height = 24, capacity = 12, lag = 0 }: Props = $props();
+const { title, items, left, right, y, height = 24, capacity = 12, lag = 0 }: Props = $props();
 
 const OVERFLOW_WIDTH = 0.095;
 const GAP = 0.005;
@@ -31,6 +34,14 @@ const pitch = $derived((right - left) / capacity);
 const width = $derived(toPercent(pitch - GAP));
 const getLeft = (place: number) => right - (place + 1) * pitch + GAP;
 const baseline = $derived(y + height / 2 + 4.5);
+
+describePicture((mark) => {
+  if (title === null) return {};
+  const texts = items.slice(0, capacity).map(({ text, tone = 'data' }) => mark(text, tone));
+  return {
+    [title]: items.length > capacity ? [...texts, `and ${items.length - capacity} more`] : texts,
+  };
+});
 </script>
 
 {#each { length: capacity }, place (place)}

@@ -1,10 +1,13 @@
 <script lang="ts">
+import { describePicture } from './description.svelte.ts';
 import Machine from './Machine.svelte';
 import { toPercent } from './percent.ts';
 import { TONES, type Tone } from './tones.ts';
 
 /** Machine with a grid of labelled blocks, which become dashed outlines after a crash. */
 interface Props {
+  /** Title for screen readers; `null` if the stage describes this part itself. */
+  title: string | null;
   /** Label beside the machine, unique in the picture. */
   name: string;
   /** Horizontal position and width, as fractions of the picture. */
@@ -25,7 +28,18 @@ interface Props {
   }[];
   isCrashed?: boolean;
 }
-const { name, left, width, y, height, columns, rows, blocks, isCrashed = false }: Props = $props();
+const {
+  title,
+  name,
+  left,
+  width,
+  y,
+  height,
+  columns,
+  rows,
+  blocks,
+  isCrashed = false,
+}: Props = $props();
 
 const [LABEL_HEIGHT, GAP] = [28, 3];
 /** Horizontal gap between blocks, as a fraction of the picture. */
@@ -34,6 +48,12 @@ const GAP_WIDTH = 0.006;
 const pitchX = $derived((width - GAP_WIDTH) / columns);
 const pitchY = $derived((height - LABEL_HEIGHT) / rows);
 const [start, end] = $derived([toPercent(left + GAP_WIDTH), toPercent(left + width - GAP_WIDTH)]);
+
+describePicture((mark) => {
+  if (title === null) return {};
+  const texts = blocks.map(({ text, tone }) => mark(text, tone)).join(', ') || 'empty';
+  return { [title]: isCrashed ? `crashed; ${texts}` : texts };
+});
 </script>
 
 <rect

@@ -1,6 +1,6 @@
 <script lang="ts">
 import { onDestroy, type Snippet } from 'svelte';
-import { getFrameCaption } from './frame-caption.ts';
+import { getPictureDescription } from './description.svelte.ts';
 import Panel from './Panel.svelte';
 import { getPanelOutlet, hasPanelOutlet, type StageParts } from './panel-outlet.svelte.ts';
 
@@ -10,7 +10,7 @@ import { getPanelOutlet, hasPanelOutlet, type StageParts } from './panel-outlet.
  * container queries.
  */
 interface Props extends StageParts {
-  /** Text alternative of the picture. Default: the frame's caption. */
+  /** Name of the picture for screen readers. Default: the titles of its description. */
   label?: string | undefined;
   /** Height of the picture, in CSS pixels. */
   height: number;
@@ -38,7 +38,7 @@ const {
 /** Height up to which a cut picture needs a narrower layout to fill a slide. */
 const MAX_LOW_HEIGHT_PX = 220;
 
-const getCaption = getFrameCaption();
+const description = getPictureDescription();
 const outlet = hasPanelOutlet() ? getPanelOutlet() : null;
 // svelte-ignore state_referenced_locally: rest props stay reactive
 if (outlet) onDestroy(outlet.register(parts));
@@ -53,7 +53,14 @@ if (outlet) onDestroy(outlet.register(parts));
   style:--slide-height={slideHeight && `${slideHeight}px`}
   style:--aside={rightMargin}
 >
-  <svg class="picture" role="img" aria-label={label ?? getCaption()}>{@render picture()}</svg>
+  <svg
+    class="picture"
+    role="img"
+    aria-label={label ?? description.name ?? description.getCaption()}
+  >
+    <!-- Without their positions the labels mean nothing, so screen readers get the description. -->
+    <g aria-hidden="true">{@render picture()}</g>
+  </svg>
   {@render overlay?.()}
 </div>
 {#if parts.legend && (!outlet || outlet.leavesLegend)}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from './description.svelte.ts';
 import Machine from './Machine.svelte';
 import { toPercent } from './percent.ts';
 import { type ExecutedLine, type Thread, TWO_ROWS_PX, traceThread } from './thread-code.ts';
@@ -16,6 +17,20 @@ interface Props {
 const { threads, steps, lineHeight = 33 }: Props = $props();
 
 const HEADER_PX = 38;
+
+describePicture(() =>
+  Object.fromEntries(
+    threads.map(({ name, role, code, next }, thread) => {
+      const trace = traceThread(steps, thread);
+      const lines = code.map((text, line) => {
+        const run = trace[line];
+        const status = [run && `ran in step ${run.last}`, line === next && 'next'].filter(Boolean);
+        return [text, status.join(', ') || 'not run', run?.result || 'none'];
+      });
+      return [`${name}: ${role}`, [['Line', 'Status', 'Result'], ...lines]];
+    }),
+  ),
+);
 </script>
 
 {#each threads as { name, role, left, width, y, code, next, isBlocked }, thread (thread)}

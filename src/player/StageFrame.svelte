@@ -1,7 +1,7 @@
 <script lang="ts">
 import { type Component, onMount, type Snippet, untrack } from 'svelte';
 import { continuesGroup } from '#core/timeline.ts';
-import { setFrameCaption } from '#drawing/frame-caption.ts';
+import { PictureDescription, setPictureDescription } from '#drawing/description.svelte.ts';
 import { provideInterpolation } from './motion/interpolation.svelte.ts';
 import { Motion } from './motion/motion.ts';
 import { provideStage, type StageSource } from './stage-context.ts';
@@ -12,16 +12,20 @@ interface Props extends StageSource {
   speed?: number;
   /** Content below the picture, which an export includes. */
   children?: Snippet;
+  /** Whether the frame is only drawn, for print or a file, so that it needs no description. */
+  isStill?: boolean;
 }
-const { stage: Stage, speed = 1, children, ...source }: Props = $props();
+const { stage: Stage, speed = 1, children, isStill = false, ...source }: Props = $props();
 const { frame, frames, scenario } = $derived(source);
 // svelte-ignore state_referenced_locally: rest props stay reactive
 provideStage(source);
-let element: HTMLElement;
+let element = $state() as HTMLElement;
 /** Longer jumps are not animated. */
 const MAX_ANIMATED_STEPS = 3;
 const interpolation = provideInterpolation();
-setFrameCaption(() => scenario.engine.caption(frame.state, frame.events));
+setPictureDescription(
+  new PictureDescription(() => scenario.engine.caption(frame.state, frame.events)),
+);
 let motion: Motion | undefined;
 let last = untrack(() => ({ frame, scenario }));
 $effect.pre(() => {
@@ -53,10 +57,18 @@ onMount(() => {
   motion = new Motion(element, interpolation);
   return () => motion?.finish();
 });
+
+let Description = $state.raw<Component<{ stageElement: HTMLElement }>>();
+onMount(async () => {
+  if (isStill || document.documentElement.dataset.view === 'slide') return;
+  // Fetched after the start. Without it, the picture's name is the caption.
+  Description = (await import('./access/StateDescription.svelte').catch(() => null))?.default;
+});
 </script>
 
 <div class="stage" bind:this={element}>
   <Stage />
+  {#if Description}<Description stageElement={element} />{/if}
   {@render children?.()}
 </div>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { Component } from 'svelte';
-import { setFrameCaption } from '#drawing/frame-caption.ts';
+import { PictureDescription, setPictureDescription } from '#drawing/description.svelte.ts';
 import { PanelOutlet, setPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
 import { provideStage, type StageSource } from './stage-context.ts';
 
@@ -11,7 +11,11 @@ const { stage: Stage, ...props }: StageSource & { stage: Component } = $props();
 // svelte-ignore state_referenced_locally: rest props stay reactive
 provideStage(props);
 setPanelOutlet(new PanelOutlet());
-setFrameCaption(() => props.scenario.engine.caption(props.frame.state, props.frame.events));
+setPictureDescription(
+  new PictureDescription(() =>
+    props.scenario.engine.caption(props.frame.state, props.frame.events),
+  ),
+);
 </script>
 
 <Stage />

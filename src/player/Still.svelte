@@ -35,7 +35,7 @@ export function show(index: number, isAnimated: boolean): void {
 </script>
 
 <div class="still-frame">
-  <StageFrame {stage} frame={frames[shown.index]!} {frames} {scenario} speed={shown.speed}>
+  <StageFrame {stage} frame={frames[shown.index]!} {frames} {scenario} speed={shown.speed} isStill>
     {#if hasStateLine}<StateLine {outlet} caption={player.getCaption(frames[shown.index]!)} />{/if}
   </StageFrame>
   <!-- The components of a panel provide its facts. -->

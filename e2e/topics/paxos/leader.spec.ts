@@ -14,9 +14,8 @@ async function open(page: Page, path: string): Promise<void> {
 }
 const board = (page: Page) => page.getByRole('region', { name: 'The board' });
 const choose = (page: Page, value: number) => page.locator(`[data-name="choose-${value}"]`).click();
-/** Returns the board's text alternative, without the caption. */
-const position = async (page: Page) =>
-  (await page.locator('.board svg.picture').getAttribute('aria-label'))!.replace(/^.*\?/, '');
+/** Returns the board's text alternative. */
+const position = (page: Page) => page.locator('.board svg.picture').getAttribute('aria-label');
 const result = async (page: Page) => page.locator('#result-text').inputValue();
 
 test('a wrong colour is played until two have won, and the right one cannot be broken', async ({

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -14,6 +15,8 @@ const { frame } = $derived(stage);
 const { nodes, holder, beeps } = $derived(frame.state);
 const getX = (node: number) => toPercent((node + 0.5) / nodes);
 const actions = [[{ type: 'beep' }], [{ type: 'pass' }]] as const;
+
+describePicture(() => ({ 'Holder of the baton': getName(holder) }));
 </script>
 
 <Stage height={250} isPanelBrief>

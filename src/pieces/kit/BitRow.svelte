@@ -1,15 +1,22 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { TONES, type Tone } from '#drawing/tones.ts';
 
 /** The lowest bits of a hash across the picture, with bit 0 on the right. */
 interface Props {
+  /** Title for screen readers. */
+  title: string;
   value: number;
   count: number;
   y: number;
   getTone: (bit: number) => Tone;
 }
-const { value, count, y, getTone }: Props = $props();
+const { title, value, count, y, getTone }: Props = $props();
+
+describePicture(() => ({
+  [title]: Array.from({ length: count }, (_, i) => (value >>> (count - 1 - i)) & 1).join(' '),
+}));
 </script>
 
 {#each { length: count }, column (column)}

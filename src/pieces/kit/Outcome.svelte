@@ -1,4 +1,6 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
+
 /** Line of a picture that states a result in words. A phone has room for about 42 characters. */
 interface Props {
   y: number;
@@ -7,9 +9,15 @@ interface Props {
   /** Second sentence, which a phone omits. */
   detail?: string | undefined;
   isAtRight?: boolean;
+  /** Title for screen readers. */
+  title?: string;
 }
-const { y, tone = 'plain', text, detail, isAtRight = false }: Props = $props();
+const { y, tone = 'plain', text, detail, isAtRight = false, title = 'Result' }: Props = $props();
 const MARKS = { plain: '', good: '✓ ', bad: '✕ ' };
+
+describePicture(() => ({
+  [title]: detail ? `${text} ${detail}` : text,
+}));
 </script>
 
 <text

@@ -61,7 +61,9 @@ export function measureExport(root: HTMLElement): DOMRect {
   const unit = getSize(picture).width / pictureBox.width;
   const toUnits = ({ x, y, width, height }: DOMRect) =>
     new DOMRect((x - pictureBox.x) * unit, (y - pictureBox.y) * unit, width * unit, height * unit);
-  const parts = [...getStage(picture).querySelectorAll(':scope > :not(.gone, .panel)')]
+  const parts = [
+    ...getStage(picture).querySelectorAll(':scope > :not(.gone, .panel, .visually-hidden)'),
+  ]
     .map((part) => part.getBoundingClientRect())
     .filter(({ height }) => height > 0);
   // The result of `getBBox` has no `right` and `bottom`.

@@ -1,5 +1,6 @@
 <script lang="ts">
 import Block from '#drawing/Block.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import Sparkline from '#drawing/Sparkline.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -16,6 +17,11 @@ const waiting = $derived(frames.slice(0, frame.index + 1).map((f) => f.state.wai
 const LANE = { from: 24, to: 76 };
 const slot = $derived((LANE.to - LANE.from) / capacity);
 const left = (i: number) => `${LANE.to - (i + 1) * slot + 0.3}%`;
+
+describePicture(() => ({
+  'Items taken': `${state.taken} of ${items}`,
+  'Queue, oldest first': state.waiting.map((item) => `item ${item}`),
+}));
 </script>
 
 <Stage height={150}>

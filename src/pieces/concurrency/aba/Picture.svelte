@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { getStage } from '#player/stage-context.ts';
 import ScheduleStage from '../../kit/ScheduleStage.svelte';
@@ -98,6 +99,19 @@ const isTopChanged = $derived(state.top !== previous.state.top);
 const stack = $derived(listStack(state));
 const shared = $derived(stack.find((node) => findOwner(state, node) >= 0));
 const failure = $derived(shared && `${shared} is also owned by T${findOwner(state, shared) + 1}`);
+
+describePicture(() => ({
+  ...Object.fromEntries(
+    snapshots.map(({ title, at, detail }) => [
+      `Stack, top first (${title})`,
+      at && `${listStack(at).join(', ') || 'empty'}; ${detail}`,
+    ]),
+  ),
+  ...Object.fromEntries(
+    state.threads.map(({ owned }, i) => [`T${i + 1} owns`, owned.join(', ') || 'no node']),
+  ),
+  Fault: failure,
+}));
 </script>
 
 <ScheduleStage

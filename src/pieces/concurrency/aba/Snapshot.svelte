@@ -39,7 +39,7 @@ const nodes = $derived([
 const links = $derived(nodes.slice(1).map((node, i) => ({ from: nodes[i]!.name, to: node.name })));
 </script>
 
-<NodeLink {nodes} {links} />
+<NodeLink title={null} {nodes} {links} />
 {#if nodes.length === 1}
   <text class="small" x={toPercent(left + pitch)} dx="4" y={y + 19}>is null</text>
 {/if}

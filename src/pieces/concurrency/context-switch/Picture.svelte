@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { getStage } from '#player/stage-context.ts';
 import ScheduleStage from '../../kit/ScheduleStage.svelte';
@@ -86,6 +87,20 @@ function describeStep(before: TaskState, { task }: TaskAction, after: TaskState)
 
 const isSwitch = $derived(state.hasJustSwitched);
 const formatRegisters = ({ pc, r }: Context) => [`PC: ${program[pc] ?? 'end'}`, `R: ${r ?? '–'}`];
+
+describePicture(() => ({
+  CPU:
+    state.running === null
+      ? 'idle'
+      : `task ${state.running + 1}, ${formatRegisters(state.cpu).join(', ')}`,
+  ...Object.fromEntries(
+    state.saved.map((context, task) => [
+      `Saved context of task ${task + 1}`,
+      task === state.running ? 'in the CPU' : formatRegisters(context).join(', '),
+    ]),
+  ),
+  'Total in memory': `${state.total}${isLost(state) ? ', a lost update' : ''}`,
+}));
 </script>
 
 {#snippet registers(name: string, left: number, texts: string[], tone: 'data' | 'active' | 'empty')}

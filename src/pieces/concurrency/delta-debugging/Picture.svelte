@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -83,6 +84,21 @@ const listRows = (at: ReducerState) =>
     ['Tests that crashed', `${listTests(at).filter(({ crashes }) => crashes).length}`],
     ['Characters left', `${getSmallest(at).length} of ${input.text.length}`],
   ] as const;
+
+describePicture(() => ({
+  Input: input.text,
+  'Smallest input that crashes': getSmallest(state),
+  'Latest tests': [
+    ['Test', 'Characters kept', 'Result'],
+    ...tests
+      .map(({ candidate, crashes }, i) => [
+        i + 1,
+        `“${candidate.map((at) => input.text[at]).join('')}”`,
+        crashes ? 'crash' : 'no crash',
+      ])
+      .slice(-8),
+  ],
+}));
 </script>
 
 <Stage height={352}>

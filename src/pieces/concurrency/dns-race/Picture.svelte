@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -45,6 +46,21 @@ const actions = $derived([
   [{ type: 'plan' }, 'Create a plan'] as const,
   ...workers.map((held, worker) => [{ type: STEP_TYPES[getNextStep(held)]!, worker }] as const),
 ]);
+
+describePicture(() => ({
+  'DNS record': isDown(race)
+    ? 'empty'
+    : active
+      ? `${getAddress(active)}, from plan ${active}`
+      : 'initial addresses',
+  ...Object.fromEntries(
+    workers.map((held, worker) => [
+      `Next step of worker ${getName(worker)}`,
+      listSteps(held?.plan)[getNextStep(held)],
+    ]),
+  ),
+  Plans: Array.from({ length: latest }, (_, i) => `plan ${i + 1}: ${getPlanStatus(i + 1)[1]}`),
+}));
 </script>
 
 <Stage height={250} isPanelBrief>

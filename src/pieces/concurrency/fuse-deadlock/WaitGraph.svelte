@@ -64,7 +64,7 @@ const links = $derived(
 <text class:wrong={isStuck} x="1%" y={y + 18} font-weight="700">
   {isStuck ? 'Deadlock: each waits for the next' : 'Wait-for graph of the directory’s lock'}
 </text>
-<NodeLink {nodes} {links} />
+<NodeLink title="Wait-for graph" {nodes} {links} />
 {#if blocked.length > 0}<text class="small" x="{labelInset}%" y={y + 102} text-anchor="end">
     waits for
   </text>{/if}

@@ -138,8 +138,9 @@ const MENUS = {
 
 <Stage height={326} panelWidth={330} isPanelBrief>
   {#snippet picture()}
-    <NodeLink {nodes} {links} />
+    <NodeLink title="Pointer, copies and threads" {nodes} {links} />
     <Listing
+      title="The reader’s code"
       name="reader line"
       left={LEFTS[0]}
       width={WIDTH}
@@ -148,6 +149,7 @@ const MENUS = {
       lineHeight={24}
     />
     <Listing
+      title="The writer’s code"
       name="writer line"
       left={LEFTS[1]}
       width={WIDTH}

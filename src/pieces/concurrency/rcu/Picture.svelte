@@ -144,6 +144,6 @@ const links = $derived([
   ]}
 >
   <rect class="well" x="51%" y="132" width="49%" height="125" rx="4" />
-  <NodeLink {nodes} {links} />
+  <NodeLink title="Pointers and versions" {nodes} {links} />
   <Timeline states={stage.frames.slice(0, index + 1).map((each) => each.state)} y={262} />
 </ScheduleStage>

@@ -35,6 +35,12 @@ const lanes = $derived([
 ]);
 </script>
 
-<Gantt {lanes} span={SPAN} {y} height={60} />
+<Gantt
+  title="Critical sections and the grace period, by step"
+  {lanes}
+  span={SPAN}
+  {y}
+  height={60}
+/>
 
 <SpanAxis span={SPAN} y={y + 60} ticks={[1, 3, 5, 7, 9, 11, 13]} title="step" />

@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import ScheduleStage from '../../kit/ScheduleStage.svelte';
 import {
@@ -98,6 +99,10 @@ const fates = $derived([
   },
   { title: 'Dropped', records: state.dropped, tone: 'lost' },
 ] as const);
+
+describePicture(() => ({
+  ...Object.fromEntries(fates.map(({ title, records }) => [title, records.join(', ') || 'none'])),
+}));
 </script>
 
 <ScheduleStage

@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import type { Ring } from './engine.ts';
 
@@ -20,6 +21,13 @@ const PADDING = 0.008;
 const pitch = $derived((width - PADDING) / slots.length);
 const getCentre = (count: number) =>
   toPercent(left + PADDING / 2 + ((count % slots.length) + 0.5) * pitch);
+
+describePicture(() => ({
+  [`${title}, read = ${read}, write = ${write}`]: slots.map(
+    (slot, i) =>
+      `slot ${i}: ${slot ? `${slot.record}, ${slot.isCommitted ? 'committed' : 'reserved'}` : 'free'}`,
+  ),
+}));
 </script>
 
 <rect class="well" x={toPercent(left)} {y} width={toPercent(width)} height="126" rx="4" />

@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import { isBookedTwice, type System } from './system.ts';
@@ -32,6 +33,13 @@ const messages = $derived([
   ...system.up.map((kind, place) => ({ kind, slot: 2 - place, y: 21 })),
   ...system.down.map(({ kind }, place) => ({ kind, slot: place, y: 75 })),
 ]);
+
+describePicture(() => ({
+  ...Object.fromEntries(parties.map(({ name, heading, text }) => [name, `${heading} ${text}`])),
+  Network: system.isOnline ? 'connected' : 'disconnected',
+  'Messages to the server': system.up.map((kind) => MESSAGES[kind]),
+  'Messages to the phone': system.down.map(({ kind }) => MESSAGES[kind]),
+}));
 </script>
 
 {#each parties as { name, ...cell } (name)}

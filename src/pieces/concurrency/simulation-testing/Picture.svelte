@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import TileButtons from '#drawing/TileButtons.svelte';
@@ -73,6 +74,11 @@ const MENUS = {
     ],
   ],
 } as const;
+
+describePicture(() => ({
+  'Events that can be picked next': events.map((event) => NAMES[event][1]),
+  [`Events picked with seed ${seed}`]: draws.map((draw) => NAMES[draw.events[draw.index]!][1]),
+}));
 </script>
 
 <Stage height={324} panelWidth={330} isPanelBrief>

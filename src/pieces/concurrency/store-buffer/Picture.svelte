@@ -134,6 +134,7 @@ const nodes = $derived(
   <text x="50%" y="248" text-anchor="middle" font-weight="700">memory</text>
   <LoadArrows {load} />
   <NodeLink
+    title="Store buffers and shared memory"
     {nodes}
     links={NAMES.map((_, core) => ({
       from: `buffer ${core}`,

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
@@ -51,6 +52,13 @@ function listRows(state: DetectorState): readonly (readonly [string, string])[] 
 
 const configure = (change: Partial<DetectorConfig>) =>
   controller?.configure?.({ ...config, ...change }, { pace: 'through' });
+
+describePicture(() => ({
+  Server: status,
+  Registry: `${isRemoved ? 'has removed' : 'lists'} the server`,
+  Timer: `${now - getLastHeartbeat(detector)} s of ${timeout} s since the last heartbeat`,
+  Time: `${now} s`,
+}));
 </script>
 
 <Stage height={280} isPanelBrief>

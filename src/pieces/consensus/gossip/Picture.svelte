@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
@@ -38,6 +39,17 @@ const actions = [
   [{ type: 'pull' }, 'Pull'],
   [{ type: 'both' }, 'Push-pull'],
 ] as const;
+
+describePicture(() =>
+  comparedRound
+    ? {}
+    : {
+        'Nodes with the update': `${history.at(-1)} of ${config.machines}`,
+        'Nodes that push missed': residue.length > 0 && residue.length,
+        'Updates delivered in this round': `${calls.filter(({ outcome }) => outcome === 'news').length}, by ${calls.length} messages`,
+        'Nodes with the update, round by round': history.join(', '),
+      },
+);
 </script>
 
 {#snippet bubble()}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { mean } from 'd3-array';
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { type GossipConfig, sampleRuns } from './piece.ts';
 
@@ -14,6 +15,17 @@ const SIDES = [
   { mode: 'pull', name: 'Pull', left: 1 - WIDTH },
 ] as const;
 const getHeight = (informed: number) => (HEIGHT * informed) / config.machines;
+
+describePicture(() => ({
+  [`Runs after round ${round}`]: [
+    ['Method', 'Nodes with the update, on average', 'Complete runs'],
+    ...SIDES.map(({ mode, name }) => {
+      const runs = sampleRuns(config, mode, round);
+      const complete = runs.filter((informed) => informed === config.machines);
+      return [name, Math.round(mean(runs)!), `${complete.length} of ${runs.length}`];
+    }),
+  ],
+}));
 </script>
 
 {#each SIDES as { mode, name, left } (mode)}

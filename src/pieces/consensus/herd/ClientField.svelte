@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { getClientStatus } from './client-status.ts';
 import type { Lock } from './piece.ts';
@@ -15,6 +16,14 @@ function locate(client: number): { x: string; y: number } {
   const column = row % 2 ? COLUMNS - 1 - (client % COLUMNS) : client % COLUMNS;
   return { x: toPercent((column + 0.5) / COLUMNS), y: 96 + 37 * row };
 }
+
+describePicture(() => ({
+  [isQueue ? 'Lock with a queue' : 'Lock with one znode']: [
+    lock.holders.length > 0 ? `held by client ${lock.holders[0]! + 1}` : 'not held',
+    `waiting: ${Math.max(0, line.length - 1)}, each with a watch on ${isQueue ? 'the znode before its own' : '/lock'}`,
+    `just notified: ${lock.notified.length}`,
+  ],
+}));
 </script>
 
 <text class="title" x="50%" y="15">{isQueue ? 'Queue' : 'One znode'}</text>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { getClientStatus } from './client-status.ts';
 import type { Lock } from './piece.ts';
 
@@ -7,12 +8,19 @@ const { clients, line, lock }: { clients: number; line: readonly number[]; lock:
 const PITCH = 40;
 const getY = (client: number): number => 40 + PITCH * client;
 
-function describe(client: number): string {
+function describeClient(client: number): string {
   const position = line.indexOf(client);
   if (position < 0) return client < (line[0] ?? clients) ? 'left the queue' : 'session expired';
   if (!lock.holders.includes(client)) return `watches /lock/${line[position - 1]! + 1}`;
   return position === 0 ? 'holds the lock' : 'also acts as holder';
 }
+
+describePicture(() => ({
+  Clients: Array.from(
+    { length: clients },
+    (_, client) => `client ${client + 1}: ${describeClient(client)}`,
+  ),
+}));
 </script>
 
 <text class="small" x="34" y="13">Client</text>
@@ -27,7 +35,7 @@ function describe(client: number): string {
     <text class="mono" x="32%" y={y + 5}>
       {name === 'gone' ? 'deleted' : `/lock/${client + 1}`}
     </text>
-    <text x="58%" y={y + 5}>{describe(client)}</text>
+    <text x="58%" y={y + 5}>{describeClient(client)}</text>
     {#if name === 'waiting' || name === 'notified'}
       {@const target = getY(line[line.indexOf(client) - 1]!) + 6}
       <path d="M26 {y - 6}C4 {y - 6} 4 {target} 24 {target}m-7-4l7 4-6 5" />

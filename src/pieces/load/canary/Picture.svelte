@@ -1,6 +1,7 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
 import CompareBars from '#drawing/CompareBars.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -51,6 +52,21 @@ const [TOP, PITCH] = [94, 46];
 const weight = $derived(isRolledBack(rollout) ? 0 : (WEIGHTS[errors.length - 1] ?? 0));
 const limitX = toPercent(locate(SPAN, LIMIT_PERCENT));
 const ending = $derived(isRolledBack(rollout) ? verdicts.length - 1 : WEIGHTS.length);
+
+const describeVerdict = (step: number): string =>
+  !verdicts[step] ? 'roll back' : step === WEIGHTS.length - 1 ? 'release' : 'continue';
+describePicture(() => ({
+  'Traffic to the canary': `${weight}%${isRolledBack(rollout) ? ', rolled back' : ''}`,
+  'Failed requests in total': countFailed(rollout),
+  [`Error rates, with a limit of ${LIMIT_PERCENT}% for the ${NAMES[config.scope]}`]: [
+    ['Canary traffic', ...MEASURES.map(({ scope }) => NAMES[scope]), 'Decision'],
+    ...errors.map((failed, step) => [
+      `${WEIGHTS[step]}%`,
+      ...MEASURES.map(({ scope }) => formatRate(failed / countRequests(scope, step))),
+      step < verdicts.length ? describeVerdict(step) : 'none yet',
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={366}>
@@ -125,7 +141,7 @@ const ending = $derived(isRolledBack(rollout) ? verdicts.length - 1 : WEIGHTS.le
       {/each}
       {#if step < verdicts.length}
         <text class="heading" class:wrong={!verdicts[step]} x="100%" y={top + 27} text-anchor="end">
-          {!verdicts[step] ? 'roll back' : step === WEIGHTS.length - 1 ? 'release' : 'continue'}
+          {describeVerdict(step)}
         </text>
       {/if}
     {/each}

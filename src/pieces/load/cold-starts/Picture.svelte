@@ -2,6 +2,7 @@
 import { formatInteger } from '#core/format.ts';
 import CompareBars from '#drawing/CompareBars.svelte';
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -48,6 +49,21 @@ function getTone(server: number, script: number) {
   if (latest?.server === server && latest.script === script) return latest.isCold ? 'lost' : 'done';
   return instances.indexOf(script) === instances.lastIndexOf(script) ? 'plain' : 'data';
 }
+
+describePicture(() => ({
+  'Cold starts': `${coldStarts} of ${requests} requests`,
+  Servers: [
+    ['Server', 'Scripts in memory, most recently used first', 'Share of requests'],
+    ...loaded.map((scripts, server) => [
+      server + 1,
+      scripts.join(', ') || 'none',
+      `${Math.round((100 * served[server]!) / (requests || 1))}%`,
+    ]),
+  ],
+  'Latest requests, oldest first': recent.map(
+    ({ script, isCold }) => `script ${script}, ${isCold ? 'cold' : 'warm'}`,
+  ),
+}));
 </script>
 
 <Stage height={360}>

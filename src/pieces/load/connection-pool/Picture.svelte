@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
@@ -79,6 +80,32 @@ function describeUse(server: number): string {
   if (owner >= 0) return `held by client ${CLIENTS[owner]}`;
   return servedOn === server ? 'used, then released' : 'idle';
 }
+
+function describeLast({ last }: Client): string {
+  if (!last) return 'none';
+  const result = last.result === null ? '' : `: ${formatResult(last.result)}`;
+  return `${SHORT_SQL[last.statement]}${result}${last.isWrong ? ', unexpected' : ''}`;
+}
+describePicture(() => ({
+  Clients: [
+    ['Client', 'State', 'Last statement', 'Expectation'],
+    ...clients.map((client, i) => [
+      CLIENTS[i],
+      waiting.includes(i) ? 'waits' : client.isInTransaction ? 'in a transaction' : 'idle',
+      describeLast(client),
+      describeExpectation(client),
+    ]),
+  ],
+  'Server connections': [
+    ['Connection', 'Use', 'Statement timeout', 'Holds the advisory lock'],
+    ...servers.map((session, i) => [
+      i + 1,
+      describeUse(i),
+      formatResult(getTimeout(session)),
+      describeLocks(session),
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={291} panelWidth={360} isPanelBrief>

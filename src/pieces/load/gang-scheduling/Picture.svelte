@@ -1,6 +1,7 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -99,6 +100,20 @@ const working = $derived(
   ),
 );
 const allocated = $derived(countGpus(cluster, bindings));
+
+describePicture(() => ({
+  Problem: failure,
+  Jobs: jobs.map(
+    ({ name, pods, gpus }, job) =>
+      `job ${name}, ${formatCount(pods, 'pod')} of ${formatCount(gpus, 'GPU')}: ${describeJob(job)}`,
+  ),
+  Nodes: Array.from({ length: NODES }, (_, node) => {
+    const owners = bindings.filter((each) => each.node === node).map(({ job }) => jobs[job]!.name);
+    const share = scored?.scores[node];
+    const score = share === undefined ? '' : share === null ? ', no room' : `, score ${share}%`;
+    return `node ${node + 1}: ${owners.length > 0 ? `pods of ${owners.join(', ')}` : 'no pods'}${score}`;
+  }),
+}));
 </script>
 
 <Stage height={366}>

@@ -87,7 +87,13 @@ function toLane(letter: string, task: number) {
       Who ran{span.min > 0 ? ` in the last ${visible} ms` : ' on the CPU'}
     </text>
     <text class="heading" x="100%" y="218" text-anchor="end">Total share</text>
-    <Gantt lanes={TASKS.map(toLane)} {span} y={226} height={93} />
+    <Gantt
+      title="Time on the CPU in ms, and each task’s share"
+      lanes={TASKS.map(toLane)}
+      {span}
+      y={226}
+      height={93}
+    />
     <SpanAxis {span} y={320} {ticks} title="Clock time (ms)" />
   {/snippet}
   {#snippet panel()}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import SpanAxis from '#drawing/SpanAxis.svelte';
@@ -35,6 +36,16 @@ const span = $derived.by(() => {
 const ticks = $derived(
   Array.from({ length: RANGES[config.nice] / 10 + 1 }, (_, i) => span.min + 10 * i),
 );
+
+describePicture(() => ({
+  'Runs next': next !== null && `task ${TASKS[next]}`,
+  'Virtual runtimes': normal.map((task) => {
+    const deadline = isEevdf
+      ? `, deadline ${getDeadline(cpu, task).toFixed(1)}, ${isEligible(cpu, task) ? '' : 'not '}eligible`
+      : '';
+    return `task ${TASKS[task]}: weight ${getWeight(config, task)}, vruntime ${vruntimes[task]!.toFixed(1)}${deadline}`;
+  }),
+}));
 </script>
 
 {#each TASKS as letter, task (letter)}

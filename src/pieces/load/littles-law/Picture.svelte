@@ -77,6 +77,7 @@ const rows = $derived.by(() => {
     <text class="name" y="120">Shared queue</text>
     <text class="small" x="100%" y="120" text-anchor="end">oldest request on the right</text>
     <QueueRow
+      title="Shared queue, oldest first"
       items={queue.map(({ tenant }) => ({
         text: TENANTS[tenant]!.name,
         tone: TENANT_TONES[tenant]!,

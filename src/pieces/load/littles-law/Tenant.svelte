@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import type { observeTenants } from './engine.ts';
 import { SLOTS } from './model.ts';
@@ -20,6 +21,10 @@ const [WIDTH, PADDING] = [0.492, 0.016];
 const GAUGE_WIDTH = WIDTH - 2 * PADDING;
 const x = $derived(toPercent(left + PADDING));
 const used = $derived(limit ? (running + queued) / limit : rate / RATE_LIMIT);
+
+describePicture(() => ({
+  [`Slots that tenant ${name} needs`]: `${rate} requests per second × ${duration / 1000} s = ${demand}, of ${SLOTS} in the pool`,
+}));
 </script>
 
 <rect class="card" x={toPercent(left)} y="0" width={toPercent(WIDTH)} height="102" rx="5" />

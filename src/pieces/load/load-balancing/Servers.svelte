@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import QueueRow from '#drawing/QueueRow.svelte';
@@ -72,6 +73,15 @@ function getLag([head]: readonly Request[]): number {
   const duration = Math.min(ADVANCE_MS, getFrameTime(head.startedAt) - head.startedAt);
   return Math.max(0, 1 - (now - head.startedAt) / duration);
 }
+
+describePicture(() => ({
+  'Latest pick': latest && `server ${latest.server + 1}`,
+  'Failed requests on server 1': isFailing && failed,
+  Servers: [
+    ['Server', 'Active requests', 'Count that the balancer sees'],
+    ...queues.map(({ length }, i) => [i + 1, length, seen?.[i] ?? 'not used']),
+  ],
+}));
 </script>
 
 <svg
@@ -106,6 +116,7 @@ function getLag([head]: readonly Request[]): number {
     </text>
   {/if}
   <QueueRow
+    title={null}
     items={landed.map(() => ({}))}
     left={X.queue}
     right={X.head}

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
 import Axis from '#drawing/Axis.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
@@ -59,6 +60,26 @@ const lanes = $derived([
   { name: 'Open-loop clients: 500 requests per second', columns: getColumns(callers) },
   { name: 'Closed-loop test: 10 connections', columns: getColumns(tool) },
 ]);
+
+describePicture(() => ({
+  'Latency of requests around the stall': [
+    ['Load', 'Sent before it', 'Sent during it', 'Sent after it'],
+    ...lanes.map(({ name, columns }) => {
+      const formatRange = (from: number, to: number) => {
+        if (to > END_COLUMNS[phase]) return 'not yet';
+        const latencies = columns.slice(from, to).filter(Boolean);
+        return latencies.length > 0 ? `up to ${formatMs(Math.max(...latencies))}` : 'none sent';
+      };
+      const { before, stopped, resumed } = END_COLUMNS;
+      return [
+        name,
+        formatRange(0, before),
+        formatRange(before, stopped),
+        formatRange(stopped, resumed),
+      ];
+    }),
+  ],
+}));
 </script>
 
 <Stage height={272} isPanelBrief>

@@ -64,7 +64,12 @@ const getHighestLoad = (slots: Slots) =>
     <text class="heading" class:wrong={moved > 0} x="100%" y={titleY} text-anchor="end">
       {second.includes(null) ? 'rebuilding' : `${moved} disrupted`}
     </text>
-    <LetterRow cells={toCells(second, first)} y={y + ROW_HEIGHT + 3} height={ROW_HEIGHT} />
+    <LetterRow
+      title="{name}: server of each slot after the crash"
+      cells={toCells(second, first)}
+      y={y + ROW_HEIGHT + 3}
+      height={ROW_HEIGHT}
+    />
   {:else}
     <rect class="well" y={y + ROW_HEIGHT + 3} width="100%" height={ROW_HEIGHT} rx="3" />
     <text class="small" x="50%" y={y + ROW_HEIGHT + 21} text-anchor="middle">
@@ -78,13 +83,19 @@ const getHighestLoad = (slots: Slots) =>
     {@const rival = rivals[RIVALS.findIndex(([id]) => id === config.rival)]!}
     <Preferences maglev={frame.state} />
     <LetterRow
+      title="Maglev table: server of each slot"
       cells={toCells(maglev.first, maglev.first)}
       y={211}
       height={ROW_HEIGHT}
       firstNumber={0}
     />
     {@render method(maglev, 188, 211)}
-    <LetterRow cells={toCells(rival.first, rival.first)} y={304} height={ROW_HEIGHT} />
+    <LetterRow
+      title="{rival.name}: server of each slot"
+      cells={toCells(rival.first, rival.first)}
+      y={304}
+      height={ROW_HEIGHT}
+    />
     {@render method(rival, 296, 304)}
   {/snippet}
   {#snippet panel()}

@@ -51,7 +51,14 @@ function listCells(server: number) {
   {#if server === crashed}
     <text class="heading wrong" x="13%" y={y + 17}>crashed</text>
   {:else}
-    <LetterRow cells={listCells(server)} {y} height={25} left={0.12} right={0.85} />
+    <LetterRow
+      title="Preference list of server {name}"
+      cells={listCells(server)}
+      {y}
+      height={25}
+      left={0.12}
+      right={0.85}
+    />
     <text class="small" x="100%" y={y + 17} text-anchor="end">
       {formatCount(table.slots.filter((owner) => owner === server).length, 'slot')}
     </text>

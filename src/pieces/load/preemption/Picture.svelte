@@ -71,6 +71,7 @@ function toGanttLane({ name, at, work, latency, slices }: Lane, other: Lane) {
       <text class="title" y={y - 9}>{title}</text>
       <text class="small" x="100%" y={y - 9} text-anchor="end">Latency</text>
       <Gantt
+        title="{title}: times in µs, and latency"
         lanes={lanes.map((lane, i) => toGanttLane(lane, others[i]!))}
         {span}
         {y}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import LineChart from '#drawing/LineChart.svelte';
@@ -97,6 +98,17 @@ const rows = $derived.by(() => {
     ['User requests lost so far', formatRatio(loss)],
   ] as const;
 });
+
+describePicture(() => ({
+  'Requests per second, by priority': [
+    ['Tier', 'Offered', 'Admitted'],
+    ...TIERS.map(({ name }, tier) => [
+      name,
+      Math.round(offeredRates[tier]!),
+      Math.round(admittedRates[tier]!),
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={356}>

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -48,6 +49,17 @@ const result = $derived.by(() => {
   if (config.controller === 'edge') return action;
   return `${cache!.replicas} desired, ${cache!.pods.length} cached: ${action}`;
 });
+
+const describeStore = ({ replicas, pods }: typeof server): string =>
+  `${formatCount(replicas, 'pod')} desired; has ${pods.map((pod) => `pod ${pod}`).join(', ') || 'none'}`;
+describePicture(() => ({
+  'API server': describeStore(server),
+  'Controller’s cache': cache ? describeStore(cache) : 'none, since the controller has crashed',
+  'Controller’s decision': cache && result,
+  [cache ? 'Watch events on their way' : 'Watch events missed']: shownEvents.map(
+    ({ type, value }) => (type === 'scaled' ? `desired: ${value} pods` : `pod ${value} ${type}`),
+  ),
+}));
 </script>
 
 {#snippet party(name: string, y: number, height: number, isUp: boolean)}

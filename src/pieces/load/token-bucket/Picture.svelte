@@ -1,5 +1,6 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import LineChart from '#drawing/LineChart.svelte';
@@ -61,6 +62,17 @@ const bars = $derived(
     value: config.scanCost ? sumWork(run[kind], now) : listAdmitted(run[kind], 0, now).length,
   })),
 );
+
+describePicture(() => ({
+  [`Decisions up to ${now / 1000} s`]: [
+    ['Limiter', 'Admitted', 'Rejected', 'Admitted in the busiest second'],
+    ...ROWS.map(({ kind, name }) => {
+      const past = run[kind].filter(({ at }) => at <= now);
+      const admitted = past.filter(({ isAdmitted }) => isAdmitted).length;
+      return [name, admitted, past.length - admitted, findBusiestSecond(run[kind], now).count];
+    }),
+  ],
+}));
 </script>
 
 <Stage height={356}>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { locate, type Span } from '#drawing/span.ts';
 import { SHARDS } from './engine.ts';
@@ -40,6 +41,18 @@ const cells = $derived([
     });
   }),
 ]);
+
+describePicture(() => ({
+  [`${title}, ${isDone ? `finished after ${getEnd(runtime)}` : `at ${now}`} µs`]: [
+    ['Core', 'Tasks completed', 'Running', 'Queued'],
+    ...SHARDS.map((_, core) => [
+      core + 1,
+      ...['done', 'active', 'plain'].map(
+        (tone) => cells.filter((cell) => cell.core === core && cell.tone === tone).length,
+      ),
+    ]),
+  ],
+}));
 </script>
 
 {#snippet overhead(name: string, core: number, start: number, duration: number, fill: string)}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Listing from '#drawing/Listing.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import { type CheckerState, listFoundErrors } from './engine.ts';
@@ -31,13 +32,30 @@ const lines = $derived(
     return { id, text, result: `${need}${error?.code ?? 'ok'}`, tone } as const;
   }),
 );
+
+describePicture(() => ({
+  Loans: listLoans(state)
+    .filter(({ start }) => isEdited || start < state.checked)
+    .map(
+      ({ reference, kind, start, end }) =>
+        `${reference}: ${kind} loan, live from line ${start + 1} to line ${end + 1}`,
+    ),
+}));
 </script>
 
 <text class="small mono" x={toPercent(LEFT)} y="14">let mut v = vec![1,2,3];</text>
 {#each state.order as _, line (line)}
   <text class="small" y={getBaseline(line)}>{line + 1}</text>
 {/each}
-<Listing {name} left={LEFT} width={listingEnd - LEFT} y={TOP} {lines} lineHeight={LINE_HEIGHT} />
+<Listing
+  title="Program, with the checker’s verdicts"
+  {name}
+  left={LEFT}
+  width={listingEnd - LEFT}
+  y={TOP}
+  {lines}
+  lineHeight={LINE_HEIGHT}
+/>
 {#each listLoans(state).toReversed() as { reference, kind, start, lastUse, end }, lane (reference)}
   {@const left = listingEnd + lane * laneWidth + 0.015}
   {@const box = { x: toPercent(left), width: toPercent(laneWidth - 0.015), rx: 4 }}

@@ -66,7 +66,7 @@ const links = $derived(
 <text class="small" {y}>
   {line < 0 ? 'Memory before line 1' : `Memory after line ${line + 1}, if the program ran`}
 </text>
-<NodeLink nodes={[...variables, ...buffers]} {links} />
+<NodeLink title="Memory, if the program ran" nodes={[...variables, ...buffers]} {links} />
 {#if isBroken}<text class="dangling" x="21%" dx="12" y={y + 55}>dangling</text>{/if}
 
 <style>

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
 import Cells from '#drawing/Cells.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import TwoLayouts from '#drawing/TwoLayouts.svelte';
@@ -90,6 +91,14 @@ function listRows(state: LoopState) {
     ['Bytes used', `${done.length * FIELD_BYTES} of ${formatInteger(misses * LINE_BYTES)} loaded`],
   ] as const;
 }
+
+describePicture(() => ({
+  'Predictor’s counter': `${latest?.counter ?? 0}, which predicts ${predictsTaken(latest?.counter ?? 0) ? 'taken' : 'not taken'}`,
+  'Branches so far': iterations.map(
+    ({ x, isTaken, isMispredicted }) =>
+      `x = ${x}: ${isTaken ? 'taken' : 'not taken'}${isMispredicted ? ', mispredicted' : ''}`,
+  ),
+}));
 </script>
 
 <Stage height={350} panelWidth={280}>
@@ -104,6 +113,7 @@ function listRows(state: LoopState) {
             : 'T: branch taken, skips the +=. N: not taken.'}
         </text>
         <Cells
+          title={null}
           name="{layout} record"
           rows={wrap(isWide ? 16 : 8)}
           y={42}
@@ -115,7 +125,7 @@ function listRows(state: LoopState) {
     <g class="below-records">
       <text class="lane" y="138">Predictor’s counter</text>
       <text class="small" x="100%" y="138" text-anchor="end">T adds 1, N subtracts 1</text>
-      <Cells name="counter" rows={[counters]} y={145} rowHeight={40} />
+      <Cells title={null} name="counter" rows={[counters]} y={145} rowHeight={40} />
       <Outcome y={199} {...outcome} />
       <text class="lane" y="226">Records in memory</text>
       <text class="small" x="100%" y="226" text-anchor="end">16 lines of 64 bytes</text>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -58,6 +59,10 @@ const listRows = ({ verdicts }: VerifierState) =>
     const safety = isSafe(i) ? 'yes' : 'no';
     return [formatGuard(guard), verdicts[i] ? safety : '–', verdicts[i] ?? '–'] as const;
   });
+
+describePicture(() => ({
+  'The kernel’s log': message,
+}));
 </script>
 
 {#snippet log(columns: number)}

@@ -56,6 +56,7 @@ const lines = $derived(
   {#if isWide}
     <text class="small" y="13">Source in C</text>
     <Listing
+      title="Source in C"
       name="source"
       left={0}
       width={left - MARGIN}
@@ -65,6 +66,7 @@ const lines = $derived(
     />
   {/if}
   <Listing
+    title="eBPF instructions, and what the verifier knows"
     name={isWide ? 'wide' : 'narrow'}
     {left}
     width={1 - left}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { getGuard, type VerifierState } from './engine.ts';
 import {
@@ -39,6 +40,12 @@ const rows = $derived.by(() => {
     },
   ];
 });
+
+describePicture(() => ({
+  ...Object.fromEntries(
+    rows.map(({ name, range }) => [name, range ? formatRange(range) : 'not set yet']),
+  ),
+}));
 </script>
 
 {#snippet bar(id: string, kind: string, min: number, max: number, top: number)}

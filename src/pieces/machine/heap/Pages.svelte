@@ -62,6 +62,7 @@ function getCell(object: number | null, slot: number, page: number) {
   {/if}
 {/each}
 <Cells
+  title={null}
   {name}
   rows={pages.map((page, index) =>
     isInUse(page) ? page.map((object, slot) => getCell(object, slot, index)) : [],

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
@@ -9,7 +10,7 @@ import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Moves from '../../kit/Moves.svelte';
 import StateTable from '../../kit/StateTable.svelte';
 import { countOldGarbage, type HeapState, type heapEngine } from './engine.ts';
-import { countPages, PAGE_SLOTS } from './model.ts';
+import { countPages, PAGE_SLOTS, splitIntoPages } from './model.ts';
 import Pages from './Pages.svelte';
 
 /** The pages of the slab allocator, and those of the garbage collector. */
@@ -76,6 +77,23 @@ const listRows = (state: HeapState) =>
     ['Minor GC copied', '–', `${state.generations.copies}`],
     ['Major GC moved', '–', `${state.generations.moves}`],
   ] as const;
+
+const describePages = (name: string, slots: typeof slabs) =>
+  splitIntoPages(slots).flatMap((page, i) => {
+    const objects = page.filter((object) => object !== null);
+    const liveCount = objects.filter((object) => live.includes(object)).length;
+    return objects.length > 0 ? [[`${name} ${i + 1}`, liveCount, objects.length - liveCount]] : [];
+  });
+describePicture(() => ({
+  'Slab allocator': slabResult.text,
+  'Old generation': oldResult.text,
+  'Pages in use': [
+    ['Page', 'Live objects', 'Dead objects'],
+    ...describePages('slab', slabs),
+    ...describePages('nursery page', generations.nursery),
+    ...describePages('old page', generations.old),
+  ],
+}));
 </script>
 
 {#snippet result(

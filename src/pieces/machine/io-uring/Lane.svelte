@@ -2,6 +2,7 @@
 import type { Snippet } from 'svelte';
 import { formatCount } from '#core/format.ts';
 import Cells from '#drawing/Cells.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import type { Operation, Server } from './model.ts';
 
@@ -32,6 +33,10 @@ function getCell(kind: Operation['kind'], socket: number) {
   const tone = index >= before.performed.length ? 'active' : 'done';
   return { text: `${kind[0]}${socket}`, tone: index < 0 ? 'dashed' : tone } as const;
 }
+
+describePicture(() => ({
+  [`${name} server`]: `${formatCount(server.calls.length, 'system call')}, ${server.performed.length} reads and writes done`,
+}));
 </script>
 
 <text class="lane" y="15">{name} server</text>
@@ -59,6 +64,7 @@ function getCell(kind: Operation['kind'], socket: number) {
   {/if}
 {/each}
 <Cells
+  title={null}
   name="{name} operation"
   rows={[
     (['read', 'write'] as const).flatMap((kind) => sockets.map((socket) => getCell(kind, socket))),

@@ -2,6 +2,7 @@
 import Cells from '#drawing/Cells.svelte';
 import CompareBars from '#drawing/CompareBars.svelte';
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -82,12 +83,22 @@ const compare = (field: 'calls' | 'performed') => [
   { name: 'epoll', value: epoll[field].length },
   { name: 'io_uring', value: uring[field].length },
 ];
+
+describePicture(() => ({
+  Requests: `${arrived} of ${REQUESTS} have arrived`,
+  ...Object.fromEntries(
+    queues.map(({ name, queue }) => [
+      `io_uring’s ${name} queue`,
+      queue.map(({ kind, socket }) => `${kind} socket ${socket}`),
+    ]),
+  ),
+}));
 </script>
 
 <Stage height={360} panelWidth={280}>
   {#snippet picture()}
     <text class="lane" y="14">Requests, one per socket</text>
-    <Cells name="request" rows={[requests]} y={20} rowHeight={28} />
+    <Cells title={null} name="request" rows={[requests]} y={20} rowHeight={28} />
     <g transform="translate(0 47)">
       <Lane
         name="epoll"
@@ -130,7 +141,7 @@ const compare = (field: 'calls' | 'performed') => [
         {#each queues as { name, left, right, queue, note } (name)}
           {@const x = toPercent((left + right) / 2)}
           <text class="queue" {x} y="83">{name} queue</text>
-          <Cells {name} rows={[toSlots(queue)]} {left} {right} y={89} rowHeight={31} />
+          <Cells title={null} {name} rows={[toSlots(queue)]} {left} {right} y={89} rowHeight={31} />
           <text class="small" {x} y="130" text-anchor="middle">
             {queue.length === 0 && taken.length > 0 ? note : ''}
           </text>

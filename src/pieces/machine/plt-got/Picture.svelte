@@ -1,5 +1,6 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Listing from '#drawing/Listing.svelte';
@@ -100,6 +101,16 @@ const listRows = (state: LinkState) =>
     const count = (list: readonly string[]) => `${list.filter((each) => each === name).length}`;
     return [name, count(state.calls), count(state.lookups)] as const;
   });
+
+describePicture(() => ({
+  'Calls of main so far': calls.map((name) => `${name}()`).join(', ') || 'none',
+  ...Object.fromEntries(
+    SYMBOLS.map((name) => [
+      `GOT slot of ${name}()`,
+      got[name] === null ? 'not resolved' : `points into ${got[name]}`,
+    ]),
+  ),
+}));
 </script>
 
 {#snippet heading(y: number, title: string, detail: string)}
@@ -110,6 +121,7 @@ const listRows = (state: LinkState) =>
   {#snippet picture()}
     {@render heading(14, 'main', 'makes three calls')}
     <Cells
+      title={null}
       name="call"
       rows={[PROGRAM.map((_, i) => getCallCell(i))]}
       left={MARGIN}
@@ -122,6 +134,7 @@ const listRows = (state: LinkState) =>
     {@render heading(239, 'Dynamic linker', 'searches these files')}
     <g class="files">
       <Listing
+        title="Files that the dynamic linker searches"
         name="file"
         left={MARGIN}
         width={1 - 2 * MARGIN}

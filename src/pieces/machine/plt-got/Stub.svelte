@@ -44,6 +44,7 @@ const restingTone = $derived(target ? 'done' : 'plain');
   <TwoLayouts>
     {#snippet children(layout)}
       <Listing
+        title="PLT stub of {symbol}()"
         name="{layout} {symbol}"
         {left}
         width={WIDTH}

@@ -82,6 +82,7 @@ function listLines(block: BlockName) {
     rx="4"
   />
   <Listing
+    title="Basic block “{block}”"
     name="{name} {block}"
     left={left + from * width}
     width={share * width}

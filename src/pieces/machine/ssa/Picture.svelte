@@ -90,6 +90,7 @@ const outcome = $derived.by(() => {
     <g class="is-wide-only code">
       <text class="small" y="13">Source code</text>
       <Listing
+        title="Source code"
         name="source"
         left={0}
         width={0.3}
@@ -100,6 +101,7 @@ const outcome = $derived.by(() => {
       <text class="small" y="236">Pass</text>
       <text class="small" x="30%" y="236" text-anchor="end">Instructions after it</text>
       <Listing
+        title="Passes, with the instructions left after each"
         name="passes"
         left={0}
         width={0.3}

@@ -2,6 +2,7 @@
 import { formatCount } from '#core/format.ts';
 import Cells from '#drawing/Cells.svelte';
 import CompareBars from '#drawing/CompareBars.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Listing from '#drawing/Listing.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
@@ -115,6 +116,12 @@ const bars = $derived(
     isCurrent: count === config.blocks && size === config.size,
   })),
 );
+
+describePicture(() => ({
+  'Loads so far':
+    loads.map(({ block, isMiss }) => `${LETTERS[block]} ${isMiss ? 'miss' : 'hit'}`).join(', ') ||
+    'none',
+}));
 </script>
 
 <Stage height={384} panelWidth={280}>
@@ -139,6 +146,7 @@ const bars = $derived(
         </text>
         <g class="entries">
           <Listing
+            title="TLB, from virtual page to frame"
             name="{layout} entry line"
             left={0}
             width={tlb.width}
@@ -162,6 +170,7 @@ const bars = $derived(
           </text>
         {/each}
         <Cells
+          title={null}
           name="{layout} load"
           rows={range(PASSES).map((pass) =>
             range(config.blocks).map((i) => getLoadCell(pass * config.blocks + i, layout)),

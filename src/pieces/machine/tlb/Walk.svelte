@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Listing from '#drawing/Listing.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -64,6 +65,11 @@ const narrowRows = $derived([
   })),
   { field: offsetField, entry: ram },
 ]);
+
+describePicture(() => ({
+  'Physical address': isTranslated ? ram.text : 'not known yet',
+  'Page-table walk': narrowRows.slice(0, -1).map(({ entry }) => `${entry.heading}: ${entry.text}`),
+}));
 </script>
 
 {#snippet arrow(from: number, y1: number, to: number, y2: number)}
@@ -105,7 +111,15 @@ const narrowRows = $derived([
     <text class="small" x={toPercent(left + width)} dx="-7" y={TABLE_Y + 17} text-anchor="end">
       {target}
     </text>
-    <Listing name={table} {left} {width} y={TABLE_Y + ROW_PX} lineHeight={ROW_PX} {lines} />
+    <Listing
+      title={null}
+      name={table}
+      {left}
+      {width}
+      y={TABLE_Y + ROW_PX}
+      lineHeight={ROW_PX}
+      {lines}
+    />
     <text class="small" x={toPercent(left + width / 2)} y="204" text-anchor="middle">
       level {4 - level}: {isRead ? 'read' : 'not read'}
     </text>
@@ -120,6 +134,7 @@ const narrowRows = $derived([
   </text>
 {:else}
   <NodeLink
+    title={null}
     nodes={narrowRows.flatMap(({ field, entry }, row) => {
       const box = { y: 21 + 41 * row, height: 38, width: 0.45 };
       return [

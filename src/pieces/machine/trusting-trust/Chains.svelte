@@ -66,7 +66,7 @@ const links = $derived(
 <text class="small" x={toPercent(getLeft(2) + WIDTH / 2)} dx="9" y={getTop(1) - (isWide ? 9 : 15)}>
   {formatSource('clean')}
 </text>
-<NodeLink {nodes} {links} />
+<NodeLink title={isWide ? 'Binaries, and what each builds' : null} {nodes} {links} />
 {#each [['C3', 3, 1], ['S2', 2, 2]] as const as [other, column, row] (other)}
   {#if state.compared.includes(other)}
     <text

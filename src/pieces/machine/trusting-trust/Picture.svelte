@@ -62,7 +62,16 @@ const ACTIONS = [
   <text data-shared-id="{id} subtitle {index}" class="small" x={toPercent(left)} y={y + 29}>
     {subtitle}
   </text>
-  <Listing name="{id} card {index}" {left} {width} y={y + 35} {lines} capacity={4} {lineHeight} />
+  <Listing
+    title="{title}, {subtitle}"
+    name="{id} card {index}"
+    {left}
+    {width}
+    y={y + 35}
+    {lines}
+    capacity={4}
+    {lineHeight}
+  />
 {/snippet}
 
 <Stage height={352}>

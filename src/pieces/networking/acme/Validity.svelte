@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { locate } from '#drawing/span.ts';
 import { type AcmeState, LIFETIME_DAYS, listDaysLeft } from './engine.ts';
@@ -28,6 +29,10 @@ const bars = $derived(
     return { name, left, width, y: y + 18 + i * (BAR_PX + 2), ...describeBar(name, daysLeft) };
   }),
 );
+
+describePicture(() => ({
+  [`Certificates on day ${site.day}`]: bars.map(({ text }) => text),
+}));
 </script>
 
 <rect

@@ -47,6 +47,7 @@ const MENUS = {
     <g class="network">
       {#each ['source', 'destination'] as const as field, i (field)}
         <DataCell
+          title
           name={field}
           left={0.51 * i}
           width={0.49}
@@ -64,7 +65,7 @@ const MENUS = {
       {#if config.hasMasquerade}
         <text class="small" x="98%" y="122" text-anchor="end">outbound</text>
       {/if}
-      <NodeLink {...createGraph(frame.state)} />
+      <NodeLink title="Path through the host" {...createGraph(frame.state)} />
     </g>
   {/snippet}
   {#snippet panel()}

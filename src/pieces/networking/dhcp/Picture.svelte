@@ -70,6 +70,7 @@ const describeLease = (lease: string | undefined) =>
         MAC {MAC_ADDRESSES[i]}
       </text>
       <DataCell
+        title="IP address of {VM_NAMES[i]}"
         name="address {i}"
         left={getLane(i).left}
         width={LANE_WIDTH}
@@ -80,6 +81,7 @@ const describeLease = (lease: string | undefined) =>
         text={bound[i] ? `10.0.0.${bound[i]}` : 'none'}
       />
       <DataCell
+        title="Lease {i + 1}"
         name="lease {i}"
         left={0.3}
         width={0.4}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -59,6 +60,15 @@ const followed = $derived.by(() => {
   };
   return { ...packet, ...places[packet.place], backend, balancer };
 });
+
+describePicture(() => ({
+  [`Packet of connection ${(followed?.connection ?? 0) + 1}`]:
+    followed && (followed.place === 'lost' ? 'lost' : followed.header),
+  'Balancers, with connection → backend': Array.from(
+    { length: BALANCERS },
+    (_, i) => `${BALANCER_NAMES[i]}: ${describeTable(i)}`,
+  ),
+}));
 </script>
 
 {#snippet link(from: number, fromY: number, to: number, toY: number, isUsed: boolean)}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LetterRow from '#drawing/LetterRow.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -43,6 +44,18 @@ function getTone(connection: number) {
   if (isFollowed) return 'active';
   return hops[connection] === before[connection] ? 'data' : 'plain';
 }
+
+describePicture((mark) => ({
+  'Connections moved': moved,
+  Connections: [
+    ['Connection', 'First balancer', 'Balancer now'],
+    ...hops.map((hop, i) => [
+      i + 1,
+      BALANCER_NAMES[before[i]!],
+      mark(BALANCER_NAMES[hop], getTone(i)),
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={366}>
@@ -51,6 +64,7 @@ function getTone(connection: number) {
       Connections 1 to 20<tspan class="is-wide-only">, sorted by hash,</tspan> and their first balancer
     </text>
     <LetterRow
+      title={null}
       cells={before.map((hop) => ({ text: BALANCER_NAMES[hop]!, tone: 'data' }))}
       y={33}
       height={22}
@@ -61,6 +75,7 @@ function getTone(connection: number) {
       {moved} moved{haveAllSent ? `, ${broken} ${isRouteRemoved ? 'reset' : 'lost'}` : ''}
     </text>
     <LetterRow
+      title={null}
       cells={hops.map((hop, connection) => ({
         text: BALANCER_NAMES[hop]!,
         tone: getTone(connection),

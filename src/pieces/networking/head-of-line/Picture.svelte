@@ -1,5 +1,6 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -31,6 +32,10 @@ function getTone(packet: number) {
   if (status === 'missing') return 'lost';
   return getArrival(frame.state, packet) === frame.state.now ? 'active' : 'plain';
 }
+
+describePicture(() => ({
+  Time: `${frame.state.now} ms`,
+}));
 </script>
 
 <Stage height={358}>
@@ -41,6 +46,7 @@ function getTone(packet: number) {
       {frame.state.now} ms
     </text>
     <Cells
+      title={null}
       name="network"
       rows={[
         PACKETS.map((packet) => ({ text: getStream(frame.state, packet), tone: getTone(packet) })),

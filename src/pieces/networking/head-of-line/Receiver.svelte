@@ -1,5 +1,6 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import {
   countBlocked,
   countDelayed,
@@ -47,11 +48,31 @@ const summary = $derived(
     ? `${countDelayed(downloads, protocol)} waited`
     : `${countBlocked(downloads, protocol)} blocked`,
 );
+
+describePicture((mark) => ({
+  [`${NAMES[protocol]}: ${summary}`]: [
+    ['Stream', 'Packets', 'Finished'],
+    ...STREAMS.map((stream, i) => {
+      const finish = getFinish(downloads, protocol, stream);
+      const packets = rows[i]!.flatMap((cell) => (cell ? [mark(cell.text, cell.tone)] : []));
+      return [stream, packets.join(', '), finish <= downloads.now ? `at ${finish} ms` : 'not yet'];
+    }),
+  ],
+}));
 </script>
 
 <text class="heading" {y}>{NAMES[protocol]}: {summary}</text>
 <text class="small" x="100%" {y} text-anchor="end">finished</text>
-<Cells name={protocol} {rows} y={y + 9} rowHeight={ROW_HEIGHT_PX} {left} {right} gap={0.005} />
+<Cells
+  title={null}
+  name={protocol}
+  {rows}
+  y={y + 9}
+  rowHeight={ROW_HEIGHT_PX}
+  {left}
+  {right}
+  gap={0.005}
+/>
 {#each STREAMS as stream, i (stream)}
   {@const finish = getFinish(downloads, protocol, stream)}
   {@const baseline = y + 30 + i * ROW_HEIGHT_PX}

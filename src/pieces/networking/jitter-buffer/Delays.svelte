@@ -70,7 +70,7 @@ const audio = $derived(
 {/each}
 <SpanAxis span={SPAN} y={ZERO_PX + 8} ticks={[1, 10, 20, 30]} title="Packet number" />
 <text class="heading" y="256">Audio played</text>
-<LetterRow cells={audio} y={263} height={24} left={SPAN.left} />
+<LetterRow title={null} cells={audio} y={263} height={24} left={SPAN.left} />
 
 <style>
 .deadline {

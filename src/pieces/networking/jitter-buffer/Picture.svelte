@@ -1,5 +1,6 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -57,17 +58,22 @@ const listRows = (call: Call) =>
       `${BASE_DELAY_MS + getTarget(config.target, Math.max(0, call.played - 1))} ms`,
     ],
   ] as const;
+
+describePicture(() => ({
+  'Playing now': speaker?.text ?? 'nothing',
+  'Packets in the buffer': waiting.map((packet) => packet + 1).join(', ') || 'none',
+}));
 </script>
 
 <Stage height={354}>
   {#snippet picture()}
     <Delays call={frame.state} />
     <text class="heading" y="312">Playing now</text>
-    <Cells name="speaker" rows={[[speaker]]} y={319} rowHeight={38} right={0.32} />
+    <Cells title={null} name="speaker" rows={[[speaker]]} y={319} rowHeight={38} right={0.32} />
     <text class="heading" x="38%" y="312">
       Waiting in the buffer{waiting.length === 0 ? ': none' : ''}
     </text>
-    <Cells name="buffer" rows={[slots]} y={319} rowHeight={38} left={0.375} />
+    <Cells title={null} name="buffer" rows={[slots]} y={319} rowHeight={38} left={0.375} />
   {/snippet}
   {#snippet panel()}
     <Moves columns={1} actions={[[{ type: 'play', count: 1 }, 'Play one packet']]} />

@@ -1,6 +1,7 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -52,12 +53,24 @@ const listRows = (state: OverlayState) =>
     ['Total traffic', `${TOTAL_RATE} kbit/s`],
     ['Through the gateway', `${getGatewayRate(state)} kbit/s`],
   ] as const;
+
+describePicture(() => ({
+  'VM 1’s flows': [
+    ['To', 'Rate in kbit/s', 'Route'],
+    ...RATES.map((rate, flow) => [
+      `VM ${getNumber(flow)}`,
+      rate,
+      routes.includes(flow) ? 'direct' : 'through the gateway',
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={378}>
   {#snippet picture()}
     <text class="heading" y="12">The packet on the physical network</text>
     <DataCell
+      title
       name="outer"
       left={0}
       width={0.5}
@@ -68,6 +81,7 @@ const listRows = (state: OverlayState) =>
       text={hasOuter ? `to ${packet!.outer}` : packet ? 'removed' : 'none'}
     />
     <DataCell
+      title
       name="inner"
       left={0.5}
       width={0.5}
@@ -77,12 +91,13 @@ const listRows = (state: OverlayState) =>
       heading={packet ? `Packet for VM ${getNumber(packet.flow)}` : 'VM 1’s packet'}
       text={packet ? `to ${getVmAddress(packet.flow)}` : 'none'}
     />
-    <NodeLink {...createGraph(frame.state, frame.action?.type)} />
+    <NodeLink title="Path of the packet" {...createGraph(frame.state, frame.action?.type)} />
     <text class="small" x="22%" y="152">
       {frame.action?.type === 'install' ? 'new route' : 'flow rates'}
     </text>
     <text class="heading" y="256">VM 1’s flows in kbit/s; threshold: {config.threshold}</text>
     <Cells
+      title={null}
       name="rate"
       rows={[rates]}
       headings={RATES.map((_, flow) => `VM ${getNumber(flow)}`)}
@@ -92,7 +107,7 @@ const listRows = (state: OverlayState) =>
     <text class="heading" y="336">
       Host 1’s routes: {getGatewayRate(frame.state)} kbit/s through GW
     </text>
-    <Cells name="route" rows={[nextHops]} y={344} rowHeight={34} />
+    <Cells title={null} name="route" rows={[nextHops]} y={344} rowHeight={34} />
   {/snippet}
   {#snippet panel()}
     <Moves

@@ -53,6 +53,7 @@ const ROUTING_MENU = [
     />
     {#each facts as [heading, text, tone], i (i)}
       <DataCell
+        title
         name="fact {i}"
         left={i * 0.337}
         width={0.326}

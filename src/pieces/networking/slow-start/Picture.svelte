@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -38,6 +39,10 @@ const listRows = ({ now, rtt, duplicates, hyStart }: Transfer) =>
     ['Duplicate ACKs', `${duplicates}`],
     ['Phase', hyStart.phase],
   ] as const;
+
+describePicture(() => ({
+  'Packets lost': lost,
+}));
 </script>
 
 {#snippet gauge(name: string, { left, width }: typeof PATH, share: number)}
@@ -50,6 +55,7 @@ const listRows = ({ now, rtt, duplicates, hyStart }: Transfer) =>
   {#snippet picture()}
     <text class="heading" y="12">Where the packets of the window are</text>
     <NodeLink
+      title="Where the packets of the window are"
       nodes={[
         {
           ...ROW,

@@ -1,6 +1,7 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { layOutLadder } from '#drawing/sequence/ladder-layout.ts';
@@ -58,6 +59,12 @@ const counts = $derived(
       ] as const,
   ),
 );
+
+describePicture(() => ({
+  'The client’s ephemeral ports': ports.map(
+    (cell, i) => `${PORTS[i]}: ${cell.text}${'note' in cell ? `, ${cell.note}` : ''}`,
+  ),
+}));
 </script>
 
 <Stage height={366}>
@@ -82,6 +89,7 @@ const counts = $derived(
     />
     <text class="heading" x="50%" y="19" text-anchor="middle">Connection {Math.max(1, drawn)}</text>
     <DataCell
+      title="Status"
       name="status"
       left={0}
       width={1}
@@ -92,7 +100,7 @@ const counts = $derived(
     />
     <text class="heading" y="302">The client’s four ephemeral ports</text>
     <g class="ports">
-      <Cells name="port" rows={[ports]} headings={PORTS} y={325} rowHeight={44} />
+      <Cells title={null} name="port" rows={[ports]} headings={PORTS} y={325} rowHeight={44} />
     </g>
   {/snippet}
   {#snippet panel()}

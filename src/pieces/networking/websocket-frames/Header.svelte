@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import LetterRow from '#drawing/LetterRow.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import { listBytes, type MessageState } from './engine.ts';
@@ -28,10 +29,22 @@ const cells = $derived(
     ),
   ),
 );
+
+describePicture(() => ({
+  'Header of the frame, in bits': FIELDS.map(
+    ([name, from, to]) =>
+      `${name}: ${
+        cells
+          .slice(from, to)
+          .map((cell) => cell?.text)
+          .join('') || 'not written'
+      }`,
+  ),
+}));
 </script>
 
 <text class="heading" y="12">Header of frame {message.frames.indexOf(frame) + 1}, in bits</text>
-<LetterRow {cells} y={19} height={26} />
+<LetterRow title={null} {cells} y={19} height={26} />
 {#each FIELDS as [name, from, to] (name)}
   <line x1={toPercent((from + 0.1) / BITS)} x2={toPercent((to - 0.1) / BITS)} y1="50" y2="50" />
   <text class="small" x={toPercent((from + to) / 2 / BITS)} y="65" text-anchor="middle">

@@ -1,6 +1,7 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -74,6 +75,14 @@ const seen = $derived(
 );
 const isExposed = $derived(config.sender === 'unmasked' && seen !== '');
 const isRejected = $derived(received === PROTOCOL_ERROR);
+
+describePicture(() => ({
+  'Bytes on the wire, in hex':
+    bytes
+      .slice(0, written)
+      .map(({ value }) => toHex(value))
+      .join(' ') || 'none',
+}));
 </script>
 
 <Stage height={356}>
@@ -83,6 +92,8 @@ const isRejected = $derived(received === PROTOCOL_ERROR);
       <text class="heading" y={i === 0 ? 93 : 88 + 31 * i}>{name}</text>
     {/each}
     <Cells
+      title="Masking, in hex"
+      rowNames={['Payload', 'XOR key', 'Result']}
       name="masking"
       rows={masking}
       headings={[...config.text].map((each) => (each === ' ' ? 'space' : each))}
@@ -91,8 +102,9 @@ const isRejected = $derived(received === PROTOCOL_ERROR);
       left={0.2}
     />
     <text class="heading" y="215">Bytes on the wire, in hex</text>
-    <Cells name="wire" rows={wire} columns={WIRE_COLUMNS} y={222} rowHeight={31} />
+    <Cells title={null} name="wire" rows={wire} columns={WIRE_COLUMNS} y={222} rowHeight={31} />
     <DataCell
+      title
       name="proxy"
       left={0}
       width={0.49}
@@ -103,6 +115,7 @@ const isRejected = $derived(received === PROTOCOL_ERROR);
       text={seen || 'nothing yet'}
     />
     <DataCell
+      title
       name="receiver"
       left={0.51}
       width={0.49}

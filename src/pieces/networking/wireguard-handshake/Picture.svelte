@@ -54,6 +54,7 @@ const MENUS = {
       })}
     />
     <DataCell
+      title
       name="clock"
       left={0}
       width={0.49}
@@ -64,6 +65,7 @@ const MENUS = {
       text="{clock} s"
     />
     <DataCell
+      title
       name="greatest"
       left={0.51}
       width={0.49}

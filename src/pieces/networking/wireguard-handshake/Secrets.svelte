@@ -43,6 +43,8 @@ const rows = $derived(
     </text>
   {/each}
   <Cells
+    title="Keys in each secret"
+    rowNames={PEERS}
     name="secret"
     {rows}
     headings={SECRETS.map((secret) => `secret ${secret}`)}

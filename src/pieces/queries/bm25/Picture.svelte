@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -59,6 +60,27 @@ function listSegments(id: number) {
     width: widths[i]!,
   }));
 }
+
+describePicture(() => ({
+  Index: words.map(
+    (word) =>
+      `${word}: ${
+        opened.includes(word)
+          ? `documents ${getPostings(word)
+              .map(({ id }) => id)
+              .join(', ')}; IDF ${getIdf(word).toFixed(2)}`
+          : 'not looked up yet'
+      }`,
+  ),
+  [`Matching documents${isRanked ? ', best first' : ''}`]: [
+    ['Document', 'Text', 'Score'],
+    ...listResults(search).map(({ id, score }) => [
+      id,
+      DOCUMENTS[id - 1]!.join(' '),
+      score.toFixed(2),
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={328} panelWidth={300}>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Gantt from '#drawing/Gantt.svelte';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -51,6 +52,13 @@ const bars = $derived([
     isCurrent: codec === config.codec && frame.state.interventions.length === 0,
   })),
 ]);
+
+describePicture(() => ({
+  ...Object.fromEntries(
+    transfers.map(({ name, blocks }) => [name, describeProgress(blocks, getNow())]),
+  ),
+  Stages: listLanes(frame.state, getNow()).map(({ name, pace }) => `${name}: ${pace}`),
+}));
 </script>
 
 <Stage height={316}>
@@ -78,7 +86,16 @@ const bars = $derived([
       {#if lane.isBottleneck && getNow() >= run.stages[2]![1]!.to}
         <text class="small bottleneck" x="100%" y={y - 7} text-anchor="end">bottleneck</text>
       {/if}
-      <g><Gantt lanes={[{ name: '', bars: lane.bars }]} {span} {y} height={34} now={getNow()} /></g>
+      <g>
+        <Gantt
+          title={null}
+          lanes={[{ name: '', bars: lane.bars }]}
+          {span}
+          {y}
+          height={34}
+          now={getNow()}
+        />
+      </g>
       <!-- Gantt would number the narrow bars only up to 9, because it makes room for a phone. -->
       {#each lane.bars as { from, to, tone }, block (block)}
         {@const width = (to - from) / span.max}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
@@ -42,6 +43,17 @@ const countReadable = (state: KeysState) =>
     const counts = groups.map(({ isReadable, values }) => String(isReadable ? values.length : 0));
     return [`Readable ${column}s`, ...counts] as const;
   });
+
+describePicture(() => ({
+  Columns: [
+    ['Column', 'Values in its files', 'Status'],
+    ...listGroups(frame.state).map(({ place, column, values, status }) => [
+      `${place} ${column}`,
+      values.join(', ') || 'none',
+      status || 'none',
+    ]),
+  ],
+}));
 </script>
 
 {#snippet dek()}<path class="dek" d="M0-1v7h3M0 3h3M0-1a2.5 2.5 0 1 1 .01 0" />{/snippet}
@@ -54,7 +66,7 @@ const countReadable = (state: KeysState) =>
     <text class="lane" x="6" y={TOP.cache + 40}>
       Reader’s cache{frame.state.config.hasCache ? ' of unwrapped KEKs' : ': turned off'}
     </text>
-    <NodeLink {...layOutKeys(frame.state, read)} />
+    <NodeLink title="Keys, and what each unwraps" {...layOutKeys(frame.state, read)} />
     {#each listGroups(frame.state) as { name, place, column, left, key, status, values, isReadable } (name)}
       {@const x = toPercent(left + NODE_WIDTH / 2)}
       {@const isRead = read?.place === place && read.column === column}

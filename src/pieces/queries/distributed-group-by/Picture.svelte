@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
@@ -79,6 +80,18 @@ const listTraffic = (state: Query) =>
     ['Counts sent to coordinator', String(state.workers.flatMap(({ sent }) => sent).length)],
     ['Keys held by coordinator', String(getReceived(state).length)],
   ] as const;
+
+const listCounts = (counts: readonly Count[]): readonly number[] =>
+  KEYS.map((_, key) => counts.find((each) => each.key === key)?.count ?? 0);
+describePicture(() => ({
+  Answer:
+    query.answer && `${formatEntry(query.answer)}, ${isAnswerWrong(query) ? 'wrong' : 'correct'}`,
+  'Counts by key': [
+    ['Holder', ...KEYS],
+    ...query.workers.map(({ counts }, i) => [`Worker ${i + 1}`, ...listCounts(counts)]),
+    ['Coordinator', ...listCounts(getReceived(query))],
+  ],
+}));
 </script>
 
 <Stage height={316} panelWidth={310}>

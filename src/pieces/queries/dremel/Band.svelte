@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { TONES } from '#drawing/tones.ts';
 import type { BoxRow } from './view.ts';
@@ -13,6 +14,13 @@ interface Props {
 const { title, y, rows, entryCount }: Props = $props();
 
 const pitch = $derived(81 / rows.length);
+
+describePicture(() => ({
+  [title]: rows.map(
+    ({ name, boxes }) =>
+      `${name}: ${boxes.flatMap(({ text, suffix }) => (text === '' ? [] : [suffix ? `${text} (${suffix})` : text])).join(', ') || 'none'}`,
+  ),
+}));
 </script>
 
 <text class="title" x="-44" y={y + 14}>{title}</text>

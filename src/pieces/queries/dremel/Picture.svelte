@@ -62,7 +62,14 @@ const formatList = (list: readonly string[] | null) => (list ? `[${list.join(', 
           </tspan>
         {:else}d counts the parts of a path that exist{/if}
       </text>
-      <Cells name="path" rows={[listPath(column, counted)]} y={127} rowHeight={42} hasHollowSlots />
+      <Cells
+        title={null}
+        name="path"
+        rows={[listPath(column, counted)]}
+        y={127}
+        rowHeight={42}
+        hasHollowSlots
+      />
       <Band
         title="Stored column: {config.column}"
         y={174}

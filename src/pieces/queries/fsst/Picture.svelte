@@ -1,5 +1,6 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -52,6 +53,20 @@ const bars = $derived([
     isCurrent: round === training.sizes.length - 1,
   })),
 ]);
+
+describePicture(() => ({
+  'Log lines': [
+    ['Line', 'Split into symbols and escaped characters', 'Bytes'],
+    ...lines.map(({ tokens, size }, line) => [
+      line + 1,
+      tokens.map(({ text }) => text).join(' | '),
+      size,
+    ]),
+  ],
+  'Symbol table': listSlots(training, previous.state).flatMap((slot, code) =>
+    slot ? [`code ${code}: ${slot.text}`] : [],
+  ),
+}));
 </script>
 
 <Stage height={328} isPanelBrief={isGame}>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -33,6 +34,15 @@ const listCounts = (search: Search) =>
 
 const configure = (change: Partial<SearchConfig>) =>
   controller?.configure?.({ ...config, ...change }, { pace: 'end' });
+
+describePicture(() => ({
+  Layer: `${layer}, with ${LINKS.filter(({ length }) => length > layer).length} of ${POINTS.length} rows`,
+  'Current row': current,
+  'Candidates, nearest first': candidates.map(
+    (id) =>
+      `row ${id}${isMatch(id) ? ', matches the filter' : ''}${result?.includes(id) ? ', returned' : ''}`,
+  ),
+}));
 </script>
 
 <Stage height={358} panelWidth={310}>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { formatNumber, type ScanState } from './engine.ts';
 import { estimate, getCost, PLANS } from './model.ts';
@@ -17,6 +18,13 @@ const METHODS = {
 
 const highestCost = $derived(Math.max(...PLANS.map((plan) => getCost(plan, config))));
 const round = (value: number, digits: number) => Number(value.toPrecision(digits));
+
+describePicture(() => ({
+  'Estimated costs': PLANS.map(
+    (plan) =>
+      `${PLAN_NAMES[plan]}: ${costed.includes(plan) ? formatNumber(getCost(plan, config)) : 'not estimated'}${plan === chosen ? ', chosen' : ''}`,
+  ),
+}));
 </script>
 
 {#each PLANS as plan, i (plan)}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
@@ -60,6 +61,11 @@ function summarize(state: ScanState) {
     ['Pages read', String(reads.pages.length), formatShare(reads.pages.length, PAGES)],
   ] as const;
 }
+
+describePicture(() => ({
+  [PLAN_NAMES[shown]]:
+    `${formatPages(pages.length)} of ${PAGES} and ${formatNumber(rows)} rows read`,
+}));
 </script>
 
 <Stage height={382} panelWidth={310}>

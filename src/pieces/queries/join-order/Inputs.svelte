@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import type { JoinState } from './engine.ts';
 import { countRows, estimateRows, listConditions, TABLE_ROWS, TABLES } from './model.ts';
 import RowBar from './RowBar.svelte';
@@ -13,6 +14,17 @@ const getFactors = (table: number) =>
     .filter(({ isImplied }) => !isImplied)
     .map(({ distinctValues }) => ` × 1/${distinctValues}`)
     .join('');
+
+describePicture(() => ({
+  'Matching rows': [
+    ['Table', 'Estimated', 'Actual'],
+    ...TABLES.map((name, table) => [
+      name,
+      estimates[table]! > 0 ? estimateRows(config, table).filtered : 'unknown',
+      isFiltered ? getActual(table) : 'unknown',
+    ]),
+  ],
+}));
 </script>
 
 <rect class="query" width="100%" height="68" rx="5" />

@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { formatNumber, type JoinState, PLAN_NAMES } from './engine.ts';
 import { countRows, estimateRows, TABLES } from './model.ts';
@@ -34,6 +35,14 @@ const getAdded = (field: 'estimates' | 'joins') =>
 const isWrongChoice = $derived(
   chosen === plan && joins.every((count) => count > 0) && intermediate > otherIntermediate,
 );
+
+describePicture(() => ({
+  [`Plan ${PLAN_NAMES[plan]}${chosen === plan ? ', chosen' : ''}`]: [
+    `joins ${TABLES[plan]}, then ${TABLES[1 - plan]}`,
+    `intermediate rows: ${formatRows(estimated)} estimated, ${formatRows(actual)} actual`,
+    ...(joins[plan] === 2 ? [`result: ${formatNumber(result)} rows`] : []),
+  ],
+}));
 </script>
 
 {#snippet arrow(from: number, to: number)}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Gantt from '#drawing/Gantt.svelte';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -39,9 +40,16 @@ const bars = $derived(job.attempts.map((attempt) => ({ ...attempt, tone: getTone
 const lanes = $derived(
   WORKERS.map((_, worker) => ({ name: '', bars: bars.filter((bar) => bar.worker === worker) })),
 );
+
+describePicture(() => ({
+  Workers: WORKERS.map((name, worker) => {
+    const tasks = lanes[worker]!.bars.map((bar) => `${nameTask(bar.task)} (${getNote(bar)})`);
+    return `${name}${hasCrashed(job, worker) ? ', crashed' : ''}: ${tasks.join(', ') || 'no task yet'}`;
+  }),
+}));
 </script>
 
-<Gantt {lanes} {span} y={2} height={PITCH * WORKERS.length} now={job.now} />
+<Gantt title={null} {lanes} {span} y={2} height={PITCH * WORKERS.length} now={job.now} />
 {#each WORKERS as name, worker (name)}
   <svg x="13.5%" y={18 + PITCH * worker} overflow="visible">
     <g transform="translate(-6 0)">

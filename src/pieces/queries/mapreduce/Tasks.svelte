@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { TONES, type Tone } from '#drawing/tones.ts';
 import { countWord, getWord, INPUTS, isMap, MAPS, nameTask, REDUCES, WORKERS } from './job.ts';
@@ -17,6 +18,22 @@ const listOutput = (map: number): string[] =>
   REDUCES.filter((reduce) => countWord(map, reduce) > 0).map(
     (reduce) => `${getWord(reduce)} ${countWord(map, reduce)}`,
   );
+
+function describeTask(task: number): string {
+  const [done] = findAttempts(job, task, 'done');
+  if (done && isMap(task))
+    return `done, on the disk of ${WORKERS[done.worker]}: ${listOutput(task).join(', ')}`;
+  if (done) return `done: ${getWord(task)} ${getTotal(done)}`;
+  const workers = findAttempts(job, task, 'running').map(({ worker }) => WORKERS[worker]);
+  if (workers.length > 0) return `runs on ${workers.join(' and ')}`;
+  return getTone(task) === 'lost' ? 'lost' : 'waits';
+}
+describePicture(() => ({
+  Tasks: [
+    ['Task', 'State'],
+    ...[...MAPS, ...REDUCES].map((task) => [nameTask(task), describeTask(task)]),
+  ],
+}));
 </script>
 
 {#snippet card(column: number, columns: number, y: number, height: number, tone: Tone)}

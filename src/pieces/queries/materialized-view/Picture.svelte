@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
@@ -53,6 +54,21 @@ function listRows(ids: Part): string {
   const rows = [...new Set(ids)].sort((a, b) => a - b);
   return `${rows.length === 1 ? 'row' : 'rows'} ${rows.join(', ')}`;
 }
+
+describePicture(() => ({
+  View: hasView ? 'exists' : 'not created yet',
+  'Sum of the target': `${totals.flat().length}${isWrong ? `, not ${correctSum}` : ''}`,
+  ...Object.fromEntries(
+    reasons.map(([reason, , ids]) => [reason, ids.length > 0 && listRows(ids)]),
+  ),
+  'Parts of the source table': downloads.filter(({ length }) => length > 0).map(listRows),
+  'Parts of the target table': totals.map(
+    (part) =>
+      countPackages(part)
+        .map(([name, count]) => `package ${name}: ${count}`)
+        .join(', ') || 'empty',
+  ),
+}));
 </script>
 
 {#snippet arrow(x: string, y: number, length: number, isUsed: boolean)}

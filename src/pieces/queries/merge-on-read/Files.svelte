@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { COLUMN_COUNT, FIRST_DELETE_COLUMN, type FileColumn, POSITIONS } from './layout.ts';
 
@@ -17,6 +18,13 @@ const PITCH = (1 - LEFT) / COLUMN_COUNT;
 const top = $derived(y + 37);
 const getX = (column: number) => toPercent(LEFT + column * PITCH);
 const width = toPercent(PITCH - GAP);
+
+describePicture(() => ({
+  [`${name} table: ${summary}`]: files.map(
+    ({ name, cells, isTouched }) =>
+      `${name ? `file ${name}` : 'replaced file'}${isTouched ? ', used in this step' : ''}: ${cells.map(({ text }) => text).join(' ')}`,
+  ),
+}));
 </script>
 
 <text class="lane" y={y + 14}>{name}</text>

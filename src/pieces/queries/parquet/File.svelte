@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { canContain, GROUP_ROWS, listRanges, PAGE_ROWS, type Scan } from './model.ts';
 import {
@@ -21,6 +22,24 @@ const placePage = (page: number) => ({
   width: toPercent(PAGE_WIDTH - 0.004),
   rx: 3,
 });
+
+describePicture(() => ({
+  'Row groups':
+    step &&
+    listRanges(scan.rows, GROUP_ROWS).map(
+      (range) =>
+        `users ${range.min} to ${range.max}${scan.done.includes('groups') && !canContain(range, scan.config.user) ? ', skipped' : ''}`,
+    ),
+  'Pages of each column': [
+    ['Column', 'Decoded', 'Skipped', 'Not yet decoded'],
+    ...listColumns(scan, previous).map(({ name, pages }) => {
+      const [skipped, pending] = ['skipped', 'pending'].map(
+        (state) => pages.filter((each) => each === state).length,
+      );
+      return [name, pages.length - skipped! - pending!, skipped, pending];
+    }),
+  ],
+}));
 </script>
 
 {#snippet laneName(lane: { title: string; note: string; y: number; height: number })}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -44,6 +45,10 @@ const bars = $derived(
     isCurrent: sortedBy === config.sortedBy && isLate === config.isLate,
   })),
 );
+
+describePicture(() => ({
+  [isFinished ? 'Rows returned' : 'Rows that may still match']: scan.selected.length,
+}));
 </script>
 
 <Stage height={330} hasLaneNames rightMargin={0.045}>

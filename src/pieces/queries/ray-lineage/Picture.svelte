@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
@@ -86,6 +87,21 @@ const listCounts = ({ objects }: Cluster) =>
     ['Objects stored', String(objects.filter(({ copies }) => copies.length > 0).length)],
     ['Tasks repeated', `${objects.filter(({ runs }) => runs > 1).length} of 5`],
   ] as const;
+
+describePicture(() => ({
+  'The driver keeps': held.join(', '),
+  'Crashed and replaced': cluster.crashes.map((node) => `node ${node + 1}`).join(', '),
+  Objects: [
+    ['Object', 'Task', 'Node', 'State', 'Runs'],
+    ...TASKS.map(({ name, call, node }, task) => [
+      name,
+      call,
+      node + 1,
+      describeObject(task)[1],
+      describeRuns(task),
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={298} panelWidth={300}>
@@ -111,7 +127,7 @@ const listCounts = ({ objects }: Cluster) =>
         <text class="small" x="1.5%" y={top + 133}>This node also stores {copies.join()}</text>
       {/if}
     {/each}
-    <NodeLink {nodes} {links} />
+    <NodeLink title={null} {nodes} {links} />
     {#each nodes as { name, left }, task (name)}
       <text
         class="runs"

@@ -1,6 +1,7 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
 import CompareBars from '#drawing/CompareBars.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -69,6 +70,20 @@ const bars = $derived(
 );
 const tabulate = (state: Query) =>
   [['Blocks read so far', `${state.read.length} of ${BLOCK_COUNT}`]] as const;
+
+describePicture(() => ({
+  'Top 3': best.join(', ') || 'none yet',
+  Threshold: threshold ?? 'none yet',
+  Blocks: [
+    ['Block', 'Lowest price', 'Highest price', 'State'],
+    ...blocks.map(({ min, max }, block) => [
+      block + 1,
+      min,
+      max,
+      read.includes(block) ? 'read' : canSkip(query, block) ? 'skipped' : 'unread',
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={318} panelWidth={345} isPanelBrief={isGame}>
@@ -79,6 +94,7 @@ const tabulate = (state: Query) =>
     </text>
     <text class="small" y="43">max</text>
     <Cells
+      title={null}
       name="maximum"
       rows={[blocks.map(({ max }, block) => ({ tone: getTone(block), text: max }))]}
       y={26}
@@ -133,6 +149,7 @@ const tabulate = (state: Query) =>
 
     <text class="lane" y="310">Top 3</text>
     <Cells
+      title={null}
       name="best"
       rows={[
         Array.from({ length: LIMIT }, (_, rank) => {

@@ -1,5 +1,6 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -61,6 +62,19 @@ const bars = $derived(
     isCurrent: capacity === config.capacity,
   })),
 );
+
+describePicture(() => ({
+  'Where the rows are': [
+    ['Place', 'Keys, in order'],
+    ...lanes.map(({ name, keys }, lane) => [
+      name,
+      keys.filter((key) => findLane(lanes, key) === lane).join(', ') || 'none',
+    ]),
+  ],
+  'Merge buffers':
+    buffers.length > 0 &&
+    buffers.map(({ label, key }) => `${label}: ${key === undefined ? 'empty' : `key ${key}`}`),
+}));
 </script>
 
 <Stage height={358} panelWidth={310}>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
@@ -60,6 +61,13 @@ function getTone(node: number) {
 
 const configure = (change: Partial<QuorumConfig>) =>
   controller?.configure?.({ ...config, ...change }, { pace: 'through' });
+
+describePicture(() => ({
+  'Storage nodes': versions.map(
+    (version, node) =>
+      `${getNodeName(config, node)}: ${version === null ? 'failed' : `version ${version}`}${quorum.includes(node) ? ', replied' : ''}`,
+  ),
+}));
 </script>
 
 <Stage height={280} panelWidth={350} isPanelBrief>
@@ -107,6 +115,7 @@ const configure = (change: Partial<QuorumConfig>) =>
     <text class="lane" x="50%" y="14" text-anchor="middle">Database</text>
     <SharedElement name="database" x="50%" y={42}><Machine width={38} isHeadOnly /></SharedElement>
     <DataCell
+      title
       name="committed"
       left={0.005}
       width={0.34}
@@ -117,6 +126,7 @@ const configure = (change: Partial<QuorumConfig>) =>
       text="v{committed}"
     />
     <DataCell
+      title
       name="result"
       left={0.655}
       width={0.34}
@@ -129,6 +139,7 @@ const configure = (change: Partial<QuorumConfig>) =>
     <g class="quorums">
       {#each quorums as { name, size }, i (name)}
         <DataCell
+          title
           {name}
           left={0.005 + i * 0.5}
           width={0.49}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import OrderGrid from '#drawing/OrderGrid.svelte';
 import { beginsWith, listOrders, type OrderTile } from '#drawing/order-grid.ts';
@@ -58,6 +59,10 @@ const retractions = $derived(tiles.filter(({ tone }) => tone === 'bad').length);
 
 const configure = (change: Partial<CalmConfig>) =>
   controller?.configure?.({ ...config, ...change }, { pace: 'through' });
+
+describePicture(() => ({
+  Query: QUERIES[config.query].text,
+}));
 </script>
 
 <Stage height={302} panelWidth={350} isPanelBrief>

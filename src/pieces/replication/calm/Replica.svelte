@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import { abbreviate, type CalmConfig, getAnswer, getCart, getName, MESSAGES } from './engine.ts';
@@ -25,6 +26,10 @@ const answerText = $derived(
   }[answer],
 );
 const getX = (slot: number): string => toPercent((slot + 0.5) / MESSAGES.length);
+
+describePicture(() => ({
+  [`Replica ${getName(replica)}`]: `received ${received.map(abbreviate).join(', ') || 'nothing'}. Cart: ${getCart(received).items.join(', ') || 'empty'}. ${answerText}`,
+}));
 </script>
 
 <svg x={toPercent(replica * 0.515)} width="48.5%" overflow="visible">

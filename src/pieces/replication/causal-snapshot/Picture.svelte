@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import OrderGrid from '#drawing/OrderGrid.svelte';
 import type { OrderTile } from '#drawing/order-grid.ts';
@@ -47,6 +48,10 @@ const key = $derived.by(() => {
 
 const configure = (reads: ReadConfig['reads']) =>
   controller?.configure?.({ reads }, { pace: 'story' });
+
+describePicture(() => ({
+  'Orders with a fractured first read': `${fractured} of 24`,
+}));
 </script>
 
 <Stage height={342} isPanelBrief>

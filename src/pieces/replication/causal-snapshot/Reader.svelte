@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { getBalance, getOutcome, getTotal, type ReadState, SHARDS } from './engine.ts';
 
 /** The reader's method, and the sums of its first and second read. */
@@ -25,6 +26,13 @@ function formatSum(results: ReadState['results']): string {
   const total = outcome ? `$${getTotal({ results })}` : '?';
   return `${terms.join(' + ')} = ${total}`;
 }
+
+describePicture(() => ({
+  Reader: method,
+  ...Object.fromEntries(
+    reads.map(([name, results]) => [name, results ? formatSum(results) : 'not started']),
+  ),
+}));
 </script>
 
 <rect y="114" width="100%" height="68" rx="5" />

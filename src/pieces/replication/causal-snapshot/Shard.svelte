@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -14,6 +15,10 @@ interface Props {
 const { shard, newest, result }: Props = $props();
 const { name, owner } = $derived(SHARDS[shard]!);
 const getCentre = (version: number): number => 0.26 + 0.48 * (version - 1);
+
+describePicture(() => ({
+  [`Shard ${name}, with ${owner}’s balance`]: `version ${newest}, $${getBalance(shard, newest)}`,
+}));
 </script>
 
 <svg x={toPercent(shard * 0.515)} width="48.5%" overflow="visible">

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { listClockRows } from './clock-table.ts';
 import { type ClockState, NAMES } from './piece.ts';
@@ -9,6 +10,15 @@ const { clocks, top }: { clocks: ClockState; top: number } = $props();
 const ROW_HEIGHT_PX = 22;
 const COLUMN_CENTRES = [0.46, 0.65, 0.78, 0.91];
 const getBaseline = (row: number) => top + 16 + ROW_HEIGHT_PX * row;
+
+describePicture(() => ({
+  'Clocks in this step': [
+    ['Clock', 'Lamport', ...NAMES],
+    ...listClockRows(clocks)
+      .filter(({ name }) => name)
+      .map(({ name, cells }) => [name, ...cells.map((cell) => (cell === '' ? 'none' : cell))]),
+  ],
+}));
 </script>
 
 <rect class="card" y={top} width="100%" height={4 * ROW_HEIGHT_PX + 2} rx="4" />

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
@@ -38,6 +39,26 @@ const actions = [
   ),
   ...NAMES.map((name, machine) => [{ type: 'receive', machine }, `${name} receives`] as const),
 ];
+
+function describeEvent(index: number): string {
+  const event = events[index]!;
+  if (event.to !== undefined)
+    return `sends to ${NAMES[event.to]}${inTransit.includes(index) ? ', in transit' : ''}`;
+  const [, message] = getInputs(events, event);
+  return message ? `receives from ${nameEvent(message)}` : 'local event';
+}
+describePicture(() => ({
+  'Happens-before path': path.map((index) => nameEvent(events[index]!)).join(', then '),
+  Events: [
+    ['Node', 'Event', 'Lamport timestamp', `Vector clock (${NAMES.join(', ')})`],
+    ...events.map((event, i) => [
+      NAMES[event.machine],
+      describeEvent(i),
+      event.lamport,
+      event.vector.join(', '),
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={284} isPanelBrief>

@@ -1,6 +1,7 @@
 <script lang="ts">
 import DataArrow from '#drawing/DataArrow.svelte';
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -54,6 +55,14 @@ function getTone(field: 'committed' | 'applied', batch: number) {
 
 const configure = (change: Partial<CutoverConfig>) =>
   controller?.configure?.({ ...now.config, ...change }, { pace: 'through' });
+
+describePicture(() => ({
+  Time: formatSeconds(now.seconds),
+  Proxy: `routes to the ${now.isSwitched ? 'new' : 'old'} database; ${pauseStatus}; ${now.queued} writes queued`,
+  'Old database': `${now.committed} writes`,
+  'New database': `${now.applied} writes replicated, ${now.direct} direct from clients`,
+  [now.isSwitched ? 'Writes lost' : 'Replication lag, in writes']: getLag(now),
+}));
 </script>
 
 <Stage height={316} panelWidth={350} isPanelBrief>

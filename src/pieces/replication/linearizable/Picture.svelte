@@ -1,5 +1,6 @@
 <script lang="ts">
 import Block from '#drawing/Block.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -99,6 +100,20 @@ const actions = $derived([
   [{ type: 'answer', isYes: false }, 'No'],
   [{ type: game === 'quiz' ? 'next' : 'unpin' }, game === 'quiz' ? 'Next history' : 'Undo'],
 ] as const);
+
+describePicture(() => ({
+  Operations: [
+    ['Operation', 'Invocation', 'Response', 'Linearization point'],
+    ...calls.map((call, i) => [
+      describeCall(history, call),
+      call.from,
+      call.to,
+      pins.includes(i) ? `number ${pins.indexOf(i) + 1}` : 'none',
+    ]),
+  ],
+  [stretches ? 'The register' : 'Values of the register, in order']:
+    stretches?.map(({ text }) => text) ?? values.map(({ value }) => value),
+}));
 </script>
 
 {#snippet answers()}<Moves {actions} />{/snippet}
@@ -123,10 +138,7 @@ const actions = $derived([
 {/snippet}
 
 <Stage
-  label="{calls.map((call) => describeCall(history, call)).join('; ')}. {scenario.engine.caption(
-    frame.state,
-    frame.events,
-  )}"
+  label={calls.map((call) => describeCall(history, call)).join('; ')}
   height={getY(names.length) + (game ? 52 : 72)}
   panel={game && answers}
   legend={game ? undefined : legend}

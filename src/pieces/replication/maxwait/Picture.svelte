@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -48,6 +49,18 @@ const listRows = (state: WaitState): readonly (readonly [string, string])[] => [
 
 const configure = (maxwait: WaitConfig['maxwait']) =>
   controller?.configure?.({ maxwait }, { pace: 'through' });
+
+describePicture(() => ({
+  ...Object.fromEntries(parties.map(([name, status]) => [name, status])),
+  'Timestamps so far': [
+    ['Message', 'Radar’s delay', 'Controller waited'],
+    ...rounds.map((round, i) => [
+      i + 1,
+      round.delay === null ? 'in transit' : `${round.delay} ms${isTardy(round) ? ', tardy' : ''}`,
+      `${round.waited} ms${missesDeadline(round) ? ', missed the deadline' : ''}`,
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={306} panelWidth={350} isPanelBrief>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataArrow from '#drawing/DataArrow.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import LogStrip from '#drawing/LogStrip.svelte';
@@ -79,6 +80,11 @@ const records = $derived(
 
 const configure = (change: Partial<PitrConfig>) =>
   controller?.configure?.({ ...config, ...change }, { pace: 'end' });
+
+describePicture(() => ({
+  'Recovery target': `stop ${config.isInclusive ? 'after' : 'before'} transaction ${config.target}`,
+  Recovery: note,
+}));
 </script>
 
 <Stage height={308} panelWidth={350} isPanelBrief>
@@ -105,7 +111,14 @@ const configure = (change: Partial<PitrConfig>) =>
     {/if}
 
     <text class="lane" y="104">WAL archive, by transaction</text>
-    <LogStrip name="transaction" y={136} height={48} gap={0.012} cells={records} />
+    <LogStrip
+      title="WAL archive, by transaction"
+      name="transaction"
+      y={136}
+      height={48}
+      gap={0.012}
+      cells={records}
+    />
     <rect
       class="outline"
       data-shared-id="target record"

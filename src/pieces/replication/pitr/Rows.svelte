@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -24,6 +25,10 @@ const {
   isRecovered = false,
 }: Props = $props();
 const PITCH = 0.078;
+
+describePicture(() => ({
+  [`${name}, rows`]: rows.join(', ') || 'none',
+}));
 </script>
 
 <SharedElement {name} x={toPercent(left)} y={y + 12}>

@@ -1,6 +1,7 @@
 <script lang="ts">
 import DataArrow from '#drawing/DataArrow.svelte';
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
@@ -49,6 +50,12 @@ const CRASHES = [
 
 const configure = (change: Partial<StabilityConfig>) =>
   controller?.configure?.({ ...config, ...change }, { pace: 'through' });
+
+describePicture(() => ({
+  Registry: isRegistryUp ? 'up' : 'down',
+  'Proxy’s list': isUsable ? `${listed} servers, ${listStatus}` : listStatus,
+  'Healthy servers': `${healthy} of ${SERVER_COUNT}`,
+}));
 </script>
 
 <Stage height={322} panelWidth={350} isPanelBrief>

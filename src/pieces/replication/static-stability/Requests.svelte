@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import {
   countFailed,
@@ -16,6 +17,12 @@ const TOP = 257;
 const HEIGHT = 40;
 const BASE = TOP + HEIGHT;
 const WIDTH = toPercent(1 / STEP_COUNT - 0.01);
+
+describePicture(() => ({
+  [`Failures among ${formatCount(REQUESTS_PER_STEP)} requests`]: system.intervals.map(
+    ({ failed }, step) => `up to ${(step + 1) * STEP_SECONDS} s: ${formatCount(failed)}`,
+  ),
+}));
 </script>
 
 <text class="label" y="248">{formatCount(REQUESTS_PER_STEP)} requests per {STEP_SECONDS} s</text>

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { capitalize } from '#core/format.ts';
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -85,6 +86,22 @@ function getRows({ root }: BTreeState) {
     ['Pages read per lookup', String(findPath(root, 0).length)],
   ] as const;
 }
+
+describePicture(() => ({
+  'Pages of the tree': [
+    ['Page', 'Keys', 'Children'],
+    ...pages.map(({ page }) => [
+      capitalize(namePage(root, page)),
+      page.keys.join(', '),
+      page.children.map(({ id }) => getLetter(id)).join(', ') || 'none',
+    ]),
+  ],
+  'Search path': path.map((page) => namePage(root, page)).join(', then '),
+  'This step': note,
+  'Pages in the file': file
+    .map((id, position) => getLetter(id) + (file.lastIndexOf(id) === position ? '' : ' (old copy)'))
+    .join(', '),
+}));
 </script>
 
 <Stage height={308} panelWidth={320}>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import {
   type Cache,
@@ -37,6 +38,20 @@ const leaves = $derived(
 const countOldRecords = (leaf: number) =>
   cache.diskWrites[leaf] === before.diskWrites[leaf] ? (findEntry(before, leaf)?.records ?? 0) : 0;
 const total = $derived(countDiskWrites(cache));
+
+describePicture(() => ({
+  [`${name}, with ${unit} in memory`]: [
+    ['Leaf', 'In memory', 'Writes to disk'],
+    ...cache.diskWrites.map((count, leaf) => {
+      const entry = findEntry(cache, leaf);
+      return [
+        LEAVES[leaf],
+        entry ? `${entry.size} bytes, ${entry.records} new records` : 'no',
+        count,
+      ];
+    }),
+  ],
+}));
 </script>
 
 <text class="lane" y={y + 14}>{name}</text>
@@ -74,7 +89,7 @@ const total = $derived(countDiskWrites(cache));
   </g>
 {/each}
 <text class="small" y={y + 98}>Leaves on disk, and how often each was written</text>
-<Cells name="{name} leaf" rows={[leaves]} y={y + 104} rowHeight={42} />
+<Cells title={null} name="{name} leaf" rows={[leaves]} y={y + 104} rowHeight={42} />
 
 <style>
 .entry {

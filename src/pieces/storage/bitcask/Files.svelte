@@ -1,6 +1,7 @@
 <script lang="ts">
 import { formatCount, formatInteger } from '#core/format.ts';
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import {
   type BitcaskState,
@@ -41,6 +42,22 @@ function describeFile(file: DataFile): string {
   if (unloaded.includes(file)) return 'unread';
   return file === getActiveFile(store) ? 'active' : 'closed';
 }
+
+describePicture((mark) => ({
+  'Files on disk': [
+    ['File', 'State', 'Records', 'Hint file'],
+    ...store.files.map((file) => [
+      file.id,
+      describeFile(file),
+      file.records
+        .map(({ key, value }, i) =>
+          value === null ? `tombstone of ${key}` : mark(`${key} = ${value}`, getTone(file, i)),
+        )
+        .join(', '),
+      hasHintFile(current, file) ? 'yes' : 'no',
+    ]),
+  ],
+}));
 </script>
 
 {#each { length: MAX_FILES }, row (row)}

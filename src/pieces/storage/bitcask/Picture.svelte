@@ -77,6 +77,7 @@ const getRows = ({ store, restartBytes }: BitcaskState) =>
       {#each KEYS as name, i (name)}
         {@const tone = getTone(name)}
         <DataCell
+          title="Key directory, key {name}"
           name="entry {name}"
           {...getEntryBox(i)}
           {tone}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import { type CacheState, getTrial, isHot } from './engine.ts';
 import { findLeastRecent, POOL_SIZE } from './model.ts';
@@ -26,6 +27,15 @@ const result = $derived.by(() => {
   if (evicted.length === 0) return 'nothing evicted';
   return evicted.length === 1 ? `${evicted[0]} evicted` : `${evicted.length} cold pages evicted`;
 });
+
+describePicture(() => ({
+  'This step': result,
+  [isLru ? 'Next to replace' : 'Clock hand']: `buffer ${target + 1}`,
+  Buffers: pool.buffers.map(
+    (buffer, i) =>
+      `${i + 1}: ${buffer ? `${isHot(buffer.page) ? 'hot' : 'cold'} page ${buffer.page}${isLru ? '' : `, usage count ${buffer.usage}`}` : 'empty'}`,
+  ),
+}));
 </script>
 
 {#each pool.buffers as buffer, i (i)}

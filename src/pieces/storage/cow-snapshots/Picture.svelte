@@ -1,5 +1,6 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -42,6 +43,15 @@ const rows = $derived([
   ['Sum of “freed if deleted”', formatBlocks(sizeSum)],
   ['Deleting all would free', formatBlocks(countHeld(store))],
 ] as const);
+
+describePicture(() => ({
+  ...Object.fromEntries(
+    sizes.map((size, i) => [
+      `Deleting ${nameSnapshot(i)} frees`,
+      size !== null && formatBlocks(size),
+    ]),
+  ),
+}));
 </script>
 
 <Stage height={304} panelWidth={320}>
@@ -62,6 +72,8 @@ const rows = $derived([
       {/if}
     {/each}
     <Cells
+      title="Block maps"
+      rowNames={['Volume', ...sizes.map((_, i) => `Snapshot ${nameSnapshot(i)}`)]}
       name="map"
       rows={[store.volume, ...store.snapshots].map((map) => listMapCells(frame.state, map))}
       headings={LETTERS}
@@ -76,7 +88,14 @@ const rows = $derived([
     {/if}
     <text class="lane" y="206">Disk: {listUsed(store).length} of {DISK_SIZE} used</text>
     <text class="small" x="100%" y="206" text-anchor="end">×: reference count</text>
-    <Cells name="disk" rows={listDiskCells(frame.state)} y={214} rowHeight={47} hasHollowSlots />
+    <Cells
+      title="Blocks on disk, with their reference counts"
+      name="disk"
+      rows={listDiskCells(frame.state)}
+      y={214}
+      rowHeight={47}
+      hasHollowSlots
+    />
   {/snippet}
   {#snippet panel()}
     <Moves actions={ACTIONS} />

@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import { CLIENTS, type ObjectState, readObject } from './engine.ts';
@@ -29,6 +30,15 @@ const listRequests = (client: number) =>
 const value = $derived(Number(readObject(current).text));
 const increments = $derived(history.filter(({ access }) => access.written.length > 0).length);
 const tone = $derived(current.etag === previous.etag ? 'data' : 'active');
+
+describePicture(() => ({
+  ...Object.fromEntries(
+    CLIENTS.map((name, client) => [
+      `Requests of client ${name}`,
+      listRequests(client).map(({ request, reply }) => `${request}: ${reply}`),
+    ]),
+  ),
+}));
 </script>
 
 {#each CLIENTS as name, client (name)}
@@ -59,6 +69,7 @@ const tone = $derived(current.etag === previous.etag ? 'data' : 'active');
   <text class="lane wrong" x="100%" dx="-8" y="234" text-anchor="end">should be {increments}</text>
 {/if}
 <DataCell
+  title
   name="counter"
   left={0.02}
   width={0.47}
@@ -69,6 +80,7 @@ const tone = $derived(current.etag === previous.etag ? 'data' : 'active');
   text={value}
 />
 <DataCell
+  title
   name="etag"
   left={0.51}
   width={0.47}

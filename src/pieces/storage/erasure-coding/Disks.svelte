@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Shelf from '#drawing/Shelf.svelte';
@@ -69,6 +70,11 @@ function listBlocks(disk: number) {
     from: `shard ${isReplicated ? 0 : disk}`,
   }));
 }
+
+describePicture(() => ({
+  Client: describeClient(),
+  Object: isLost(current) && 'lost',
+}));
 </script>
 
 <svg x="15%" y="1" overflow="visible">
@@ -107,6 +113,7 @@ function listBlocks(disk: number) {
     <svg {x} y="146" overflow="visible"><path d="M0-16v32m-7-8 7 8 7-8" /></svg>
   {/if}
   <Shelf
+    title="Disk {disk + 1}, {describeDisk(disk).join(' ')}"
     name={String(disk + 1)}
     left={disk / DISK_COUNT + 0.005}
     width={1 / DISK_COUNT - 0.01}

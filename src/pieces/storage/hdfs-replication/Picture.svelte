@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -81,6 +82,12 @@ const getRows = ({ cluster, copies, safeAfter }: HdfsState) =>
     ['Repairs so far', String(copies.length)],
     ['Repairs until no single replica', String(safeAfter ?? '–')],
   ] as const;
+
+describePicture(() => ({
+  'Blocks by the NameNode’s count': QUEUES.map(
+    (name, count) => `${name}: ${listQueue(cluster, count).join(', ') || 'none'}`,
+  ),
+}));
 </script>
 
 <Stage height={308} panelWidth={340}>
@@ -132,6 +139,7 @@ const getRows = ({ cluster, copies, safeAfter }: HdfsState) =>
         </text>
       {/if}
       <Shelf
+        title="DataNode {node + 1} in rack {getRack(node) + 1}"
         name={String(node + 1)}
         {left}
         width={0.154}

@@ -2,6 +2,7 @@
 import { formatCount } from '#core/format.ts';
 import CompareBars from '#drawing/CompareBars.svelte';
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Shelf from '#drawing/Shelf.svelte';
@@ -88,6 +89,17 @@ const listBlocks = (server: number) =>
       (tablet) =>
         ({ id: `served ${tablet.name}`, text: tablet.name, tone: getTone(tablet) }) as const,
     );
+
+describePicture(() => ({
+  'Keys of the latest batch': batch.join(', '),
+  Tablets: [
+    ['Tablet', 'Keys', 'Rows', 'Server'],
+    ...table.map(({ name, keys, server }, i) => [name, describeRange(i), keys.length, server + 1]),
+  ],
+  'Load of the servers': SERVERS.map(
+    (server) => `server ${server + 1}: ${describeLoad(server) || 'idle'}`,
+  ),
+}));
 </script>
 
 <Stage height={TOP + HEIGHT}>
@@ -154,6 +166,7 @@ const listBlocks = (server: number) =>
       {@const y = getServerTop(server)}
       {@const isHot = shownLoads[server] === BATCH_ROWS}
       <Shelf
+        title={null}
         name="Server {server + 1}"
         left={SERVER_LEFT}
         width={SERVER_WIDTH}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Gantt from '#drawing/Gantt.svelte';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -39,6 +40,13 @@ const ACTIONS = [
 
 const span = $derived({ min: 0, max: DEVICES[config.device].window, left: 0.015, right: 0.965 });
 const ticks = $derived([0, 1, 2, 3].map((i) => (i * span.max) / 3));
+
+describePicture(() => ({
+  Requests: `${depth} in flight, of ${formatSize(size)} each`,
+  Limits: listGauges(frame.state).map(
+    ({ name, share }) => `${name}: ${Math.round(100 * share) || 'under 1'}% used`,
+  ),
+}));
 </script>
 
 <Stage height={310} panelWidth={320}>
@@ -50,6 +58,7 @@ const ticks = $derived([0, 1, 2, 3].map((i) => (i * span.max) / 3));
     </text>
     <text class="lane" x="100%" y="14" text-anchor="end">{listResults(frame.state)[1][1]}</text>
     <Gantt
+      title={null}
       lanes={listLanes(frame.state)}
       {span}
       y={LANES_TOP}

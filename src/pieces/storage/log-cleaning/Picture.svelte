@@ -1,5 +1,6 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -50,6 +51,23 @@ const bottom = $derived(DISK_TOP + segmentSize * BLOCK_HEIGHT);
 const getX = (position: number) => toPercent(position / segmentCount);
 const cleaned = $derived(frame.action?.type === 'clean' ? previous.state.chosen : null);
 const marked = $derived(chosen ?? cleaned);
+
+describePicture(() => {
+  const [blocks, scores] = [listBlocks(frame.state), listScores(frame.state)];
+  const segments = disk.segments.map((_, i) => {
+    const cells = blocks.flatMap((row) => row[i] ?? []);
+    const dead = cells.filter(({ tone }) => tone === 'dead').length;
+    return [
+      i === chosen ? `${i + 1}, chosen` : i + 1,
+      cells.length - dead,
+      dead,
+      scores[i]?.text ?? 'none',
+    ];
+  });
+  return {
+    Segments: [['Segment', 'Live blocks', 'Dead blocks', SCORES[config.policy]], ...segments],
+  };
+});
 </script>
 
 <Stage height={344} panelWidth={320}>
@@ -80,6 +98,7 @@ const marked = $derived(chosen ?? cleaned);
     {/each}
     <text class="lane" y="83">Segments: {disk.freeCount} free</text>
     <Cells
+      title={null}
       name="block"
       rows={listBlocks(frame.state)}
       headings={disk.segments.map((_, i) => i + 1)}

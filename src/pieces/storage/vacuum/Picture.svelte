@@ -1,6 +1,7 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
 import Cells from '#drawing/Cells.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -44,6 +45,25 @@ const columns = $derived(
 const hasTransaction = $derived(frames.some(({ state }) => state.table.hasOpenTransaction));
 const size = $derived(table.pages.length);
 const obstacle = $derived(describeObstacle(frame.state));
+
+describePicture(() => {
+  const slots = listSlots(frame.state);
+  const pages = listFreeSpace(frame.state)
+    .slice(0, size)
+    .map((free, page) => {
+      const rows = slots.flatMap((row) => row[page] ?? []);
+      const dead = rows.filter(({ tone }) => tone === 'dead' || tone === 'b').length;
+      return [page + 1, rows.length - dead, dead, free ?? 'unknown'];
+    });
+  return {
+    'Open transaction': table.hasOpenTransaction && 'yes',
+    Note: obstacle,
+    [`Table file of ${8 * size} kB`]: [
+      ['Page', 'Live rows', 'Dead rows', 'Free slots in the free space map'],
+      ...pages,
+    ],
+  };
+});
 </script>
 
 <Stage height={296} panelWidth={320} isPanelBrief>
@@ -77,6 +97,7 @@ const obstacle = $derived(describeObstacle(frame.state));
       {/if}
     {/each}
     <Cells
+      title={null}
       name="row"
       rows={listSlots(frame.state)}
       {columns}

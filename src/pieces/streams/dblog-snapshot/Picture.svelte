@@ -116,6 +116,7 @@ const verdict = $derived.by(() => {
     <text class="lane" x="7" y="213">Log of changes</text>
     <g class="log">
       <LogStrip
+        title="Log of changes"
         name="entry"
         left={0.01}
         width={0.98}

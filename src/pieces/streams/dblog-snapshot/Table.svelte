@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import type { Table } from './engine.ts';
 
@@ -36,6 +37,13 @@ function getTone(row: number) {
   if (rows[row] !== previous[row] || written.includes(row)) return 'active';
   return rows[row] ? 'data' : 'empty';
 }
+
+describePicture(() => ({
+  [`${name} (${detail})`]: rows.map(
+    (version, row) =>
+      `row ${row + 1}: ${version ? `v${version}` : describeAbsence(row) || 'absent'}${wrong.includes(row) ? ', out of date' : ''}`,
+  ),
+}));
 </script>
 
 <text class="lane" x={toPercent(left)} y="14">{name}</text>

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LogStrip from '#drawing/LogStrip.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -76,6 +77,21 @@ const note = $derived.by(() => {
   return repeats > 0 ? `crash: ${formatCount(repeats, 'write')} repeated` : '';
 });
 const capacity = $derived(Math.max(4, ...KEYS.map((key) => listWrites(frame.state, key).length)));
+
+describePicture(() => ({
+  [`Message ${POISON}`]: `${poison}, after ${formatCount(failures, 'failure')}`,
+  Note: note,
+  Database: [
+    ['Key', 'Writes', 'Current version'],
+    ...KEYS.map((key) => [
+      key,
+      listWrites(frame.state, key)
+        .map(({ version, outcome }) => `v${version} ${outcome}`)
+        .join(', ') || 'none',
+      getStored(frame.state, key)?.version ?? 'none',
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={308} panelWidth={350}>
@@ -84,6 +100,7 @@ const capacity = $derived(Math.max(4, ...KEYS.map((key) => listWrites(frame.stat
       Messages<tspan class="small" font-weight="400">{' '}key and offset</tspan>
     </text>
     <LogStrip
+      title="Messages, with key and offset"
       name="message"
       y={48}
       height={46}
@@ -115,6 +132,7 @@ const capacity = $derived(Math.max(4, ...KEYS.map((key) => listWrites(frame.stat
     <text class="lane" x="7" y="141">Message {POISON}</text>
     <text class="small" x="7" y="157">failures</text>
     <LogStrip
+      title={null}
       name="attempt"
       left={0.015}
       width={X.leftEnd - 0.03}
@@ -155,6 +173,7 @@ const capacity = $derived(Math.max(4, ...KEYS.map((key) => listWrites(frame.stat
         {key}
       </text>
       <LogStrip
+        title={null}
         name="write {key}"
         left={X.writes}
         width={X.writesEnd - X.writes}

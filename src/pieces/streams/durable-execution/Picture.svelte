@@ -108,6 +108,7 @@ const isRecorded = (result: string) => history.some((entry) => entry.result === 
       </SharedElement>
       <g class="code" class:crashed={shown === crashed}>
         <Listing
+          title="Process {i + 1}{status && `, ${status}`}"
           name="code {i}"
           {left}
           width={WIDTH}
@@ -124,6 +125,7 @@ const isRecorded = (result: string) => history.some((entry) => entry.result === 
       History<tspan class="small" font-weight="400">{' '}results that survive a crash</tspan>
     </text>
     <LogStrip
+      title="History"
       name="history"
       left={0.01}
       width={0.98}
@@ -154,6 +156,7 @@ const isRecorded = (result: string) => history.some((entry) => entry.result === 
       Side effects<tspan class="small" font-weight="400">{' '}what the services did</tspan>
     </text>
     <LogStrip
+      title="Side effects"
       name="effect"
       left={0.01}
       width={0.98}

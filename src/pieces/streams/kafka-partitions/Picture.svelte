@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LogStrip from '#drawing/LogStrip.svelte';
 import Machine from '#drawing/Machine.svelte';
@@ -60,6 +61,14 @@ const MENUS = {
 const activeKey = $derived(
   frame.action?.type === 'produce' ? KEYS[frame.action.key] : findMovedKey(frame.state),
 );
+
+describePicture(() => ({
+  Order: order.text,
+  Consumers: consumers.map((status, i) => {
+    const owned = owners.flatMap((owner, partition) => (owner === i ? [`P${partition}`] : []));
+    return `${formatConsumer(i)}: ${status}, owns ${owned.join(' and ') || 'no partition'}`;
+  }),
+}));
 </script>
 
 <Stage height={310} panelWidth={350}>
@@ -88,6 +97,7 @@ const activeKey = $derived(
           P{i}
         </text>
         <LogStrip
+          title="Partition P{i}"
           name="P{i}"
           left={X.log}
           width={X.logEnd - X.log}
@@ -142,6 +152,7 @@ const activeKey = $derived(
     <g class="heading"><text y="274">Processed</text></g>
     <text class="small" y="289">in this order</text>
     <LogStrip
+      title="Messages processed, in order"
       name="processed"
       left={X.card}
       width={1 - X.card}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatList } from '#core/format.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LogStrip from '#drawing/LogStrip.svelte';
 import Machine from '#drawing/Machine.svelte';
@@ -62,6 +63,10 @@ function getTone(record: number) {
   if (topic.includes(record)) return 'done';
   return wal[record - 1] === 'cart' ? 'data' : 'plain';
 }
+
+describePicture(() => ({
+  Connector: status,
+}));
 </script>
 
 <Stage height={308} panelWidth={350}>
@@ -71,6 +76,7 @@ function getTone(record: number) {
       PostgreSQL’s WAL<tspan class="small" font-weight="400">{' '}changes, by table</tspan>
     </text>
     <LogStrip
+      title="PostgreSQL’s WAL"
       name="record"
       left={0.015}
       width={0.97}
@@ -111,6 +117,7 @@ function getTone(record: number) {
       Kafka<tspan class="small" font-weight="400">{' '}received</tspan>
     </text>
     <LogStrip
+      title="Records that Kafka has received"
       name="message"
       left={0.015}
       width={0.97}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Gantt from '#drawing/Gantt.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -97,12 +98,23 @@ const lanes = $derived([
   { name: 'Queue', y: Y.lease, bars: attempts.map(getLease) },
   { name: 'Worker B', y: Y.b, bars: attempts.slice(1).map(getWork) },
 ]);
+
+describePicture(() => ({
+  Time: `${Math.round(now)} s`,
+  Lease: isLeased ? `held by worker ${holder === a ? 'A' : 'B'} until ${expiry} s` : 'none',
+  'Worker A':
+    now >= a.end
+      ? OUTCOMES[a.outcome].join(' ')
+      : `runs the job${faultEnd > FAULT.from && now < FAULT.to ? `, ${FAULT_NAMES[config.fault]}` : ''}`,
+  'Worker B': holder === a ? 'idle' : isLeased ? 'runs the job' : 'completed',
+  'Both have run at once for': overlap > 0 && `${Math.round(overlap)} s`,
+}));
 </script>
 
 <Stage height={292} panelWidth={350}>
   {#snippet picture()}
     {#each lanes as { name, y, bars } (name)}
-      <Gantt lanes={[{ name, bars }]} {span} {y} height={LANE} />
+      <Gantt title={null} lanes={[{ name, bars }]} {span} {y} height={LANE} />
       <text class="small" y={y + 38}>{y === Y.lease ? 'lease' : 'runs job'}</text>
     {/each}
     <Signals

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { abbreviate } from '../../kit/key-formats.ts';
 import { type FuseState, getNextStep, getValues, listAssigned, toHex } from './engine.ts';
@@ -26,6 +27,19 @@ const isStuck = $derived(getNextStep(fuse) === 'reseed');
 
 /** Peeled keys come first, in the order of peeling. */
 const order = $derived([...new Set([...peeled.map(({ index }) => index), ...keys.keys()])]);
+
+describePicture(() => ({
+  Keys: [
+    ['Key', 'Fingerprint', 'Slots', 'Peeled at slot'],
+    ...order.map((index, row) => [
+      keys[index],
+      toHex(hashed[index]!.fingerprint),
+      hashed[index]!.slots.join(', '),
+      peeled[row]?.slot ?? 'not yet',
+    ]),
+  ],
+  'Values assigned, in hex': assigned.map((slot) => `slot ${slot}: ${toHex(values[slot]!)}`),
+}));
 </script>
 
 <text class="small" x={getX(SIZE / 2)} y="12" text-anchor="middle">slot</text>

@@ -1,6 +1,7 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -105,6 +106,14 @@ function getRows({ buckets }: CuckooState) {
   const count = buckets.flat().filter(Boolean).length;
   return [['Slots in use', `${count} of ${BUCKETS * BUCKET_SIZE}`]] as const;
 }
+
+describePicture(() => ({
+  [`${OPERATIONS[operation]} “${current.key}”`]: `fingerprint ${name(current)}, buckets ${current.pair.join(' and ')}`,
+  'Fingerprints in each bucket': buckets.map(
+    (entries, bucket) =>
+      `bucket ${bucket}: ${entries.flatMap((entry) => (entry ? [`${name(entry)} of “${entry.key}”`] : [])).join(', ') || 'empty'}`,
+  ),
+}));
 </script>
 
 <Stage height={334} panelWidth={320}>
@@ -122,6 +131,7 @@ function getRows({ buckets }: CuckooState) {
       )} = {pair[1]}
     </text>
     <Cells
+      title={null}
       name="entry"
       rows={Array.from({ length: BUCKET_SIZE }, (_, slot) =>
         buckets.map((_, bucket) => getCell(bucket, slot)),

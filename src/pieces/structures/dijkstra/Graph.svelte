@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import NodeLink from '#drawing/NodeLink.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import { EDGES, formatNumber, getEnds, NODES } from './graph.ts';
@@ -61,9 +62,22 @@ const links = $derived(
     } as const;
   }),
 );
+
+describePicture((mark) => ({
+  Nodes: [
+    ['Node', 'Best value so far', 'Edges and their weights'],
+    ...nodes.map(({ name, text, tone }) => [
+      name,
+      mark(text === '?' ? '' : text, tone),
+      links
+        .flatMap(({ from, to }, i) => (from === name ? [`to ${to}: ${weights[i]}`] : []))
+        .join(', ') || 'none',
+    ]),
+  ],
+}));
 </script>
 
-<NodeLink {nodes} {links} />
+<NodeLink title={null} {nodes} {links} />
 {#each EDGES as edge, i (edge)}
   {@const [x, y] = LABELS[edge]}
   {@const isBeside = x === 0.5}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -74,6 +75,10 @@ const outcome = $derived.by(() => {
   if (!isWrong) return { tone: 'good', text: `Best path: ${ours}.` } as const;
   return { tone: 'bad', text: `Missed: ${theirs}.`, detail: `The search’s path ${ours}.` } as const;
 });
+
+describePicture(() => ({
+  'Edges relaxed in this step': visit.offers.map(describeOffer),
+}));
 </script>
 
 <Stage height={312} panelWidth={320}>

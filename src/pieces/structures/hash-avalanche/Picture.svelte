@@ -66,6 +66,7 @@ function getNote(i: number): string {
       </text>
       <text class="lane" x="100%" {y} text-anchor="end">{getNote(i)}</text>
       <BitRow
+        title="Hash of “{text}”, {getNote(i)}"
         value={hashes[i]!}
         count={BITS}
         y={y + 7}
@@ -97,6 +98,8 @@ function getNote(i: number): string {
       </text>
     {/each}
     <Cells
+      title="Users by their group in test 1 (rows) and test 2"
+      rowNames={GROUPS}
       name="users"
       rows={table}
       headings={GROUPS}

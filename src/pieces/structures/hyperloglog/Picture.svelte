@@ -1,6 +1,7 @@
 <script lang="ts">
 import { formatCount, formatInteger } from '#core/format.ts';
 import Cells from '#drawing/Cells.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -53,6 +54,11 @@ function getRows(state: SketchState) {
     ['Error', error === 0 ? '0%' : `${Math.abs(error)}% too ${error > 0 ? 'high' : 'low'}`],
   ] as const;
 }
+
+describePicture(() => ({
+  'Latest visitor': `rank ${rank}, register ${register}`,
+  [`Registers 0 to ${config.size - 1}`]: registers.join(', '),
+}));
 </script>
 
 <Stage height={358} panelWidth={320}>
@@ -63,6 +69,7 @@ function getRows(state: SketchState) {
       </tspan>
     </text>
     <BitRow
+      title="Lowest bits of the hash of “{name}”"
       value={Number(BigInt.asUintN(SHOWN_BITS, hashName(name)))}
       count={SHOWN_BITS}
       y={22}
@@ -82,7 +89,14 @@ function getRows(state: SketchState) {
         register {register}{rank > oldValue ? `: ${oldValue} → ${rank}` : ` stays at ${oldValue}`}
       </text>
     {/if}
-    <Cells name="register" {rows} y={GRID_TOP} rowHeight={GRID_HEIGHT / rows.length} gap={0.004} />
+    <Cells
+      title={null}
+      name="register"
+      {rows}
+      y={GRID_TOP}
+      rowHeight={GRID_HEIGHT / rows.length}
+      gap={0.004}
+    />
     <Histogram {registers} />
     <Formula {registers} y={332} />
   {/snippet}

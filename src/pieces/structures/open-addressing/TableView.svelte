@@ -1,5 +1,6 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { SIZE, type Table } from './engine.ts';
 import { FUNNEL_LEVELS, getHome, measure } from './table.ts';
@@ -58,6 +59,14 @@ const status = $derived.by(() => {
   if (isMeasured) return `total ${total} probes, longest ${longest}`;
   return last && !last.carried ? `${slots[last.slot]!.key} stored` : '';
 });
+
+describePicture(() => ({
+  [`${NAMES[strategy]}, status`]: last?.carried ? `${last.carried.key} needs a slot` : status,
+  [NAMES[strategy]]: [
+    ['Slot', 'Key', 'Probes'],
+    ...slots.flatMap((entry, slot) => (entry ? [[slot, entry.key, entry.probes]] : [])),
+  ],
+}));
 </script>
 
 <text class="lane" y={y + 14}>{NAMES[strategy]}</text>
@@ -79,11 +88,20 @@ const status = $derived.by(() => {
     </g>
   {/if}
 {/each}
-<Cells name={strategy} rows={[cells]} y={base + 3} rowHeight={40} gap={0.004} hasHollowSlots />
+<Cells
+  title={null}
+  name={strategy}
+  rows={[cells]}
+  y={base + 3}
+  rowHeight={40}
+  gap={0.004}
+  hasHollowSlots
+/>
 {#if last?.carried}
   {@const { slot, carried } = last}
   {@const isLabelLeft = slot >= SIZE / 2}
   <Cells
+    title={null}
     name={strategy}
     rows={[[toCell(carried.key, 'plain')]]}
     left={slot / SIZE}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -106,12 +107,26 @@ const outcome = $derived.by(() => {
     detail: `Its fingerprint equals that of “${match.key}”.`,
   } as const;
 });
+
+describePicture(() => ({
+  'Quotient and remainder': `${current.quotient} and ${current.remainder}`,
+  Slots: [
+    ['Slot', 'Bits set', 'Remainder', 'Key and its home slot'],
+    ...slots.map((slot, i) => [
+      examined.includes(i) ? `${i}, being read` : i,
+      FLAGS.flatMap(([flag, name]) => (slot[flag] ? [name] : [])).join(', ') || 'none',
+      slot.remainder ?? 'none',
+      placed[i] ? `${placed[i].key}, ${placed[i].quotient}` : 'none',
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={338} panelWidth={320}>
   {#snippet picture()}
     <text class="lane" y="14">Fingerprint of “{current.key}”</text>
     <BitRow
+      title="Fingerprint of “{current.key}”"
       value={(current.quotient << config.remainderBits) + current.remainder}
       count={QUOTIENT_BITS + config.remainderBits}
       y={22}
@@ -128,6 +143,7 @@ const outcome = $derived.by(() => {
       <text class="small" {y}>{name}</text>
     {/each}
     <Cells
+      title={null}
       name="bit"
       rows={flagRows}
       headings={[...slots.keys()]}
@@ -136,6 +152,7 @@ const outcome = $derived.by(() => {
       left={LEFT}
     />
     <Cells
+      title={null}
       name="remainder"
       rows={[remainders]}
       y={CELL_TOP}

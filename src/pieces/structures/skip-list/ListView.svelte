@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { getNext, HEAD, LEVELS, type Tower } from './list.ts';
 import type { Search } from './readers.ts';
@@ -34,6 +35,14 @@ const cells = $derived(
 );
 const path = $derived(reader?.path ?? []);
 const getTone = (key: number) => (key === changed ? 'active' : key === HEAD.key ? 'plain' : 'data');
+
+describePicture(() => ({
+  'Key that is not linked yet': unlinked?.key,
+  'Skip list': Array.from({ length: LEVELS }, (_, i) => LEVELS - i).map(
+    (level) =>
+      `level ${level}: ${towers.flatMap(({ key, height }) => (height >= level ? [key] : [])).join(', ') || 'empty'}`,
+  ),
+}));
 </script>
 
 <marker

@@ -77,7 +77,7 @@ const getRows = (state: SkipListState) =>
         {up}<tspan class="is-wide-only">{' '}moves</tspan> up
       </text>
     {/if}
-    {#if treeNote}<Outcome y={202} isAtRight {...treeNote} />{/if}
+    {#if treeNote}<Outcome title="Search in the tree" y={202} isAtRight {...treeNote} />{/if}
     <TreeView
       tree={getTree(frame.state)}
       {keys}
@@ -88,7 +88,12 @@ const getRows = (state: SkipListState) =>
     />
     <line class="rule" x2="100%" y1="211" y2="211" />
     <text class="lane" y="232">Skip list</text>
-    {#if search}<Outcome y={232} isAtRight {...describeReader(search, search.inList)} />{/if}
+    {#if search}<Outcome
+        title="Search in the skip list"
+        y={232}
+        isAtRight
+        {...describeReader(search, search.inList)}
+      />{/if}
     <ListView {towers} {unlinked} {getX} changed={latest[0]?.keys[0]} reader={search?.inList} />
   {/snippet}
   {#snippet field()}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import type { Search } from './readers.ts';
 import { findPath, getHeight, type Tree } from './tree.ts';
@@ -29,6 +30,17 @@ const getEnds = (from: number, to: number) => ({
   x2: toPercent(getX(to)),
   y2: getY(to),
 });
+
+describePicture(() => ({
+  'Reader’s path in the tree': visited.map(({ key }) => key).join(', '),
+  Tree: [
+    ['Key', 'Parent'],
+    ...nodes.map(([node, parent]) => [
+      `${node!.key}${hasColours ? (node!.isRed ? ', red' : ', black') : ''}`,
+      parent?.key ?? 'none: the root',
+    ]),
+  ],
+}));
 </script>
 
 {#each nodes as [node, parent] (node!.key)}

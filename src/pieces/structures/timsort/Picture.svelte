@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -99,6 +100,16 @@ const rows = $derived(
 );
 const sortOwn = (input: 'own' | 'own-appended') => (own: readonly number[]) =>
   controller?.configure?.({ ...config, input, own }, { pace: 'story', startsNewRun: true });
+
+describePicture(() => ({
+  Input: input.map(({ value }) => value).join(', '),
+  [`Array after ${formatCount(step?.comparisons ?? 0, 'comparison')}`]: step?.items
+    .map(({ value }) => value)
+    .join(', '),
+  [config.algorithm === 'timsort' ? 'Runs' : 'Unsorted ranges']: ranges.map(
+    ({ start, end }) => `positions ${start + 1} to ${end}`,
+  ),
+}));
 </script>
 
 <Stage height={310} panelWidth={320}>

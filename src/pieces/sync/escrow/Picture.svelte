@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Packet from '#drawing/Packet.svelte';
@@ -57,6 +58,13 @@ const actions = $derived.by(() => {
     ...toNext.map((pair) => [{ type: 'letter', ...pair }, `Deliver ${formatPair(pair)}`] as const),
   ];
 });
+
+describePicture(() => ({
+  'Seats sold': `${sum(sold)} of ${seats}`,
+  'Messages in transit': inTransit.map(
+    (pair) => `${formatPair(pair)}: ${formatPayload(pair.shop, pair.to)}`,
+  ),
+}));
 </script>
 
 <Stage height={260} isPanelBrief>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import { type EscrowState, getAllowance, getName, sum } from './piece.ts';
@@ -36,6 +37,13 @@ const terms = $derived(listTerms(escrow));
 const previousTerms = $derived(listTerms(previous));
 const allowance = $derived(getAllowance(escrow, shop));
 const rowHeight = $derived(92 / terms.length);
+
+describePicture(() => ({
+  [`Shop ${getName(shop)}`]: [
+    ...terms.map(([name, value]) => `${name}: ${value.replace(/^[+−]/, '')}`),
+    `May sell: ${allowance}`,
+  ],
+}));
 </script>
 
 <svg x={toPercent(left)} width={toPercent(width)} overflow="visible">

@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { formatWeight, listDoneBlocks, SHOWS, TERMS, type ViewState } from './engine.ts';
 import { type Block, joinBlocks, type Match, type Row, type Table } from './join.ts';
@@ -52,6 +53,26 @@ function countOldPair(booking: Row, show: Row): number {
       )
     : 1;
 }
+
+describePicture(() =>
+  Object.fromEntries(
+    PARTS.flatMap((part) => {
+      const name = part === 'old' ? 'Old' : 'Changed';
+      return [
+        [
+          `${name} shows`,
+          now.shows[part].map((row) => `${getSign(part, row)}${SHOWS[row.show]} in ${row.value}`),
+        ],
+        [
+          `${name} bookings`,
+          now.bookings[part].map(
+            (row) => `${getSign(part, row)}#${row.value} for ${SHOWS[row.show]}`,
+          ),
+        ],
+      ];
+    }),
+  ),
+);
 </script>
 
 <g class="join">

@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
@@ -72,6 +73,17 @@ const MENUS = {
     ],
   ],
 } as const;
+
+describePicture(() => ({
+  'Bookings by city': [
+    ['City', 'View', 'Full query'],
+    ...CITIES.map((city) => [
+      city,
+      formatChange(now.view[city], nextView[city]),
+      formatChange(correct[city], nextCorrect[city]),
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={342} panelWidth={330} isPanelBrief>

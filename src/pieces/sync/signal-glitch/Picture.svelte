@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Listing from '#drawing/Listing.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
@@ -103,13 +104,22 @@ const MENUS = {
     ],
   ],
 } as const;
+
+describePicture(() => ({
+  [`Values sent to the screen, which should end at ${correct}`]: shown.map(
+    ({ value, isGlitch }) => `${value}${isGlitch ? ', a glitch' : ''}`,
+  ),
+}));
 </script>
 
 <Stage height={320} panelWidth={330} isPanelBrief>
   {#snippet picture()}
-    <g class:series={isSeries}><NodeLink {nodes} {links} /></g>
+    <g class:series={isSeries}>
+      <NodeLink title="Values, and what depends on each" {nodes} {links} />
+    </g>
     <text class="lane" x="66%" y="15">Recomputed: {evaluations.length}</text>
     <Listing
+      title="Order of recomputation"
       name="evaluation"
       left={0.66}
       width={0.34}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -41,6 +42,13 @@ const MENUS = {
     ],
   ],
 } as const;
+
+describePicture(() => ({
+  'Input log': LOG.map(
+    (rows, transaction) =>
+      `${getName(transaction)} locks ${rows.map((row) => ROWS[row]).join(', then ')}`,
+  ),
+}));
 </script>
 
 <Stage height={318} panelWidth={330} isPanelBrief>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import { type CalvinState, getName, listDifferentRows } from './engine.ts';
@@ -61,6 +62,21 @@ function listCells(row: number) {
   });
   return [...queued, ...held, ...written];
 }
+
+describePicture(() => ({
+  [`Replica ${replica + 1}${status && `: ${status}`}`]: [
+    ['Row', 'Need the lock', 'Holds it', 'Written by'],
+    ...ROWS.map((name, row) => {
+      const holder = findHolder(own, row);
+      const groups = [
+        listUsers(own, row).filter((each) => each !== holder),
+        holder === undefined ? [] : [holder],
+        own.rows[row]!,
+      ];
+      return [name, ...groups.map((group) => group.map(getName).join(', ') || 'none')];
+    }),
+  ],
+}));
 </script>
 
 <svg x="13" y={top + 12} overflow="visible"><Machine width={22} isHeadOnly /></svg>

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { capitalize, formatInteger } from '#core/format.ts';
 import CompareBars from '#drawing/CompareBars.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Gantt from '#drawing/Gantt.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -110,6 +111,10 @@ const balance = $derived(
     .filter(({ from, to }) => from < to)
     .map((bar) => ({ ...bar, labelId: `balance ${bar.text}` })),
 );
+
+describePicture(() => ({
+  Account: `$${account.posted} paid, $${sumPending(account)} reserved, $${getAvailable(account)} available`,
+}));
 </script>
 
 <Stage height={308} panelWidth={340}>
@@ -121,6 +126,7 @@ const balance = $derived(
       {hasPayments ? 'latency' : 'status'}
     </text>
     <Gantt
+      title="Requests, with times in ms"
       lanes={Array.from({ length: laneCount }, (_, i) => getLane(i))}
       {span}
       {...LANES}
@@ -145,6 +151,7 @@ const balance = $derived(
       )} available
     </text>
     <Gantt
+      title={null}
       lanes={[{ name: '', bars: balance }]}
       span={{ min: 0, max: account.credits, left: 0.002, right: 0.998 }}
       y={276}

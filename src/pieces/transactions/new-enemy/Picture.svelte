@@ -100,7 +100,7 @@ const MENUS = {
         />
         <text class="lane" x="2%" y={top + 25}>Revision {revision}</text>
         {#if revision <= now.revision}
-          <NodeLink {...drawGraph(revision)} />
+          <NodeLink title="Revision {revision} of the permissions" {...drawGraph(revision)} />
         {:else}
           <text class="small" x="50%" y={top + 66} text-anchor="middle">not written yet</text>
         {/if}
@@ -114,6 +114,7 @@ const MENUS = {
     <text class="lane" y="250">Application</text>
     <g class="application">
       <DataCell
+        title
         name="document"
         left={0.003}
         width={0.29}
@@ -123,6 +124,7 @@ const MENUS = {
         text={now.isSecret ? 'the secret' : 'the old text'}
       />
       <DataCell
+        title
         name="token"
         left={0.303}
         width={0.28}
@@ -132,6 +134,7 @@ const MENUS = {
         text={hasToken ? `revision ${now.token}` : 'none'}
       />
       <DataCell
+        title
         name="screen"
         left={0.61}
         width={0.387}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import DataCell from '#drawing/DataCell.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
@@ -92,6 +93,14 @@ const MENUS = {
     ],
   ],
 } as const;
+
+describePicture(() => ({
+  Result: verdict && VERDICTS[verdict].text,
+  'Steps, in order': cells.map(
+    ({ heading, text, tone }, time) =>
+      `${getName(SCHEDULES[selected]![time]!)} ${heading}${tone === 'empty' ? ', not run yet' : `: ${text}`}`,
+  ),
+}));
 </script>
 
 <Stage height={322} panelWidth={330} isPanelBrief>
@@ -128,6 +137,7 @@ const MENUS = {
           ({ status, writes }) => status === 'open' && writes.includes(key),
         )}
         <DataCell
+          title
           name="document {key}"
           left={0.002 + index * 0.504}
           width={0.492}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { withCustomConfig } from '#core/engine.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { toSingleLine } from '../engine/complaints/captions.ts';
@@ -33,6 +34,11 @@ async function submitGuess(guess: string) {
   await controller?.open(withCustomConfig(scenario, { ...current.config, guess }));
   controller?.playToEnd('through');
 }
+
+describePicture(() => ({
+  'Your texts': !card && isAsking && 'not merged yet',
+  'Concurrent edits': card && [card.ada.description, card.ben.description],
+}));
 </script>
 
 <Stage height={HEIGHT} overlay={presses}>

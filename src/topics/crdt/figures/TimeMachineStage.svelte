@@ -1,5 +1,6 @@
 <script lang="ts">
 import { withCustomConfig } from '#core/engine.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { mergingEngine } from '../engine/history/engine.ts';
@@ -56,6 +57,18 @@ const panes = $derived([
     storage: 'the text and event graph',
   },
 ]);
+
+describePicture(() => ({
+  'Text under OT': `“${view.otText}”`,
+  'Three ways to merge': [
+    ['Method', 'This step', 'Stores after the merge'],
+    ...panes.map(({ title, method, storage }, i) => [
+      `${title}, which ${method}`,
+      paneCaptions[i]!.join(' ') || 'nothing',
+      storage,
+    ]),
+  ],
+}));
 </script>
 
 {#snippet pane(which: number, name: string, lane: string)}

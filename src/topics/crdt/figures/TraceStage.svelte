@@ -2,6 +2,7 @@
 import { scaleLinear } from 'd3-scale';
 import { formatInteger } from '#core/format.ts';
 import Axis from '#drawing/Axis.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -42,6 +43,11 @@ const gauges = $derived([
     unit: 'bytes/char',
   },
 ]);
+
+describePicture(() => ({
+  'Edits replayed': `${formatInteger(snapshot.editCount)} of ${formatInteger(recording.editCount)}`,
+  ...Object.fromEntries(gauges.map(({ name, value, unit }) => [name, `${value} ${unit}`.trim()])),
+}));
 </script>
 
 <Stage height={CHART_BOTTOM + 42} panelWidth={440} isPanelBrief>

@@ -2,6 +2,7 @@
 import { scaleLog } from 'd3-scale';
 import { formatCount, formatInteger } from '#core/format.ts';
 import Axis from '#drawing/Axis.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { interpolatePercent } from '#drawing/scale.ts';
@@ -35,6 +36,18 @@ const x = scaleLog([1, 10_000], [0, 1]).clamp(true).interpolate(interpolatePerce
 const lanes = $derived(
   SCHEDULERS.map((scheduler) => ({ scheduler, ...getMeasurement(frame.state, scheduler) })),
 );
+
+describePicture(() => ({
+  Schedulers: [
+    ['Scheduler', 'Result', 'Steps', 'Longest delay, in steps'],
+    ...lanes.map(({ scheduler, steps, value, wait }) => [
+      LANE_TEXTS[scheduler][0],
+      value === null ? 'undecided' : `decided ${value}`,
+      steps,
+      wait,
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={BOTTOM + 42}>

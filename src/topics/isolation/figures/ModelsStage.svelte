@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -36,6 +37,13 @@ const { total, allowedCounts: counts } = HISTORY_COUNTS.at(-1)!;
 const LAYOUTS = ['wide', 'narrow'] as const;
 /** Height of a model's box. */
 const BOX_HEIGHT_PX = { wide: 42, narrow: 23 };
+
+describePicture(() => ({
+  Model: findModel(current)?.title ?? 'none of the six',
+  Anomalies: ANOMALIES.map(
+    ({ id, title }) => `${title}: ${allowed.includes(id) ? 'possible' : 'prevented'}`,
+  ),
+}));
 </script>
 
 {#snippet map(layout: 'wide' | 'narrow')}

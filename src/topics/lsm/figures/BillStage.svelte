@@ -2,6 +2,7 @@
 import { range, sum } from 'd3-array';
 import { formatInteger } from '#core/format.ts';
 import Block from '#drawing/Block.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -59,6 +60,17 @@ async function addLevel(): Promise<void> {
 function followKey(key: number): void {
   controller?.configure?.({ ...config, key }, { pace: 'through' });
 }
+
+describePicture(() => ({
+  'Writes since this entry': step.age > 0 && formatInteger(step.age),
+  'SSTables in each level': levels
+    .map((level) => `L${level}: ${step.levels[level]!.length}`)
+    .join(', '),
+  'Written for the average entry': kind === 'average' && `${sum(averages).toFixed(1)} KB`,
+  'Writes of this entry': lines.map(
+    ({ label, note, kilobytes }) => `${label}${note ? `, ${note}` : ''}: ${kilobytes} KB`,
+  ),
+}));
 </script>
 
 {#snippet tree()}

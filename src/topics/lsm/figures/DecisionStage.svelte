@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -30,6 +31,16 @@ const laneY = (i: number) =>
   lanesTop + heights.slice(0, i).reduce((sum, high) => sum + high + 18, 0);
 /** Fraction of the width that a file needs to show its number. */
 const MIN_LABELLED_WIDTH = 0.075;
+
+describePicture(() => ({
+  Scores: view.scores.map(
+    ({ level, score, note, isPicked }) =>
+      `L${level}: ${score.toFixed(2)}, ${note}${isPicked ? ', picked' : ''}`,
+  ),
+  Levels: view.lanes.map(
+    ({ level, label, files }) => `L${level}: ${files.length} SSTables${label ? `, ${label}` : ''}`,
+  ),
+}));
 </script>
 
 <Stage

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Slider from '#drawing/Slider.svelte';
@@ -58,6 +59,17 @@ function rebuild(bits: number) {
   comparisonText = null;
   controller?.act({ type: 'rebuild', bits });
 }
+
+describePicture(() => ({
+  [`Get(${key})`]: filterState.filters.map((filter, i) => {
+    const answer = filterState.probeResults[i];
+    const unset = filter
+      ? [...getProbeBits(key, filter)].filter((bit) => !isBitSet(filter, bit))
+      : [];
+    const test = filter ? `${unset.length > 0 ? 'not ' : ''}all tested bits are set` : 'no filter';
+    return `SSTable ${i + 1}: ${answer ? `${test}; ${RESULTS[answer]}` : 'not asked'}`;
+  }),
+}));
 </script>
 
 <Stage height={TOP + filterState.filters.length * STEP - 8} hasLaneNames panelPlace="below">

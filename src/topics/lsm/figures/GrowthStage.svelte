@@ -1,6 +1,7 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
 import Block from '#drawing/Block.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Slider from '#drawing/Slider.svelte';
@@ -71,6 +72,23 @@ function formatLevelFill(level: number): string {
   const share = levelFiles.reduce((sum, { bytes }) => sum + bytes, 0) / limit;
   return `${Math.round(100 * share)}% full`;
 }
+
+describePicture(() => ({
+  Round: `${growthState.round} of ${growthState.growth.rounds.length}`,
+  'On disk': formatDecimalBytes(getDiskBytes(growthState)),
+  Levels: [
+    ['Level', 'Fill', 'SSTables', 'Of these, only tombstones'],
+    ...LEVELS.map((level) => {
+      const files = growthState.files.filter((file) => file.level === level);
+      return [
+        `L${level}`,
+        formatLevelFill(level),
+        files.length,
+        files.filter(isTombstoneOnly).length,
+      ];
+    }),
+  ],
+}));
 </script>
 
 {#snippet file(each: GrowthTable)}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import Block from '#drawing/Block.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { provideFacts, type StageParts } from '#drawing/panel-outlet.svelte.ts';
@@ -7,6 +8,7 @@ import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Sparkline from '#drawing/Sparkline.svelte';
 import Stage from '#drawing/Stage.svelte';
+import { describeMap, LEGEND } from './describe-map.ts';
 import {
   type Lane,
   layOutFile,
@@ -26,12 +28,6 @@ interface Props {
   /** Parts that replace the gauges. */
   parts?: StageParts;
 }
-const LEGEND = {
-  active: 'compaction input',
-  calm: 'SSTable, over its key range',
-  fresh: 'new SSTable',
-  danger: 'tombstone',
-} as const;
 const { view, extent, tones = ['calm', 'active', 'fresh', 'danger'], parts }: Props = $props();
 
 const layout = $derived(layOutLanes(extent));
@@ -47,6 +43,8 @@ const isNumberCovered = (file: MapFile) =>
   Boolean(file.probe) && getProbeX(file) - file.from < MIN_LABELLED_WIDTH;
 
 provideFacts(() => view.gauges.map(({ name, value }) => ({ name, value })));
+
+describePicture(() => describeMap(view, extent));
 </script>
 
 {#snippet name(text: string, note: string, { y }: Lane)}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -13,8 +14,8 @@ import {
 import type { LaneSnapshot } from '../engine/race/lane-snapshot.ts';
 import { formatDecimalBytes } from '../engine/space-growth/engine.ts';
 import CustomRaceForm from './CustomRaceForm.svelte';
+import { describeRace, formatCosts } from './describe-race.ts';
 import { formatStalls, layOutFiles, STORE_DESCRIPTIONS, summarizeWinners } from './race-view.ts';
-import { getMeanReadAmplification } from './read-amplification.ts';
 
 const stage = getStage<typeof raceEngine>();
 const { frame, controller } = $derived(stage);
@@ -48,8 +49,6 @@ const WIDTHS = ['wide', 'narrow'] as const;
 const id = $props.id();
 const toX = (at: number) => at / raceState.race.bytes;
 const toY = (bytes: number) => HEIGHT * (1 - bytes / ceiling);
-const formatWriteAmplification = ({ written }: LaneSnapshot) =>
-  (written / Math.max(1, raceState.userBytes)).toFixed(1);
 const buildCurvePath = ({ diskHistory }: LaneSnapshot) =>
   `M${diskHistory.map(([at, disk]) => `${(100 * toX(at)).toFixed(2)} ${toY(disk).toFixed(1)}`).join('L')}`;
 
@@ -66,6 +65,8 @@ function betOn(lane: number): void {
   bet = lane;
   controller?.playToEnd('through');
 }
+
+describePicture(() => describeRace(raceState, lanes));
 </script>
 
 <Stage
@@ -94,11 +95,7 @@ function betOn(lane: number): void {
     {#each lanes as lane, i (lane.store)}
       {@const y = TOP + i * STEP}
       {@const isWorst = highest > 0 && lane[metric] === highest}
-      {@const numbers = {
-        written: formatWriteAmplification(lane),
-        read: getMeanReadAmplification(raceState.race.lanes[i]!, raceState.userBytes).toFixed(1),
-        peak: formatDecimalBytes(lane.peak),
-      }}
+      {@const numbers = formatCosts(raceState, lane, i)}
       {#if !started}<line
           class="choice"
           stroke-width={STEP - 16}

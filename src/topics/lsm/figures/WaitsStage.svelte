@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -60,6 +61,13 @@ function layOutSpans(spans: readonly Span[]) {
     width: Math.max(0.003, (to - from) / length),
   }));
 }
+
+describePicture(() => ({
+  'Whole LOG': `${formatDuration(timeline.micros)}, with ${lanes.map(({ name, spans }) => `${name.toLowerCase()}: ${spans.length}`).join(', ')}`,
+  'This stall':
+    stall &&
+    `${formatDuration(stall.to - stall.from)}, starting after ${formatDuration(stall.from)}`,
+}));
 </script>
 
 <Stage

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
@@ -47,6 +48,12 @@ provideFacts(() => [
   { name: 'Entries in B’s NAT', value: `${flows.b}` },
   { name: 'Predicted hits', value: view.expectedHitRate },
 ]);
+
+describePicture(() => ({
+  'Sockets and guesses': `B opens ${config.sockets} ports, and A guesses up to ${config.probes}`,
+  'Runs so far': view.runs,
+  'The run that is drawn': view.hit ? 'has a hit' : 'has no hit',
+}));
 </script>
 
 <Stage height={278} hasLaneNames>

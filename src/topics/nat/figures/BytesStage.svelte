@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
@@ -37,6 +38,19 @@ function openHexMessage(text: string) {
 }
 
 provideFacts(() => view.xorRows.map(({ name, bytes }) => ({ name, value: bytes.join(' ') })));
+
+describePicture(() => ({
+  Fields: [
+    ['Field', 'Bytes, in hex'],
+    ...view.fields.map(({ name, from, to }, i) => [
+      i === view.selectedField ? `${name} (current)` : name,
+      view.bytes
+        .slice(from, to)
+        .map(({ hex }) => hex)
+        .join(' '),
+    ]),
+  ],
+}));
 </script>
 
 <Stage

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
@@ -39,6 +40,22 @@ const left = (list: number) => list * (1 - LIST_WIDTH);
 function configure(config: IcePairConfig) {
   controller?.configure?.(config, { pace: 'through' });
 }
+
+describePicture(() =>
+  Object.fromEntries(
+    lists.map(({ side, role, rows }) => [
+      `Checklist of ${side.toUpperCase()}, ${role}`,
+      [
+        ['Candidate pair', 'Ports', 'State'],
+        ...rows.map(({ local, remote, ports, stateLabel }) => [
+          `${local} to ${remote}`,
+          ports,
+          stateLabel,
+        ]),
+      ],
+    ]),
+  ),
+);
 </script>
 
 <Stage

@@ -1,5 +1,6 @@
 <script lang="ts">
 import Door from '#drawing/Door.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
 import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
@@ -72,6 +73,19 @@ provideFacts(() =>
     .filter(({ conclusion }) => conclusion)
     .map(({ request, response }) => ({ name: request, value: response })),
 );
+
+const PLACES = {
+  host: 'at the host',
+  device: 'at the router',
+  between: 'on the internet',
+  server: 'at the server',
+};
+describePicture(() => ({
+  'External ports of the router': doors.join(', ') || 'none',
+  Packet:
+    packet &&
+    `${packet.is === 'question' ? 'request' : 'response'}, ${packet.isDropped ? 'dropped ' : ''}${PLACES[packet.position]}`,
+}));
 </script>
 
 <Stage height={HEIGHT} panelPlace="below">

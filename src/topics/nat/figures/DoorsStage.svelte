@@ -1,5 +1,6 @@
 <script lang="ts">
 import Door from '#drawing/Door.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
 import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
@@ -63,6 +64,18 @@ provideFacts(() =>
     value: findFilterRule(now, side)?.remote ?? 'nothing',
   })),
 );
+
+describePicture(() => ({
+  ...Object.fromEntries(
+    SIDES.map((side) => [
+      `${formatSide(side)}’s firewall`,
+      findFilterRule(now, side) ? `open to ${formatSide(getOtherSide(side))}` : 'closed',
+    ]),
+  ),
+  'Last packet':
+    lastPacket &&
+    `from ${formatSide(lastPacket.by)}, ${lastPacket.fate === 'arrived' ? 'arrived' : 'not delivered'}`,
+}));
 </script>
 
 <Stage height={218} panelWidth={330} isPanelBrief>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -52,6 +53,19 @@ const tone = (played: MatrixCell | undefined) => played?.outcome.path ?? 'open';
 const isPicked = (a: DeviceKindId, b: DeviceKindId) => picked?.a === a && picked.b === b;
 const letter = ({ outcome: { path, learned } }: MatrixCell) =>
   path ? `${LETTER[path]}${learned && path !== 'birthday' ? '*' : ''}` : '';
+
+describePicture(() => ({
+  'Path between A (rows) and B (columns)': [
+    ['A is behind', ...kinds.map((b) => getDeviceKind(b).title)],
+    ...kinds.map((a) => [
+      getDeviceKind(a).title,
+      ...kinds.map((b) => {
+        const played = table.cells[cellKey(a, b)];
+        return played ? formatPath(played.outcome) : 'not simulated';
+      }),
+    ]),
+  ],
+}));
 </script>
 
 <Stage

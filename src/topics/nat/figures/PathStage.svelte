@@ -1,6 +1,7 @@
 <script lang="ts">
 import { scaleLinear } from 'd3-scale';
 import Axis from '#drawing/Axis.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -28,6 +29,17 @@ const slowest = $derived(
 );
 const x = $derived(createXScale(0, end));
 const y = $derived(scaleLinear([0, slowest], [CHART.bottom, CHART.top]).nice(2));
+
+describePicture(() => ({
+  Time: `${here.net.now / 1000} s`,
+  'Latest message':
+    view.dots.length > 0 &&
+    `${ROUTE_LABELS[view.dots.at(-1)!.route]}, ${view.dots.at(-1)!.latency} ms`,
+  'Routes so far': SIDES.map(
+    (side) =>
+      `${side.toUpperCase()}: ${view.periods.flatMap((each) => (each.side === side ? `${ROUTE_LABELS[each.route]} from ${each.from / 1000} s` : [])).join(', ') || 'none'}`,
+  ),
+}));
 </script>
 
 <Stage height={BANDS + 2 * ROW_HEIGHT} hasLaneNames>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import Door from '#drawing/Door.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -34,6 +35,10 @@ function set(
   // Resets the control if the action was refused.
   select.value = getSetting(now, side, axis);
 }
+
+describePicture(() => ({
+  'Direct connection': isConnected ? 'yes' : 'no',
+}));
 </script>
 
 <Stage height={176}>

@@ -1,6 +1,7 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
 import type { FrameOf } from '#core/engine.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
 import type { boardEngine } from '../engine/board.ts';
 import type { BoardControls } from './board-controls.svelte.ts';
@@ -28,6 +29,12 @@ const isNormalRun = $derived(config.plannedCuts?.length === 0);
 const height = $derived(getDiagramHeight(view, isNormalRun ? 220 : 322));
 const isAboutRun = $derived(run !== null || showsPairs || !shown.hasStarted);
 const canEdit = $derived(controls !== undefined && revealStep === null);
+
+describePicture(() => ({
+  Parties: view.lanes.map(({ name, count, isWrong }) =>
+    [name, count, isWrong && 'wrong'].filter(Boolean).join(', '),
+  ),
+}));
 </script>
 
 <div

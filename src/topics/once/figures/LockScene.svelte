@@ -1,5 +1,6 @@
 <script lang="ts">
 import Door from '#drawing/Door.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -30,6 +31,18 @@ const note = $derived.by(() => {
   if (!hasTokens) return fence === 'cas' ? 'compares the value' : '';
   return lock.highestToken ? `has seen token ${lock.highestToken}` : 'has seen no token';
 });
+
+describePicture(() => ({
+  Lock: release && (lock.holder === null ? 'free' : `held by ${WORKER_NAMES[lock.holder]}`),
+  [`The ${nouns[0]}`]:
+    [...lock.content].map((name) => `${nouns[1]} by ${name}`).join(', ') || 'empty',
+  Lost: lostNames.map((name) => `${nouns[1]} by ${name}`).join(', '),
+  'The storage service': note,
+  Workers: lock.workers.map(
+    ({ token, copy }, worker) =>
+      `${WORKER_NAMES[worker]}: ${hasTokens && token !== null ? `token ${token}, ` : ''}${copy === null ? 'no copy' : copy ? `a copy with ${copy}` : 'an empty copy'}`,
+  ),
+}));
 </script>
 
 <rect class="sheet-of-paper" x="37.5%" y="38" width="25%" height="100" rx="5" />

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { getMainEffect, listPairOutcomes, type Subject } from '../engine/board-state.ts';
 import { EFFECT_WORDS } from '../engine/captions.ts';
@@ -18,6 +19,10 @@ const pitch = $derived((height - TOP - FOOTER) / side);
 const getX = (column: number): string => toPercent(LEFT + ((1 - LEFT) * column) / side);
 /** Least pitch at which a cell shows its count. Below it a bad cell is full, and a good one a dot. */
 const MIN_NUMBER_PITCH = 18;
+
+describePicture(() => ({
+  'Pairs of failures with a wrong result': `${outcomes.filter(({ verdict }) => isBad(verdict)).length} of ${outcomes.length}`,
+}));
 </script>
 
 <text class="axis" x={getX(side / 2)} y="14" text-anchor="middle">Crash point of attempt 1</text>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { boardEngine } from '../engine/board.ts';
@@ -32,6 +33,12 @@ const shown = $derived(getShownRun(stage.frame));
 const view = $derived(createSequenceView(subject, shown));
 /** The table's third row, for lost connections, takes its height from the diagram. */
 const height = $derived(getDiagramHeight(view, subject.faults.length > 2 ? 312 : 330));
+
+describePicture(() => ({
+  Parties: view.lanes.map(({ name, count, isWrong }) =>
+    [name, count, isWrong && 'wrong'].filter(Boolean).join(', '),
+  ),
+}));
 </script>
 
 {#snippet table(isHorizontal: boolean)}

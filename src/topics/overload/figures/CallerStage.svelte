@@ -1,5 +1,6 @@
 <script lang="ts">
 import Axis from '#drawing/Axis.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
@@ -30,6 +31,16 @@ const getSpan = (from: number, to: number) => ({
 });
 /** Shortest bar that has room for its label on a phone. */
 const MIN_LABELLED_MS = 3300;
+
+describePicture(() => ({
+  'Your attempts': request.attempts
+    .filter(({ sentAt }) => sentAt <= now)
+    .map(({ number, startedAt, leftAt, abandonedAt }) => {
+      const place =
+        leftAt <= now ? 'left the server' : startedAt <= now ? 'being processed' : 'queued';
+      return `${number > 0 ? 'retry' : 'first attempt'}: ${place}${abandonedAt <= now ? ', timed out' : ''}`;
+    }),
+}));
 </script>
 
 <Stage height={AXIS_Y + 42}>

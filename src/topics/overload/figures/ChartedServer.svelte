@@ -1,6 +1,9 @@
 <script lang="ts">
 import type { ComponentProps } from 'svelte';
+import { formatInteger } from '#core/format.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
+import { getSample } from '../engine/series.ts';
 import type { Trace } from '../engine/trace.ts';
 import ServerLane from './ServerLane.svelte';
 import ByWidth from './service/ByWidth.svelte';
@@ -25,6 +28,14 @@ const TITLE_Y = { wide: 2, narrow: 17 } as const;
 const MIN_SWEEP_MS = 80;
 const getQueueTime = interpolate(() => now, MIN_SWEEP_MS);
 const getChartTime = interpolate(() => now);
+
+describePicture(() => {
+  const { attempts, goodput } = getSample(trace, now);
+  const { rate = 1 } = chart.units ?? {};
+  return {
+    [`${title}, per second`]: `${formatInteger(attempts * rate)} attempts arrive, goodput ${formatInteger(goodput * rate)}`,
+  };
+});
 </script>
 
 <rect width="100%" {y} {height} rx="4" fill="var(--card)" />

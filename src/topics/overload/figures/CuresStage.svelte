@@ -1,5 +1,6 @@
 <script lang="ts">
 import Axis from '#drawing/Axis.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -32,6 +33,13 @@ function pick({ currentTarget: select }: { currentTarget: HTMLSelectElement }) {
   controller?.act({ type: 'cure', cure: select.value as (typeof CURE_IDS)[number] });
   select.value = '';
 }
+
+describePicture(() => ({
+  Mitigations: [
+    ['Mitigation', 'Recovery', 'Requests that failed'],
+    ...rows.map((row) => [CURES[row.cure].label, ...describeOutcome(row)]),
+  ],
+}));
 </script>
 
 <Stage height={314} panel={menu} panelPlace="below" isPanelBrief>

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { withCustomConfig } from '#core/engine.ts';
 import { formatInteger } from '#core/format.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Slider from '#drawing/Slider.svelte';
@@ -48,6 +49,18 @@ async function rerun(change: Partial<FleetConfig>) {
   await controller?.open(withCustomConfig(scenario, { ...config, ...change }));
   controller?.playToEnd('end');
 }
+
+describePicture(() => ({
+  Servers: `${config.load}% utilization, ${formatInteger(sample.queuedCount)} requests queued`,
+  'Requests hedged': formatShare(sample.copyShare),
+  Latency: position > 0 && [
+    ['Clients', ...COLUMNS.map(([, heading]) => heading)],
+    ...ROWS.map(([row, name]) => [
+      name,
+      ...COLUMNS.map(([statistic]) => formatLatency(sample[row][statistic])),
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={326} settings={controller && switches}>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import Axis from '#drawing/Axis.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
@@ -34,6 +35,30 @@ const axisY = $derived(serversTop + servers * SERVERS.pitch);
 const MIN_SHARE = { letter: 0.04, word: 0.3 };
 const nameAttempt = ({ request, number }: Attempt): string =>
   nameRequest(request.index) + (number > 0 ? '′' : '');
+
+describePicture(() => ({
+  Requests: trace.requests.map(({ index, at, endedAt, attempts }) => {
+    const status =
+      at > now
+        ? 'not sent yet'
+        : endedAt <= now
+          ? `response after ${formatLatency(endedAt - at)}`
+          : 'waiting';
+    return `request ${nameRequest(index)}: ${status}${attempts[1] && attempts[1].sentAt <= now ? ', hedged' : ''}`;
+  }),
+  Servers: [
+    ['Server', 'Processes', 'Queue'],
+    ...Array.from({ length: servers }, (_, server) => [
+      server + 1,
+      ...[
+        trace.attempts.filter(
+          (each) => each.server === server && each.startedAt <= now && now < each.leftAt,
+        ),
+        getContents(trace, now, server).queued,
+      ].map((attempts) => attempts.map(nameAttempt).join(', ') || 'nothing'),
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={axisY + 26} hasLaneNames {...parts}>

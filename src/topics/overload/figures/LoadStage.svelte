@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -23,6 +24,12 @@ const toX = (load: number): string => toPercent((load + 13) / 142);
 const toY = ({ share }: Pick<LoadPoint, 'share'>): number =>
   CHART.bottom + share * (CHART.top - CHART.bottom);
 const segments = $derived(points.slice(1).map((to, i) => ({ from: points[i]!, to })));
+
+describePicture(() => ({
+  'Loads so far, in order': points.map(
+    ({ load, share }) => `${load}% of capacity: ${Math.round(100 * share)}% succeed`,
+  ),
+}));
 </script>
 
 <Stage height={290} panel={slider} panelPlace="below" isPanelBrief>

@@ -2,6 +2,7 @@
 import { scaleLinear } from 'd3-scale';
 import { withCustomConfig } from '#core/engine.ts';
 import { attachArrowKeys } from '#drawing/arrow-keys.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -68,6 +69,19 @@ async function play(tile: Tile) {
   await open(withCustomConfig(tileScenario, tile));
   playToEnd('through');
 }
+
+describePicture(() => ({
+  Policy: policy ? MAP_POLICIES[policy].label : 'none chosen yet',
+  'Does the server recover?': policy && [
+    ['Utilization', 'Stalls from which it recovers'],
+    ...MAP_LOADS.map((load, column) => [
+      `${load}%`,
+      MAP_STOPS.filter((_, row) => isRecovering(policy, row, column))
+        .map((stop) => formatSeconds(stop))
+        .join(', ') || 'none',
+    ]),
+  ],
+}));
 </script>
 
 <Stage {height}>

@@ -2,6 +2,7 @@
 import { withCustomConfig } from '#core/engine.ts';
 import { formatInteger } from '#core/format.ts';
 import Axis from '#drawing/Axis.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Slider from '#drawing/Slider.svelte';
@@ -52,6 +53,13 @@ async function setCalls(calls: number) {
   await controller?.open(withCustomConfig(scenario, { calls }));
   controller?.playToEnd('end');
 }
+
+describePicture(() => ({
+  'First page': `${firstCalls.filter((time) => time <= state.now).length} of ${config.calls} requests have returned`,
+  'Pages that waited for a slow request':
+    pageCount > 1 && `${formatInteger(countSlowPages(state))} of ${formatInteger(pageCount)}`,
+  Latencies: marks.map(({ name, time }) => `${name}: ${formatLatency(time)}`),
+}));
 </script>
 
 <Stage height={334}>

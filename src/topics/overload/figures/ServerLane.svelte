@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatCount, formatInteger } from '#core/format.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
 import { getContents, getPolicyAt, isStalled } from '../engine/measure.ts';
@@ -49,6 +50,10 @@ const tiles = $derived([
     .map((attempt, i) => ({ attempt, x: getQueueX(i), y: QUEUE.y, layout: getLayout(i) })),
 ]);
 const getId = ({ request, number }: Attempt): string => `${name} ${request.index}.${number}`;
+
+describePicture(() => ({
+  [title]: `${isDown ? 'stalled' : `${contents.running.length} of ${formatCount(workers, 'worker')} busy`}, ${formatInteger(queued.length)} queued, of which ${queued.filter(({ abandonedAt }) => abandonedAt <= now).length} have timed out`,
+}));
 </script>
 
 <g transform="translate(0 {y})">

@@ -18,14 +18,12 @@ interface Props {
 
 /** R3's partial view of the board and a button per value. A proposal reveals the hidden votes. */
 const stage = getStage<typeof leaderEngine>();
-const { frame, scenario, controller } = $derived(stage);
+const { frame, controller } = $derived(stage);
 const { onchoose = (value) => controller?.act({ type: 'choose', value }) }: Props = $props();
 const leaderState = $derived(frame.state);
 const view = $derived(createLeaderView(leaderState));
 const proposed = $derived(leaderState.triedValues.at(-1) ?? null);
-const label = $derived(
-  [scenario.engine.caption(frame.state, frame.events), ...view.rows.map(describeRow)].join(' '),
-);
+const label = $derived(view.rows.map(describeRow).join(' '));
 const layout = createGridLayout({ rows: MODEL.acceptors, columns: MODEL.ballots, rowHeight: 40 });
 </script>
 

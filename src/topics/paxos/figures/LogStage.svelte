@@ -1,5 +1,6 @@
 <script lang="ts">
 import { attachArrowKeys } from '#drawing/arrow-keys.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Hat from '#drawing/Hat.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -13,6 +14,7 @@ import type { logEngine } from '../engine/log/engine.ts';
 import { memberName, slotName } from '../engine/log/names.ts';
 import { rules } from '../engine/log/rules.ts';
 import { type Command, NO_OP } from '../engine/log/types.ts';
+import { describeLog, formatCommand } from './log/describe-log.ts';
 import FeedbackPanel from './log/FeedbackPanel.svelte';
 import {
   createLogFeedback,
@@ -72,7 +74,6 @@ const slots = $derived(view.columns.length);
 const left = (slot: number) => `${(100 * slot) / slots}%`;
 const centre = (slot: number) => `${(100 * (slot + 0.49)) / slots}%`;
 const width = $derived(`${98 / slots}%`);
-const formatCommand = (value: Command) => (value === NO_OP ? 'no-op' : value);
 /** Commands that set the same key have the same colour. */
 const getTone = (value: Command) => (value === NO_OP ? 'none' : value[0]!);
 
@@ -90,6 +91,8 @@ function pickMember(member: number) {
 provideFacts(() => [
   { name: 'Pending commands', value: view.pendingCommands.join(', ') || 'none' },
 ]);
+
+describePicture(() => describeLog(view));
 </script>
 
 {#snippet entry(value: Command, known: boolean)}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -12,6 +13,7 @@ import { createBoardView } from './board/board-view.ts';
 import { describeCell, getCellAction } from './board/cell-actions.ts';
 import { type CellMove, listCellMoves } from './board/cell-moves.ts';
 import { getValueColour } from './colours.ts';
+import { describeGrid } from './grid/describe-grid.ts';
 import type { GridCell } from './grid/grid-view.ts';
 
 /**
@@ -55,6 +57,8 @@ const describeMove = (name: string, ballot: number, { verb, value }: CellMove) =
 function act(action: GameAction | null): void {
   if (action !== null) controller?.act(action);
 }
+
+describePicture(() => describeGrid(view));
 </script>
 
 <Stage

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -79,6 +80,13 @@ function change(journal: string, level: string): void {
   if (journal !== recording.journal || level !== recording.synchronous)
     controller?.act({ type: 'settings', journal, synchronous: isRecorded ? level : 'FULL' });
 }
+
+describePicture(() => ({
+  'System calls made': `${callCount} of ${analysis.execution.program.calls.length}`,
+  'Crash states': BANK_VERDICTS.map(
+    (verdict) => `${VERDICT_NAMES[verdict]}: ${countVerdict(disks, verdict)}`,
+  ),
+}));
 </script>
 
 <Stage height={GRID.top + GRID.height} hasLaneNames panelWidth={350}>

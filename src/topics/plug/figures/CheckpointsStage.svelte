@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -17,6 +18,17 @@ const BASELINE = 196;
 const getHeight = (bytes: number) => (bytes / VOLUMES.at(-1)!.bytes) * (BASELINE - 28);
 const getX = (position: number) => toPercent(position / VOLUMES.length);
 const format = (i: number) => `${formatInteger(VOLUMES[i]!.interval)} updates`;
+
+describePicture(() => ({
+  'WAL volume in MB': [
+    ['Checkpoints', 'Estimated', 'Measured in PostgreSQL'],
+    ...VOLUMES.slice(0, index + 1).map(({ checkpointCount, bytes, recorded }) => [
+      checkpointCount,
+      formatInteger(bytes / 1e6),
+      recorded ? formatInteger(recorded.bytes / 1e6) : 'not measured',
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={BASELINE + 44} panelWidth={250} isPanelBrief>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -40,6 +41,17 @@ function listCells({
     hasFailed && !isRevealed ? ['?', '', 'call'] : [disk, 'data', 'clean'],
   ];
 }
+
+describePicture(() => ({
+  Steps: [
+    TITLES,
+    ...steps.map(({ state }) =>
+      listCells(state).map(([upper, lower]) =>
+        upper === '?' ? 'hidden' : `${upper} ${lower}`.trim(),
+      ),
+    ),
+  ],
+}));
 </script>
 
 <Stage height={2 * ROW.pitch + ROW.height}>

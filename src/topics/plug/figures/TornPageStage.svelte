@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -40,6 +41,20 @@ function change(changes: Partial<RedoSettings>): void {
   if (next.protection !== settings.protection || next.newHalf !== settings.newHalf)
     controller?.act({ type: 'settings', ...next });
 }
+
+const describePage = ({ head, rows }: typeof disk): string =>
+  `header with LSN ${head.lsn}, rows of LSN ${rows.lsn}${head.lsn === rows.lsn ? '' : ': a torn page'}`;
+describePicture(() => ({
+  Committed: `${formatInteger(sumAccounts(committed))} ¢`,
+  'Page in memory': isCut ? 'lost in the crash' : memory && describePage(memory),
+  'Page on disk': describePage(disk),
+  'Result of the recovery': (phase === 'recovered' || phase === 'failed') && result,
+  'WAL on disk': log.map(({ lsn, balance, image }, i) =>
+    [`record ${lsn}: ${image ? 'full-page image' : `set to ${balance} ¢`}`, replays[i]]
+      .filter(Boolean)
+      .join(', '),
+  ),
+}));
 </script>
 
 <Stage height={SHELF.diskTop + SHELF.height + 18} panelWidth={350} isPanelBrief>

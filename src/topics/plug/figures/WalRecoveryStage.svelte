@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
@@ -46,6 +47,24 @@ provideFacts(() => [
   { name: 'Full-page images logged', value: `${countImages(wal)}` },
   { name: 'Records after the redo point', value: `${countRedoRecords(wal)}` },
 ]);
+
+describePicture(() => ({
+  'Redo point': `after LSN ${wal.redoPoint}`,
+  Pages: [
+    ['Page', 'In memory', 'On the disk'],
+    ...PAGES.map((page) => [
+      page,
+      wal.phase === 'crashed'
+        ? 'lost'
+        : `LSN ${wal.memory[page]}${wal.memory[page] > wal.disk[page] ? ', dirty' : ''}`,
+      `LSN ${wal.disk[page]}`,
+    ]),
+  ],
+  WAL: wal.records.map(
+    ({ page, hasImage }, i) =>
+      `LSN ${i + 1}: page ${page}${hasImage ? ', full-page image' : ''}${wal.replays[i - wal.redoPoint] ? ', replayed' : ''}`,
+  ),
+}));
 </script>
 
 <Stage height={LOG.top + LOG.height} panelWidth={290}>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -38,6 +39,26 @@ const getGaze = (at: number): [number, number] => {
   const [first] = finding?.memberIndexes ?? [];
   return [first === undefined ? 0 : Math.sign(first - at), 0];
 };
+
+describePicture(() => ({
+  Members: [
+    ['Member', 'Status', 'Term', 'Index'],
+    ...members.map(({ leads, learner, answered, unstarted, term, index }, at) => [
+      `${names[at]}${finding?.memberIndexes.includes(at) ? ', subject of this finding' : ''}`,
+      unstarted
+        ? 'never started'
+        : !answered
+          ? 'no response'
+          : learner
+            ? 'learner'
+            : leads
+              ? 'reports: leader'
+              : 'responds',
+      term ?? 'unknown',
+      index ?? 'unknown',
+    ]),
+  ],
+}));
 </script>
 
 <div

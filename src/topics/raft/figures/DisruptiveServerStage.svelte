@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Hat from '#drawing/Hat.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -44,6 +45,16 @@ const PRESS_AREAS = [
   { type: 'timeout', top: 40, height: 188 },
   { type: 'cable', top: 230, height: 64 },
 ] as const;
+
+describePicture(() => ({
+  'Last message':
+    lastDelivery &&
+    `${getMessageTag(lastDelivery.message)} from S${lastDelivery.message.from} to S${lastDelivery.message.to}${lastDelivery.lost ? ', dropped' : ''}`,
+  Servers: nodes.map(
+    (node) =>
+      `S${node.id}: term ${node.term}${isLeader(node) ? ', leader' : ''}${disconnected.includes(node.id) ? ', partitioned' : ''}`,
+  ),
+}));
 </script>
 
 <Stage

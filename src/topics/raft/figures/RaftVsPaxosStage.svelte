@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Hat from '#drawing/Hat.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
@@ -14,6 +15,27 @@ const stage = getStage<typeof raftVsPaxosEngine>();
 const { frame, frames } = $derived(stage);
 const sides = $derived(createSideViews(frames.slice(0, frame.index + 1)));
 const terms = $derived(Array.from({ length: frame.state.config.terms }, (_, i) => i + 1));
+
+describePicture(() =>
+  Object.fromEntries(
+    sides.map(({ title, column, status, rows }) => [
+      status ? `${title}: ${status}` : title,
+      [
+        ['Server', `Current ${column}`, 'Entries'],
+        ...rows.map(({ name, crashed, currentTerm, leaderTerm, entries }) => [
+          `${name}${crashed ? ', crashed' : leaderTerm ? ', leader' : ''}`,
+          currentTerm,
+          entries
+            .map(
+              ({ entry, state, isCommitted }) =>
+                `${entry.text || 'entry'} of ${column} ${entry.term}${state === 'lost' ? ', lost' : isCommitted ? ', committed' : ''}`,
+            )
+            .join('; ') || 'none',
+        ]),
+      ],
+    ]),
+  ),
+);
 </script>
 
 <div class="both" style:--terms={terms.length}>

@@ -1,6 +1,7 @@
 <script lang="ts">
 import Axis from '#drawing/Axis.svelte';
 import Block from '#drawing/Block.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -65,6 +66,20 @@ const MOVES: readonly ReadAction[] = [
   { type: 'lead' },
   { type: 'read' },
 ];
+
+describePicture(() => {
+  const time = ticksToSeconds(config, lease.now);
+  const format = ({ text, suffix = '', from, to }: Bar) =>
+    `${text}${suffix}, from ${from.toFixed(1)} s to ${to.toFixed(1)} s`;
+  return {
+    Time: `${time.toFixed(1)} s`,
+    'Server A': exited ? 'has exited' : format(createLeaseBar(now)),
+    'A’s answer to the read':
+      answer && (answer === 'asks' ? 'checks the quorum first' : 'the old value'),
+    'Stale reads': stale && 'possible',
+    'Server B': createRivalBars(past, axisSeconds).map(format),
+  };
+});
 </script>
 
 {#snippet head(name: string, y: number, isLeader: boolean, isSilent = false)}

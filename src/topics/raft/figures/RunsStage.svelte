@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Hat from '#drawing/Hat.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -36,6 +37,21 @@ const formatMessageLine = (message: Message): string =>
     .map((line) => line.trim())
     .join(' ');
 const TONES = ['calm', 'green', 'blue', 'red'];
+
+describePicture(() => ({
+  Logs: [
+    ['Server', 'Entries shown'],
+    ...rows.map(({ id, isLeader, cells, lastIndex }) => [
+      `S${id}${isLeader ? ', leader' : ''}`,
+      cells
+        .map(
+          ({ index, term, isCommitted }) =>
+            `index ${index}, term ${term}${isCommitted ? ', committed' : ''}`,
+        )
+        .join('; ') || (lastIndex > 0 ? `its log ends at ${lastIndex}` : 'its log is empty'),
+    ]),
+  ],
+}));
 </script>
 
 <Stage

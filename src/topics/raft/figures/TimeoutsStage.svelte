@@ -1,6 +1,7 @@
 <script lang="ts">
 import Axis from '#drawing/Axis.svelte';
 import Block from '#drawing/Block.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -41,6 +42,19 @@ const beats = $derived(
 const share = (time: number) => time / (end + before);
 /** Axis ticks, without those whose labels would overlap on a phone. */
 const ticks = $derived([0, earliest, latest].filter((time) => time === 0 || share(time) > 0.2));
+
+describePicture(() => ({
+  'Server A': isPast('silent')
+    ? 'crashed'
+    : `leader, with a heartbeat every ${formatDuration(tuning.heartbeat)}`,
+  'Server B': isPast('writes')
+    ? 'leader, and writes resume'
+    : isPast('leads')
+      ? 'leader'
+      : 'follower',
+  'Election timeout': `${formatDuration(earliest)} to ${formatDuration(latest)}`,
+  'Time since the crash': isPast('silent') && formatDuration(getElapsedMs(now)),
+}));
 </script>
 
 <Stage height={200} hasLaneNames panelPlace="below">

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import type { ClusterEvent, ClusterState } from '../engine/types.ts';
 import Band from './Band.svelte';
@@ -14,6 +15,10 @@ const { cluster, event, columns }: Props = $props();
 
 const SHORT_TEXTS = { committed: 'ok', waiting: 'wait', unknown: '?', lost: 'lost' } as const;
 const note = $derived(describeClient(cluster, event));
+
+describePicture(() => ({
+  'The client’s writes': listOutcomes(cluster).map(({ id, outcome }) => `${id}: ${outcome}`),
+}));
 </script>
 
 <Band height={CLIENT_HEIGHT} colour="card" />

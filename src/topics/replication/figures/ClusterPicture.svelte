@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
@@ -44,6 +45,24 @@ const outlookHeading = $derived(
   cluster.fork ? 'After the failover' : cluster.nodes.A.isUp ? 'If A fails now' : 'A has failed',
 );
 const canSend = $derived(hasSendButtons && controller !== undefined);
+
+describePicture(() => ({
+  Nodes: [
+    ['Node', 'Role', 'Log', outlookHeading],
+    ...rows.map(({ id, role, status, cells, outlook }) => [
+      id,
+      status ? `${role}, ${status}` : role,
+      cells
+        .flatMap(({ id, place, isVisible }) =>
+          place === 'memory' || place === 'disk'
+            ? `${id} ${place === 'disk' ? 'on disk' : 'in memory'}${isVisible ? ' and visible' : ''}`
+            : [],
+        )
+        .join(', ') || 'empty',
+      `${outlook.subject} ${outlook.text}`.trim() || 'no change',
+    ]),
+  ],
+}));
 </script>
 
 {#snippet legend()}<ClusterLegend />{/snippet}

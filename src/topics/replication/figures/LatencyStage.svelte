@@ -1,5 +1,6 @@
 <script lang="ts">
 import Axis from '#drawing/Axis.svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -42,6 +43,15 @@ function change(changes: Partial<LatencyState>): void {
   if (isOwnFrame && controller.replaceLastAction) controller.replaceLastAction(action);
   else controller?.act(action);
 }
+
+describePicture(() => ({
+  'Delay to C':
+    settings.delayMs === null ? 'partition: no message reaches C' : `${settings.delayMs} ms`,
+  Costs: bars.map(
+    ({ name, verb, ms }) =>
+      `${name} ${verb} ${ms === Infinity ? 'until the partition ends' : `for ${ms} ms`}`,
+  ),
+}));
 </script>
 
 {#snippet exchange(y: number, delayMs: number)}

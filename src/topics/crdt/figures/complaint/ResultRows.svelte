@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import type { ResultCell } from './complaint-view.ts';
 
 /** The expected text and each algorithm's result, one per row; differing characters are marked. */
@@ -14,6 +15,13 @@ const { cells, y, rowHeight }: Props = $props();
 const getFontSize = (length: number) =>
   `clamp(12px, calc((42cqw - 215px) / ${Math.max(1, length) * 0.55}), 18px)`;
 const fontSize = $derived(getFontSize(Math.max(...cells.map(({ length }) => length))));
+
+describePicture(() => ({
+  'Merged texts': cells.map(
+    ({ title, library, spans }) =>
+      `${title}${library ? ` (${library})` : ''}: “${spans.map(({ text }) => text).join('')}”`,
+  ),
+}));
 </script>
 
 {#each cells as { key, title, library, spans }, i (key)}

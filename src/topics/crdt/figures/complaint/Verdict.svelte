@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import type { Blame } from '../../engine/complaints/blame.ts';
 
 /**
@@ -34,6 +35,10 @@ const BOXES: readonly {
     description: 'The editor sent edits that the user did not intend.',
   },
 ];
+
+describePicture(() => ({
+  Verdict: BOXES.find(({ id }) => id === verdict)?.title,
+}));
 </script>
 
 {#each BOXES.filter(({ id }) => !isCompact || id === verdict) as { id, title, description }, i (id)}

@@ -1,7 +1,8 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { createPanelView, type EdgeView, listLabelledEdges, type PanelBox } from './panel-view.ts';
 import SideLabel from './SideLabel.svelte';
-import { getNotes, type TreeSource } from './source.ts';
+import { formatId, getNotes, getStructure, type TreeSource } from './source.ts';
 import TreeEdge from './TreeEdge.svelte';
 import TreeNode from './TreeNode.svelte';
 
@@ -46,6 +47,32 @@ const share = (id: string): string | undefined =>
   source.doc.length > MAX_ANIMATED_LENGTH ? undefined : `${name} ${id}`;
 const getEdgeId = ({ from, to }: EdgeView): string => [from.x, from.y, to.x, to.y].join(' ');
 const getCellX = (column: number): string => `${view.left + column * columnWidth + 0.15}%`;
+
+describePicture(() => {
+  // The narrow layout is a second drawing of the same tree.
+  if (isNarrow) return {};
+  const { doc, authors, title = source.algorithm.title } = source;
+  const { parents } = getStructure(doc);
+  const getName = (index: number) =>
+    index < 0 ? 'the start' : `“${doc[index]!.value}”, ID ${formatId(doc[index]!, authors)}`;
+  const rows = view.nodes.map(({ index, isDeleted }) => {
+    const side = isInOrder ? `${index < parents[index]! ? 'left' : 'right'} ` : '';
+    return [
+      `${getName(index)}${isDeleted ? ', tombstone' : ''}`,
+      authors[doc[index]!.id.replica]!.name,
+      `${side}child of ${getName(parents[index]!)}`,
+    ];
+  });
+  const table = [['Character', 'Author', 'Place in the tree'], ...rows];
+  const heading = corner ? `${title}, ${corner}` : title;
+  const text = view.nodes
+    .flatMap(({ index, isDeleted }) => (isDeleted ? [] : doc[index]!.value))
+    .join('');
+  return {
+    [`${heading}, text${isCut ? ` (${range})` : ''}`]: `“${text}”`,
+    [heading]: rows.length > 0 && (hasTree ? table : table.map((row) => row.slice(0, 2))),
+  };
+});
 </script>
 
 <g data-tree={source.algorithm.id}>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
 import type { FlpAction, FlpFrame } from '../../engine/run/types.ts';
@@ -24,6 +25,18 @@ const isSparse = $derived(hasFewMessages(frame.state));
 const rows = $derived(isSparse ? 2 : 3);
 const height = $derived(BUFFER_TOP + rows * ROW_HEIGHT + 32);
 const hasReceived = $derived(frame.action?.type === 'step' && frame.action.message !== null);
+
+describePicture(() => ({
+  Processes: [
+    ['Process', 'State', 'Decision', 'Messages waiting for it'],
+    ...processes.map(({ name, role, state, output, hasCrashed, messages }) => [
+      `${name}, ${role}`,
+      hasCrashed ? 'crashed' : state,
+      output ?? 'undecided',
+      messages.length,
+    ]),
+  ],
+}));
 </script>
 
 <div class:dense={!isSparse} style:--rows={rows}>

@@ -4,6 +4,7 @@ export const CONFIGURATION_HEIGHT = 180;
 </script>
 
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import type { CustomState } from '../../engine/custom/engine.ts';
 import { listInboxes } from './buffer-view.ts';
@@ -21,6 +22,25 @@ const CARD_HEIGHT = 78;
 const BUFFER_TOP = 104;
 const ROW_HEIGHT = 24;
 const getRowTop = (row: number) => BUFFER_TOP + 3 + row * ROW_HEIGHT;
+
+describePicture(() => ({
+  Processes: [
+    ['Process', 'Input', 'State', 'Messages waiting for it'],
+    ...current.processes.map(({ input, output, stopped }, p) => {
+      const { messages, omittedCount } = inboxes[p]!;
+      const texts = [
+        ...messages.map(({ from, text }) => `from p${from}: ${text}`),
+        ...(omittedCount > 0 ? [`${omittedCount} older`] : []),
+      ];
+      return [
+        `p${p}`,
+        input ?? 'not set',
+        stopped ? 'crashed' : output === null ? 'undecided' : `decided ${output}`,
+        texts.join('; ') || 'none',
+      ];
+    }),
+  ],
+}));
 </script>
 
 <text class="small" y={BUFFER_TOP - 7}>

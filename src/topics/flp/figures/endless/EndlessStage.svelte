@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
@@ -41,6 +42,17 @@ provideFacts(() =>
     value: `${steps}`,
   })),
 );
+
+describePicture(() => ({
+  Rounds: [
+    ['Round', 'Estimates at its start', 'Messages delivered'],
+    ...rows.map(({ round, estimates, sameAs, deliveries }) => [
+      round,
+      `${estimates.map((each) => each ?? 'unknown').join(', ')}${sameAs ? `, as in round ${sameAs}` : ''}`,
+      deliveries.length,
+    ]),
+  ],
+}));
 </script>
 
 <div class="configuration"><ConfigurationStrip {frame} act={controller?.act} /></div>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { getStoppedProcess } from '../../engine/run/analysis-queries.ts';
@@ -9,6 +10,7 @@ import ConfigurationStrip from '../configuration/ConfigurationStrip.svelte';
 import { hasFewMessages } from '../configuration/configuration-view.ts';
 import EventPanel from '../events/EventPanel.svelte';
 import { listEventOptions } from '../events/event-options.ts';
+import { formatValency } from '../valency-style.ts';
 import EdgeButtons from './EdgeButtons.svelte';
 import GraphHeading from './GraphHeading.svelte';
 import GraphPicture from './GraphPicture.svelte';
@@ -37,6 +39,14 @@ const view = $derived(
 );
 const options = $derived(listEventOptions(frame.state, analysis));
 const act = $derived(controller?.act);
+
+describePicture(() => ({
+  'Steps taken': run.length - 1,
+  'Current configuration': view && formatValency(view.current.valency),
+  'Next configurations': view?.next.map(
+    ({ name, valency }) => `after ${name}: ${formatValency(valency)}`,
+  ),
+}));
 </script>
 
 <div class="graph" class:small={isSmall}>

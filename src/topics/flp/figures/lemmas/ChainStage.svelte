@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -28,6 +29,18 @@ const HEIGHT = 284;
 const isConcluded = $derived(step === captions.length - 1);
 const holds = $derived(chain.some(({ valency }) => valency === 'bivalent'));
 const getX = (position: number) => 0.11 + (0.78 * position) / links.length;
+
+describePicture(() => ({
+  'Initial configurations, in the order of the chain': chain.map(
+    ({ inputs, valency }, i) =>
+      `inputs ${inputs.join(', ')}: ${i === 0 || i === links.length || isConcluded ? formatValency(valency) : 'valency unknown'}`,
+  ),
+  'Links examined': links.flatMap((link, i) =>
+    step < FIRST_CRASH_STEP + i
+      ? []
+      : `if p${link.p} crashes at the start, the others ${describeLinkOutcome(link)}`,
+  ),
+}));
 </script>
 
 <Stage height={HEIGHT} panelWidth={250}>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { commutingEngine } from '../../engine/lemmas/commuting.ts';
@@ -53,6 +54,15 @@ const cards = $derived(
     };
   }),
 );
+
+describePicture(() => ({
+  'Configurations reached from C': cards
+    .filter(({ isReached }) => isReached)
+    .map(
+      ({ title, eventName, corner }) =>
+        `${title}. ${eventName} = ${corner.via!.name}: ${corner.via!.effect}`,
+    ),
+}));
 </script>
 
 <Stage height={HEIGHT} panelWidth={250}>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -24,6 +25,20 @@ const HEIGHT = 284;
 
 const getX = (position: number) => (position + 0.5) / stops.length;
 const getPoint = (position: number, y: number) => ({ x: getX(position), y: y / HEIGHT });
+
+describePicture(() => ({
+  'The event e': eventName,
+  'Configurations reached without e': [
+    ['Configuration', 'Valency', 'After applying e'],
+    ...stops
+      .filter((_, i) => step >= 2 * i)
+      .map(({ via, valency, valencyAfter }, i) => [
+        via ? `after ${via.name}` : 'C',
+        formatValency(valency),
+        step > 2 * i ? formatValency(valencyAfter) : 'not applied yet',
+      ]),
+  ],
+}));
 </script>
 
 <Stage height={HEIGHT} panelWidth={250}>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
 import { formatSystemAndLevel } from '../../engine/display/level-names.ts';
@@ -71,6 +72,26 @@ const MAX_LOW_HEIGHT_PX = 260;
 const sizes = $derived({ wide: measure('wide'), narrow: measure('narrow') });
 const abridged = $derived(abridgeSessions(sessions, grid !== undefined));
 const savedHeight = $derived(sizes.narrow.versionsTop - measureAbridged(abridged, sessions));
+
+describePicture(() => ({
+  'Database and isolation level': formatSystemAndLevel(database.system, ...database.levels),
+  ...Object.fromEntries(
+    sessions.map(({ title, status, statements }) => [
+      status ? `${title}: ${status}` : title,
+      [
+        ['Statement', 'Order of execution', 'Result'],
+        ...statements.map(({ lines, position, phase, result }) => [
+          lines
+            .map((line) => line.trim())
+            .join(' ')
+            .trim(),
+          position ?? (phase === 'next' ? 'next' : 'not sent'),
+          result || 'none',
+        ]),
+      ],
+    ]),
+  ),
+}));
 </script>
 
 <div

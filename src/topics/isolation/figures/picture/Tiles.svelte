@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import type { GridView } from './grid-view.ts';
 import { getTxnColour, type Layout, layOutTiles, MARK_PITCH } from './layout.ts';
@@ -7,6 +8,14 @@ import { getTxnColour, type Layout, layOutTiles, MARK_PITCH } from './layout.ts'
 const { view, layout, top }: { view: GridView; layout: Layout; top: number } = $props();
 const boxes = $derived(layOutTiles(view, layout));
 const note = $derived(view.isGrouped ? 'grouped by outcome' : 'time runs left to right');
+
+describePicture(() => {
+  const labels = view.tiles.map(({ label, tone }) => (tone === 'unknown' ? 'not run yet' : label));
+  const outcomes = [...new Set(labels)].map((label) =>
+    view.isGrouped ? label : `${label}: ${labels.filter((each) => each === label).length}`,
+  );
+  return { [`Outcomes of all ${view.total} interleavings`]: outcomes };
+});
 </script>
 
 <text class="heading" y={top + 16}>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import { getTxnName } from '../../engine/captions.ts';
 import {
@@ -36,6 +37,20 @@ function formatLock({ holders, waiters }: VersionView): string {
   if (names.length > 1) return `shared by ${names.join(', ')}`;
   return [`held by ${names}`, ...waiters.map((txn) => `${getTxnName(txn)} waits`)].join(', ');
 }
+
+describePicture(() => ({
+  'rw-dependencies': view.dependencies.join(', '),
+  [`Row versions of ${view.title}`]: [
+    ['Row', 'Value', 'Written by', 'Row lock', 'Visible to'],
+    ...view.versions.map((version) => [
+      view.versions.find(({ rowKey }) => rowKey === version.rowKey)!.name,
+      version.value,
+      formatWriter(version),
+      formatLock(version) || 'none',
+      version.readers.map(getTxnName).join(', ') || 'no open transaction',
+    ]),
+  ],
+}));
 </script>
 
 <text class="bold" y={top + 16}>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
 import type { SimFrame } from '../sim-view.ts';
@@ -20,6 +21,26 @@ const { mergedSeq } = $derived(getStoreView(frame));
 const { wide, narrow } = $derived(layouts);
 const isMarked = (cell: Cell): boolean =>
   selectedKey === undefined ? cell.isInSnapshot : cell.key === selectedKey;
+
+const formatEntry = ({ letter, value, tone }: Cell): string =>
+  `${value === null ? `tombstone of ${letter}` : `${letter} = ${value}`}${tone === 'dropped' ? ' (dropped)' : ''}`;
+describePicture(() => {
+  const { memtable, wal, levels, output } = getStoreView(frame);
+  const drawn = [memtable, wal, ...levels, output].filter(({ id }) =>
+    wide.rows.some((row) => row.id === id),
+  );
+  const rows = drawn.flatMap(({ name, groups }) =>
+    groups.length === 0
+      ? [[name, 'empty']]
+      : groups.map(({ labels: [label], cells, status }) => [
+          [!label?.startsWith(name) && name, label, status !== 'normal' && status]
+            .filter(Boolean)
+            .join(', '),
+          cells.map(formatEntry).join(', ') || 'empty',
+        ]),
+  );
+  return { 'Entries in memory and on disk': [['Place', 'Entries'], ...rows] };
+});
 </script>
 
 {#snippet legend()}<StoreLegend {frames} hasSelection={selectedKey !== undefined} />{/snippet}

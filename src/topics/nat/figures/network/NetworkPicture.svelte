@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Packet from '#drawing/Packet.svelte';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
@@ -37,6 +38,32 @@ const {
 const toY = (y: number): string => toPercent(y / layout.height);
 const focus = $derived(scene.packets.find(({ isFocus }) => isFocus));
 const isFocusCentred = $derived(focus?.beside === 'nothing');
+
+describePicture(() => ({
+  [`Packet: ${scene.header.title}`]:
+    scene.header.fields.length > 0 &&
+    scene.header.fields
+      .map(
+        ({ name, value, before }) =>
+          `${name ? `${name} ` : ''}${value}${before ? `, was ${before}` : ''}`,
+      )
+      .join('; '),
+  Dropped: scene.drop?.summary,
+  Devices: [
+    ['Device', 'Address', 'Mapped ports'],
+    ...[
+      ...layout.hosts,
+      ...layout.walls,
+      ...(layout.shared ? [layout.shared] : []),
+      ...layout.servers,
+    ].map(({ id, name, address }) => [
+      name,
+      address || 'none',
+      scene.ports.flatMap(({ device, port }) => (device === id ? port : [])).join(', ') || 'none',
+    ]),
+  ],
+  'Packets in flight': scene.packets.flatMap(({ key, name }) => (key === null ? [] : name)),
+}));
 </script>
 
 <div

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -42,6 +43,18 @@ function getWorkStatus(message: string) {
     return { tone: 'done', note: 'finished' } as const;
   return { tone: 'unfinished', note: isCrashed ? 'unfinished' : 'in progress' } as const;
 }
+
+describePicture(() => ({
+  Consumer: isCrashed ? 'crashed' : isRestarted ? 'restarted' : 'running',
+  Messages: [
+    ['Message', 'At the broker', 'At the consumer'],
+    ...MESSAGES.map((message) => [
+      message,
+      queue.acknowledged.includes(message) ? 'acknowledged' : 'not acknowledged',
+      getWorkStatus(message).note,
+    ]),
+  ],
+}));
 </script>
 
 <ScheduleBoard

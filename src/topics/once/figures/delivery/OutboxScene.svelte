@@ -11,6 +11,7 @@ export const STEP_AREAS: Readonly<Record<string, Area>> = {
 </script>
 
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -59,6 +60,14 @@ function getRowStatus(id: number) {
     note: board.mode === 'mark' && sent.includes(id) ? 'marked' : undefined,
   } as const;
 }
+
+describePicture(() => ({
+  Outbox: outbox.writers.map((writer, i) =>
+    [`ID ${i + 1} by ${writer}`, getRowStatus(i + 1).note].filter(Boolean).join(', '),
+  ),
+  'Log, in commit order': readsLog && outbox.log.map((id) => `ID ${id}`),
+  'Sent by the relay': sent.map((id) => `ID ${id}${discarded.includes(id) ? ', discarded' : ''}`),
+}));
 </script>
 
 {#each Object.entries(COLUMNS) as [heading, x] (heading)}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { getContents, getPolicyAt, isRestarting, isStalled } from '../../engine/measure.ts';
 import { getSample } from '../../engine/series.ts';
@@ -32,6 +33,14 @@ const getWorker = (index: number) => ({
   now,
   isStalled: isDown,
 });
+
+describePicture(() => ({
+  Time: `${(now / 1000).toFixed(1)} s`,
+  Clients: `${sample.requests} new requests and ${sample.retries} retries per second. ${loopText}`,
+  Queue: `${queued.length} requests, ${order === 'lifo' ? 'newest' : 'oldest'} first`,
+  Workers: `${running.length} of ${workers} busy, ${status}`,
+  Responses: `${sample.goodput} per second in time (goodput), ${late} too late`,
+}));
 </script>
 
 {#snippet head(x: string, y: number, angle: number, tone = '')}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -7,6 +8,7 @@ import Stage from '#drawing/Stage.svelte';
 import Value from '#drawing/Value.svelte';
 import type { Cell } from '../../engine/game/reasons.ts';
 import { getValueColour } from '../colours.ts';
+import { describeGrid } from './describe-grid.ts';
 import FittedText from './FittedText.svelte';
 import type { GridLayout } from './grid-layout.ts';
 import type { GridCell, GridView } from './grid-view.ts';
@@ -15,7 +17,7 @@ import type { GridCell, GridView } from './grid-view.ts';
 interface Props extends StageParts {
   view: GridView;
   layout: GridLayout;
-  /** Text alternative of the picture. Default: the frame's caption. */
+  /** Name of the picture for screen readers. Default: the title of its description. */
   label?: string | undefined;
   /** Second line of the title of the rows. */
   rowsNote?: string;
@@ -53,6 +55,8 @@ const columnsTitle = $derived(
 );
 const isCited = ({ member, ballot }: GridCell): boolean =>
   citedCells.some((cell) => cell.member === member && cell.ballot === ballot);
+
+describePicture(() => describeGrid(view));
 </script>
 
 <div class="ballot-grid" style:--gutter-width="{layout.gutter}px">

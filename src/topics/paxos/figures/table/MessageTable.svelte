@@ -1,5 +1,6 @@
 <script lang="ts" generics="Message">
 import type { Snippet } from 'svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import Hat from '#drawing/Hat.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
@@ -51,6 +52,27 @@ const ballots = $derived(rows[0]?.cells.length ?? 0);
 const columnX = (ballot: number, share = 0) =>
   `${BOARD_X_PERCENT + ((100 - BOARD_X_PERCENT) * (ballot + 0.97 * share)) / ballots}%`;
 const width = $derived(`${((100 - BOARD_X_PERCENT) * 0.97) / ballots}%`);
+
+describePicture(() => ({
+  'Acceptors and ballots': [
+    [
+      'Acceptor',
+      'Messages waiting',
+      ...Array.from({ length: ballots }, (_, ballot) => `Ballot ${ballot}`),
+    ],
+    ...rows.map(({ name, isLeader, isSilent, inbox, cells }) => [
+      [name, isLeader && 'leader', isSilent && 'not responding'].filter(Boolean).join(', '),
+      inbox.length,
+      ...cells.map(({ vote, isClosed, isInChosenQuorum }) =>
+        vote === null
+          ? isClosed
+            ? 'closed by a promise'
+            : 'empty'
+          : `accepted ${getValueColour(vote)}${isInChosenQuorum ? ', chosen' : ''}`,
+      ),
+    ]),
+  ],
+}));
 </script>
 
 <Stage height={HEADER_HEIGHT + ROW_HEIGHT * rows.length} overlay={overlay ?? table}>

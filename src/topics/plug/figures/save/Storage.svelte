@@ -1,4 +1,5 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import { ARROW_WIDTH, type Box, COLUMNS, type Zone } from './storage-view.ts';
@@ -24,6 +25,28 @@ const isChanged = (zone: number, { id, y, tone }: Box & { y: number }): boolean 
   isPowerOn &&
   tone !== 'vacant' &&
   before?.[zone]?.boxes.some((old) => old.id === id && old.y === y) === false;
+
+/** A box that is wider than the inode and starts in the first column stands for the whole row. */
+const getPart = ({ x, width }: Box): string =>
+  x < COLUMNS.inode.x && width > COLUMNS.inode.width
+    ? 'content'
+    : x < COLUMNS.inode.x
+      ? 'directory entry'
+      : x < COLUMNS['block-1'].x
+        ? 'inode'
+        : 'data block';
+describePicture(() =>
+  Object.fromEntries(
+    zones.map(({ id, boxes }) => [
+      id === 'cache' ? 'Page cache' : 'Disk',
+      boxes
+        .filter(({ tone }) => tone !== 'vacant')
+        .map(
+          (box) => `${getPart(box)}: ${box.text}${box.tone === 'durable' ? '' : `, ${box.tone}`}`,
+        ),
+    ]),
+  ),
+);
 </script>
 
 {#each HEADERS as [part, text] (part)}

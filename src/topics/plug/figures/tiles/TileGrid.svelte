@@ -1,7 +1,10 @@
 <script lang="ts">
+import { formatCount } from '#core/format.ts';
+import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import type { Outcome } from '../../engine/verdict.ts';
 import ContentTile from './ContentTile.svelte';
+import { nameContent } from './tile-view.ts';
 
 /** Crash states by the content of the saved file, as tiles that fill a picture. */
 interface Props {
@@ -18,6 +21,15 @@ const GAP = { x: 0.012, y: 8 };
 const rows = $derived(outcomes.length > maxRowLength ? 2 : 1);
 const columns = $derived(Math.ceil(outcomes.length / rows));
 const pitch = $derived({ x: (1 + GAP.x) / columns, y: (height + GAP.y) / rows });
+
+describePicture(() => ({
+  'What a power failure can leave': isOpen
+    ? 'not revealed yet'
+    : outcomes.map(
+        (outcome) =>
+          `${nameContent(outcome)}: ${formatCount(outcome.states.length, 'crash state')}`,
+      ),
+}));
 </script>
 
 <g

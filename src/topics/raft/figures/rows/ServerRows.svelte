@@ -1,6 +1,7 @@
 <script lang="ts">
 import { range } from 'd3-array';
 import type { Snippet } from 'svelte';
+import { describePicture } from '#drawing/description.svelte.ts';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
 import LogCell from './LogCell.svelte';
@@ -35,6 +36,23 @@ function getWarning({ isPartitioned, truncated = [] }: RowView): string | null {
   if (truncated.length === 0) return null;
   return `truncated ${truncated.length > 2 ? `${truncated.length} entries` : truncated.join(', ')}`;
 }
+
+describePicture(() => ({
+  Servers: [
+    ['Server', 'Role', 'Term', 'Vote', 'Log', 'Commit index'],
+    ...rows.map((row) => [
+      row.name,
+      [row.role, getWarning(row)].filter(Boolean).join(', '),
+      row.term,
+      row.vote || 'none',
+      row.cells
+        .slice(skipped)
+        .map(({ index, term, command }) => `index ${index}: ${command}, term ${term}`)
+        .join('; ') || 'empty',
+      row.applied ? `${row.commit}, ${row.applied}` : row.commit,
+    ]),
+  ],
+}));
 </script>
 
 <div class="rows" class:dense={columns > 5} style:--rows={rows.length}>

@@ -1,8 +1,10 @@
 <script lang="ts">
+import { describePicture } from '#drawing/description.svelte.ts';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
 import type { SyncAction, SyncFrame } from '../../engine/engine.ts';
 import { CLIENT_IDS } from '../../engine/types.ts';
+import { describePhones } from './describe-phones.ts';
 import { NARROW, WIDE } from './layout.ts';
 import MessageLane from './MessageLane.svelte';
 import Phone from './Phone.svelte';
@@ -25,6 +27,8 @@ const LAYOUTS = [WIDE, NARROW];
 const sync = $derived(history.at(-1)!.state);
 const lanes = $derived(listLanes(history));
 const hasButtons = $derived(act !== undefined && !isPlaying);
+
+describePicture(() => describePhones(sync, lanes));
 </script>
 
 <div class="phones" style:--narrow-height="{NARROW.height}px">

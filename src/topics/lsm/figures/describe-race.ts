@@ -1,0 +1,39 @@
+import type { FrameOf } from '#core/engine.ts';
+import type { Description } from '#drawing/description.svelte.ts';
+import { type raceEngine, STORE_TITLES } from '../engine/race/engine.ts';
+import type { LaneSnapshot } from '../engine/race/lane-snapshot.ts';
+import { formatDecimalBytes } from '../engine/space-growth/engine.ts';
+import { STORE_DESCRIPTIONS } from './race-view.ts';
+import { getMeanReadAmplification } from './read-amplification.ts';
+
+type RaceState = FrameOf<typeof raceEngine>['state'];
+
+/** Formats the write amplification, read amplification and peak disk usage of a lane. */
+export const formatCosts = (
+  { race, userBytes }: RaceState,
+  lane: LaneSnapshot,
+  index: number,
+): Record<'written' | 'read' | 'peak', string> => ({
+  written: (lane.written / Math.max(1, userBytes)).toFixed(1),
+  read: getMeanReadAmplification(race.lanes[index]!, userBytes).toFixed(1),
+  peak: formatDecimalBytes(lane.peak),
+});
+
+/** Describes the strategies for screen readers: how each works, and then what each has cost. */
+export function describeRace(state: RaceState, lanes: readonly LaneSnapshot[]): Description {
+  if (state.userBytes === 0)
+    return {
+      Strategies: lanes.map(
+        ({ store }) => `${STORE_TITLES[store]}: ${STORE_DESCRIPTIONS[store].tagline}`,
+      ),
+    };
+  return {
+    Strategies: [
+      ['Strategy', 'Write amplification', 'Read amplification', 'Peak disk usage'],
+      ...lanes.map((lane, i) => [
+        STORE_TITLES[lane.store],
+        ...Object.values(formatCosts(state, lane, i)),
+      ]),
+    ],
+  };
+}

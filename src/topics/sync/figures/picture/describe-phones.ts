@@ -1,0 +1,46 @@
+import type { Description } from '#drawing/description.svelte.ts';
+import { CLIENT_IDS, type SyncState } from '../../engine/types.ts';
+import { NAMES } from '../../engine/wording.ts';
+import {
+  type Booking,
+  type Card,
+  type Lane,
+  listBookings,
+  listLogCards,
+  listPendingCards,
+  listScreenBookings,
+} from './view.ts';
+
+const listSeats = (bookings: readonly Booking[]): string =>
+  bookings
+    .map(
+      ({ seat, holder, isPending }) =>
+        `seat ${seat + 1}: ${NAMES[holder]}${isPending ? ', pending' : ''}`,
+    )
+    .join('; ') || 'none';
+
+const formatCard = ({ title, detail }: Card): string => (detail ? `${title} (${detail})` : title);
+
+/** Describes the server, both phones and the messages between them, for screen readers. */
+export function describePhones(sync: SyncState, lanes: readonly Lane[]): Description {
+  const phones = CLIENT_IDS.map((id) => [
+    `${NAMES[id]}’s phone, ${sync.clients[id].isOnline ? 'online' : 'offline'}`,
+    listSeats(listScreenBookings(sync, id)),
+    listPendingCards(sync, id).map(formatCard).join('; ') || 'none',
+    sync.clients[id].cursor,
+  ]);
+  return {
+    'Server and phones': [
+      ['Party', 'Seats booked', 'Pending changes', 'Log version'],
+      ['Server', listSeats(listBookings(sync, sync.log)), 'none', sync.log.length],
+      ...phones,
+    ],
+    'The server’s log': listLogCards(sync).map(formatCard),
+    'Messages in flight': lanes.flatMap(({ client, direction, packets }) =>
+      packets.map(
+        ({ label }) =>
+          `${direction === 'up' ? 'from' : 'to'} ${NAMES[client]}: ${label.join(' ').trim()}`,
+      ),
+    ),
+  };
+}
