@@ -18,6 +18,7 @@ test('each of the reader’s actions is offered as a stop', async ({ page }) => 
   // The first two are also what the scenario would do, and the second takes many actions.
   for (const action of ['Time out', 'Deliver all', 'Client request', 'Crash']) {
     await figure.press(action);
+    await figure.skipConsequences();
     frames.push(await figure.getFrame());
   }
   await figure.press('Embed');

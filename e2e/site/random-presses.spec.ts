@@ -40,7 +40,7 @@ const pressAtRandom = (figure: Locator, seed: number): Promise<string[]> =>
         ].filter(
           (each) => each.checkVisibility() && !each.matches(':disabled, [aria-disabled=true]'),
         );
-        // A setting restarts the run, so the settings come first.
+        // Some settings start a new run, so the settings come first.
         const isSetting = (each: HTMLElement) =>
           each.matches('.settings *, select, [type=checkbox]');
         const allowed = names.length < 3 ? controls : controls.filter((each) => !isSetting(each));

@@ -206,6 +206,10 @@ export class FigureView {
       }
     });
   }
+  /** Goes to the end of the run if a press has begun to play it. */
+  async skipConsequences(): Promise<void> {
+    if ((await this.root.getAttribute('data-mode')) === 'playing') await this.root.press('End');
+  }
   /** Additional button at the end of the bar, which plays the figure's story. */
   get storyButton(): Locator {
     return this.root.locator('footer .action > *');

@@ -17,6 +17,7 @@ async function type(figure: FigureView, name: string, keys: string): Promise<voi
 
 async function connect(figure: FigureView): Promise<void> {
   for (const name of ['Ada', 'Ben']) await locateSwitch(figure, name).click();
+  await figure.skipConsequences();
 }
 
 async function expectEditors(figure: FigureView, ada: string, ben = ada): Promise<void> {
@@ -44,6 +45,9 @@ for (const [screen, options] of Object.entries(SCREENS)) {
       await expectEditors(figure, 'tea', 'jam');
       await expect(figure.root.locator('[data-undelivered]')).toContainText('6');
       await locateSwitch(figure, 'Ben').click();
+      // The merge plays frame by frame.
+      await figure.expectMode('playing');
+      await figure.skipConsequences();
       // The causal tree puts the higher replica ID first, and Fugue the lower.
       await expectEditors(figure, 'jamtea');
       await expectTreeText(figure, 'causal-tree', 'jamtea');

@@ -62,11 +62,11 @@ for (const viewport of [
   });
 }
 
-test('an input restarts the run, and a no vote makes it 0-valent', async ({ page }) => {
+test('a no vote makes the run 0-valent', async ({ page }) => {
   const figure = await openSimulator(page);
   await figure.press('Step');
   await locateControl(figure, 'input-1').click();
-  await expectShown(figure, { index: 0, state: { inputs: [1, 0, 1] } });
+  await expectShown(figure, { index: 1, state: { inputs: [1, 0, 1] } });
   await expect(figure.root.getByRole('button', { name: /bivalent/ })).toHaveCount(0);
   await expect(figure.root.getByRole('link', { name: /own protocol/ })).toHaveAttribute(
     'href',

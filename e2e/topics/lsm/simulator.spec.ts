@@ -54,13 +54,15 @@ test('an acknowledged write is found after a crash, also through the link', asyn
   await expect(figure.picture.locator('.current[data-key=q]')).toContainText('42');
 });
 
-test('a wrong key is explained, and a setting restarts the run', async ({ page }) => {
+test('a wrong key is explained, and another strategy gets the same writes', async ({ page }) => {
   const figure = await openSimulator(page);
   await put(figure, 'foo', '1');
   await expect(figure.root.getByRole('alert')).toContainText('one letter');
   await figure.expectFrame(0);
   await put(figure, 'f', '1');
   await figure.root.getByLabel('Strategy').selectOption('tiered');
-  await figure.expectFrame(0);
   await expect(figure.root.getByRole('tab', { selected: true })).toContainText('Tiered');
+  await expect(getCells(figure, 'memory').locator('.key')).toHaveText(['f']);
+  await figure.press('Compare');
+  await expect(figure.root.locator('.opposite .which')).toContainText(/put/i);
 });

@@ -20,8 +20,12 @@ for (const [width, height] of [
 
     await enable('transaction');
     await expect(figure.root.locator('.cases:visible .line')).toHaveCount(5);
-    // BEGIN moves the crash after the charge from point 2 to point 3.
-    await expect(figure.caption).toHaveText(mentions('rollback', 'point 2', 'point 3'));
+    await expect(figure.caption).toHaveText(mentions('rollback'));
+    await expect(charges).toHaveText(mentions(2));
+    // The same failure follows under the fix, one line at a time.
+    await figure.press('Step');
+    await expect(charges).toHaveText(mentions(0));
+    await figure.root.press('End');
     await expect(charges).toHaveText(mentions(2));
 
     await enable('database-key');

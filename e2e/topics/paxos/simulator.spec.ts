@@ -11,7 +11,7 @@ const openSimulator = (page: Page): Promise<FigureView> =>
 /** Presses Deliver all, and skips the playback of its frames. */
 async function deliverAll(figure: FigureView): Promise<void> {
   await figure.press('Deliver all');
-  await figure.root.press('End');
+  await figure.skipConsequences();
 }
 
 async function runPhase1(figure: FigureView, ballot: number): Promise<void> {

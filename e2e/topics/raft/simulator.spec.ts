@@ -3,7 +3,10 @@ import { expect, FigureView, sharedPageTest as test } from '../../support/site.t
 /** The three tasks of the simulator, by the buttons on its page. */
 
 async function pressAll(figure: FigureView, ...names: string[]) {
-  for (const name of names) await figure.root.getByRole('button', { name, exact: true }).click();
+  for (const name of names) {
+    await figure.press(name);
+    await figure.skipConsequences();
+  }
 }
 const locateRow = (figure: FigureView, name: string) =>
   figure.picture.locator(`[data-name=server-${name}]`);
@@ -35,6 +38,20 @@ test('the log of a partitioned leader is truncated, and the link keeps the run',
   await figure.waitUntilReady();
   await expect(locateLog(figure, 'A')).toHaveText(['x=1', 'no-op']);
   await expect(locateRow(figure, 'A').locator('.warning')).toContainText('x=2');
+});
+
+test('Deliver all plays each delivery, and a press during that comes after them', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, '/simulators/raft/', 'simulator');
+  await figure.press('Time out');
+  await figure.press('Deliver all');
+  await figure.expectMode('playing');
+  // Four requests for votes, four heartbeats, and a reply to each.
+  expect(await figure.getFrame()).toBeLessThan(1 + 16);
+  await figure.press('Client request');
+  await figure.expectFrame(1 + 16 + 1);
+  await expect(locateLog(figure, 'A')).toHaveText(['x=1']);
 });
 
 test('with timers the cluster elects a leader, and the key C sends it a write', async ({

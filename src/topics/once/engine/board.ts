@@ -109,6 +109,13 @@ const actions = {
         show(state, { run: startRun(state.subject, cuts), selection: cuts }),
     },
   ),
+  /** Follows a change of setting, so that the selected failure can be stepped under it. */
+  rerun: {
+    candidates: () => [],
+    refusal: ({ selection }: BoardState) => (selection ? null : 'No failure case is selected.'),
+    label: () => 'Run the same failure again',
+    apply: (state: BoardState) => show(state, { run: startRun(state.subject, state.selection!) }),
+  },
   advance: {
     refusal: (state: BoardState) => (getNext(state) ? null : 'No request is in progress.'),
     label: () => 'Run the next step',
@@ -227,6 +234,9 @@ export const boardEngine = engine({
   },
   caption: captionBoard,
 });
+
+/** Whether a stage takes the action for the reader. */
+export const isAutomatic = ({ type }: BoardAction): boolean => type === 'rerun';
 
 /** Creates a course that completes a revelation or a run, and takes the scripted actions first. */
 export const createBoardCourse =

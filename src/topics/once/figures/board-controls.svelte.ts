@@ -24,7 +24,7 @@ export function createBoardControls(stage: StageContext<typeof boardEngine>) {
       act(action);
       const { controller, frame } = stage;
       if (controller?.refusedAction || !frame.state.selection) return;
-      act({ type: 'watch', cuts: frame.state.selection });
+      act({ type: 'rerun' });
       controller?.goToFrame(frame.index);
     },
     /** Lists menu entries: the edits that are not excluded by name, then the given actions. */

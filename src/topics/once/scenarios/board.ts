@@ -1,5 +1,5 @@
 import { defineScenario, type Question, type ScenarioOf } from '#core/engine.ts';
-import { type BoardAction, boardEngine, createBoardCourse } from '../engine/board.ts';
+import { type BoardAction, boardEngine, createBoardCourse, isAutomatic } from '../engine/board.ts';
 import {
   type BoardConfig,
   type BoardEvent,
@@ -26,6 +26,7 @@ function defineBoard(
   return defineScenario(boardEngine, {
     config: { program: toProgram(program), client: 'repeats', faults: ['x', 'z'], ...config },
     course: createBoardCourse(Object.values(script)),
+    isAutomatic,
     maxFrames: 600,
     figures: ['Cuts', 'Simulator'],
     poster: names.at(-1)!,

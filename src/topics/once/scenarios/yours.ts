@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { defineScenario, type ScenarioOf } from '#core/engine.ts';
-import { boardEngine, createBoardCourse } from '../engine/board.ts';
+import { boardEngine, createBoardCourse, isAutomatic } from '../engine/board.ts';
 import { type BoardConfig, getLabel } from '../engine/board-state.ts';
 import { FAULTS } from '../engine/handler.ts';
 import { type Program, programSchema, toProgram } from '../engine/program.ts';
@@ -50,6 +50,7 @@ export const yourHandler: ScenarioOf<typeof boardEngine> = defineScenario(boardE
     summary: `Every crash point of: ${subject.program.map((_, i) => getLabel(subject, i)).join(', ')}.`,
   }),
   course: createBoardCourse(),
+  isAutomatic,
   maxFrames: 200,
   phases: { 'crash points': 'start' },
   labels: { start: ({ index }) => index === 0, tiles: ({ state }) => state.revealStep === null },
