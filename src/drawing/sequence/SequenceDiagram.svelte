@@ -1,13 +1,20 @@
 <script lang="ts">
 import Machine from '../Machine.svelte';
 import SequenceMark from './SequenceMark.svelte';
-import { type Arrow, listParts, type Scene, type Text } from './scene.ts';
+import { type Arrow, listParts, reuseParts, type Scene, type Text } from './scene.ts';
 
 /** Draws a sequence diagram into an SVG. A function such as `layOutLadder` computes its scene. */
 const { scene }: { scene: Scene } = $props();
 const id = $props.id();
 
 const HEAD_PX = { thin: 6.5, normal: 8.5, bold: 12 } as const;
+
+let previous: Scene = [];
+/** Svelte skips the parts that are the same objects as before, which in a step are most. */
+const stableScene = $derived.by(() => {
+  previous = reuseParts(scene, previous);
+  return previous;
+});
 
 const toPaint = (colour: string | undefined) => colour && `var(--${colour})`;
 
@@ -132,7 +139,7 @@ const heads = $derived(
     />
   </marker>
 {/each}
-{@render draw(scene)}
+{@render draw(stableScene)}
 
 <style>
 .faint {

@@ -1,4 +1,5 @@
 import type { Colour } from '../colours.ts';
+import { shareUnchanged } from '../share-unchanged.ts';
 
 /** Position in a picture. `x` is in CSS pixels or a percentage such as “35%”, and `y` in pixels. */
 export interface Position {
@@ -123,3 +124,14 @@ export type Scene = readonly (Area | Line | Arrow | Mark | Party | Text | Group)
 /** Lists the parts of a scene, with those of a group in place of the group. */
 export const listParts = (scene: Scene): Scene =>
   scene.flatMap((part) => (part.type === 'group' ? listParts(part.parts) : part));
+
+/** Returns a scene in which each part that equals the previous scene's is that earlier object. */
+export function reuseParts(scene: Scene, previous: Scene): Scene {
+  const earlier = new Map(previous.map((part) => [part.key, part]));
+  return scene.map((part) => {
+    const old = earlier.get(part.key);
+    return part.type === 'group' && old?.type === 'group'
+      ? { ...part, parts: reuseParts(part.parts, old.parts) }
+      : shareUnchanged(part, old);
+  });
+}

@@ -4,7 +4,14 @@ import SequenceDiagram from '#drawing/sequence/SequenceDiagram.svelte';
 import { interpolate } from '../../motion/interpolation.svelte.ts';
 import { findStroke } from './arrows.ts';
 import ColumnList from './ColumnList.svelte';
-import { type Column, clamp, endAtFrame, type FrameRange, layOutAxis } from './columns.ts';
+import {
+  type Column,
+  clamp,
+  endAtFrame,
+  type FrameRange,
+  findOpenFrame,
+  layOutAxis,
+} from './columns.ts';
 import { describeFrames, describeMessage } from './describe.ts';
 import type { History } from './history.ts';
 import { layOutTimeline } from './layout.ts';
@@ -33,8 +40,16 @@ let pointer = $state.raw<Point | null>(null);
 let focused = $state<number | null>(null);
 
 const plot = $derived(layOutPlot(history.lanes, sheet));
+/** Frame that stands for the current one's round, so that most steps keep the same axis. */
+const openFrame = $derived(findOpenFrame(history, index));
 const axis = $derived(
-  layOutAxis(history, { index, opened, room: plot.room, bandSize: plot.lineHeight + 4, isStatic }),
+  layOutAxis(history, {
+    index: openFrame,
+    opened,
+    room: plot.room,
+    bandSize: plot.lineHeight + 4,
+    isStatic,
+  }),
 );
 const scrolling = new Scrolling(() => ({ axis, plot, index }));
 const getNow = interpolate(() => index);

@@ -69,15 +69,17 @@ test('hiding later frames does not widen the columns', () => {
   expect(layOut(recordScript(script, 2)).pitch).toBe(layOut(recordScript(script)).pitch);
 });
 
-test('the current frame stays visible, and a step scrolls by one column at most', () => {
+test('the current frame stays visible, and most steps do not scroll', () => {
   const axis = layOut(long);
   let offset = 0;
+  let scrolls = 0;
   for (const frame of [...axis.byFrame.keys(), ...[...axis.byFrame.keys()].toReversed()]) {
     const next = followFrame(axis, ROOM, offset, frame);
-    expect(Math.abs(next - offset)).toBeLessThanOrEqual(axis.pitch + 1e-6);
+    if (next !== offset) scrolls += 1;
     expect(locateFrame(axis, frame) - next).toSatisfy((at: number) => at > 0 && at < ROOM);
     offset = next;
   }
+  expect(scrolls).toBeLessThan((2 * axis.byFrame.length) / 10);
 });
 
 test('a static view has the last 30 columns', () => {

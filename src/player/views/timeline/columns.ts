@@ -40,8 +40,8 @@ const MIN_FOLDED_FRAMES = 9;
 /** Extent of a column. A run that scrolls even at `min` gets `scrolling`, which is easier to read. */
 const PITCH_PX = { min: 9, scrolling: 12, max: 40 } as const;
 const STATIC_COLUMNS = 30;
-/** Part of the visible axis in which “now” stays while the run is stepped. */
-const NOW_SHARE = { min: 0.5, max: 0.8 } as const;
+/** Part of the visible axis in which “now” may move, and its place after the axis has scrolled. */
+const NOW_SHARE = { min: 0.25, max: 0.9, scrolled: 0.6 } as const;
 
 export const clamp = (value: number, min: number, max: number): number =>
   Math.max(min, Math.min(max, value));
@@ -57,6 +57,10 @@ function findRound({ routines, roundStarts }: History, index: number): FrameRang
   while (!roundStarts.has(last + 1) && routines[last + 1]) last += 1;
   return { first, last };
 }
+
+/** Returns the first frame of a routine frame's round, and 0 for a frame that is never folded. */
+export const findOpenFrame = (history: History, index: number): number =>
+  history.routines[index] ? findRound(history, index).first : 0;
 
 /** Divides a run into single frames, and stretches of one routine that are long enough to fold. */
 function fold({ routines }: History, open: readonly FrameRange[]): readonly FrameRange[] {
@@ -114,11 +118,12 @@ export function locateFrame({ byFrame }: Axis, frame: number): number {
 export const limitOffset = (axis: Axis, room: number, offset: number): number =>
   clamp(offset, 0, axis.length - room);
 
-/** Scrolls as little as possible to keep a frame in its place, with more of the past in view. */
+/** Scrolls only once a frame nears an edge, so that the picture stands still for most steps. */
 export function followFrame(axis: Axis, room: number, offset: number, frame: number): number {
   const position = locateFrame(axis, frame);
-  const nearest = clamp(offset, position - NOW_SHARE.max * room, position - NOW_SHARE.min * room);
-  return limitOffset(axis, room, nearest);
+  const share = (position - offset) / room;
+  const isInPlace = NOW_SHARE.min <= share && share <= NOW_SHARE.max;
+  return limitOffset(axis, room, isInPlace ? offset : position - NOW_SHARE.scrolled * room);
 }
 
 /** Returns the offset at which a frame is the last that is visible, unless the first ones fit. */

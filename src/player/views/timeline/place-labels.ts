@@ -20,6 +20,13 @@ export interface Candidate {
 export const overlaps = (a: Box, b: Box): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
+/** Tests a line's bounding box, which rules out most lines at little cost. */
+const isNear = (from: Point, to: Point, { x, y, width, height }: Box): boolean =>
+  Math.min(from.x, to.x) < x + width &&
+  Math.max(from.x, to.x) > x &&
+  Math.min(from.y, to.y) < y + height &&
+  Math.max(from.y, to.y) > y;
+
 /**
  * Gives each label the place that covers the fewest lines, and no obstacle or other label. A label
  * without such a place is left out.
@@ -42,7 +49,9 @@ export function placeLabels<Label extends Candidate>(
         const box = { x, y, width, height };
         if (taken.some((other) => overlaps(box, other))) continue;
         const covered =
-          places.length > 1 ? lines.filter(({ from, to }) => clipLine(from, to, box)) : [];
+          places.length > 1
+            ? lines.filter(({ from, to }) => isNear(from, to, box) && clipLine(from, to, box))
+            : [];
         const cost = i * detourCost + covered.length;
         if (!best || cost < best.cost) best = { box, cost };
       }

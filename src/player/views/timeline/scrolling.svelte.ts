@@ -1,4 +1,3 @@
-import { untrack } from 'svelte';
 import type { Attachment } from 'svelte/attachments';
 import { on } from 'svelte/events';
 import { type Axis, clamp, followFrame, limitOffset, locateFrame } from './columns.ts';
@@ -85,16 +84,23 @@ export class Scrolling {
   readonly attach: Attachment<HTMLElement> = (element) => {
     const getProperty = () => (this.#getInputs().plot.isDown ? 'scrollTop' : 'scrollLeft');
     let written = 0;
+    const isBehind = () => Math.abs(this.offset - written) >= 1;
     $effect(() => {
-      if (Math.abs(this.offset - written) < 1) return;
-      written = this.offset;
-      element[untrack(getProperty)] = written;
+      const { offset } = this;
+      // Scrolling during the update would force a layout of its own.
+      const request = requestAnimationFrame(() => {
+        if (!isBehind()) return;
+        written = offset;
+        element[getProperty()] = offset;
+      });
+      return () => cancelAnimationFrame(request);
     });
     return on(element, 'scroll', () => {
       const offset = element[getProperty()];
-      if (Math.abs(offset - written) < 1) return;
-      written = offset;
+      // A shorter run also scrolls the element, before the new position has been written.
+      if (isBehind() || Math.abs(offset - written) < 1) return;
       this.#requested = { offset };
+      written = this.offset;
     });
   };
 }

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { shareUnchanged } from '#drawing/share-unchanged.ts';
 import { getStage } from '#player/stage-context.ts';
 import type { gameEngine } from '../engine/game/engine.ts';
 import BoardLegend from './BoardLegend.svelte';
@@ -15,7 +16,6 @@ import AcceptorMenu from './simulator/AcceptorMenu.svelte';
 import BoardControls from './simulator/BoardControls.svelte';
 import ProposeButtons from './simulator/ProposeButtons.svelte';
 import Settings from './simulator/Settings.svelte';
-import { shareUnchanged } from './simulator/share-unchanged.ts';
 import {
   countSimulatorColumns,
   createMessageBoardView,
