@@ -55,6 +55,8 @@ export const MODULES = {
     'player/views/algorithm/',
     'player/views/timeline/',
   ],
+  /** Large engines that their article's first figure does not need. */
+  laterEngines: ['topics/raft/engine/etcd/', 'topics/raft/engine/status/'],
   /** Figures of tables and consoles draw none of these. */
   shapes: ['Block', 'Door', 'Hat', 'Machine', 'Packet', 'Tile', 'Value'].map(
     (name) => `drawing/${name}.svelte`,
@@ -66,7 +68,7 @@ const isIn = (id: string, group: keyof typeof MODULES): boolean =>
 
 /** Returns the chunk of a module in a topic's engines, which is the topic's ID; otherwise `null`. */
 export const getTopicChunk = (id: string): string | null =>
-  /\/src\/topics\/([\w-]+)\/engine\//.exec(id)?.[1] ?? null;
+  isIn(id, 'laterEngines') ? null : (/\/src\/topics\/([\w-]+)\/engine\//.exec(id)?.[1] ?? null);
 
 export const CHUNK_GROUPS: CodeSplittingGroup[] = [
   { name: 'page', test: (id) => id.includes('preload-helper') || isIn(id, 'page'), priority: 3 },

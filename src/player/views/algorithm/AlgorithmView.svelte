@@ -40,8 +40,8 @@ let choices = $derived.by<Readonly<Record<string, boolean>>>(() => {
   void index;
   return {};
 });
-/** Block whose switch led to the current frame. It stays open, so that the switch stays in reach. */
-let switched = $state.raw<{ readonly id: string; readonly frame: unknown }>();
+/** Blocks that were open when a switch led to this frame. They stay, so the switch does not move. */
+let switched = $state.raw<{ readonly open: ReadonlySet<string>; readonly frame: unknown }>();
 
 let height = $state(0);
 let footerHeight = $state(0);
@@ -56,7 +56,7 @@ const open = $derived.by(() => {
   if (isStatic) return new Set(latest);
   const ids = blocks.map(({ id }) => id);
   const opened = ids.filter(
-    (id) => choices[id] ?? (isUnfolded || (id === switched?.id && frame === switched.frame)),
+    (id) => choices[id] ?? (isUnfolded || (frame === switched?.frame && switched.open.has(id))),
   );
   const withStruckLine = blocks.flatMap(({ id, lines }) =>
     lines.some(({ isOff }) => isOff) ? id : [],
@@ -78,11 +78,12 @@ function describeRules({ lines }: BlockView): string {
   return rules.length === 0 ? '' : `${rules.length} ${rules.length === 1 ? 'rule' : 'rules'}`;
 }
 
-function toggleRule(block: BlockView, { rule, isOff, isFolded }: LineView): void {
+function toggleRule({ rule, isOff, isFolded }: LineView): void {
+  const wasOpen = open;
   // A folded line would vanish under the pointer once it is switched on again.
   if (isFolded && isOff) isUnfolded = true;
   controller!.configure!(source.rules!.withRule(frame.state, rule!, isOff));
-  switched = { id: block.id, frame };
+  switched = { open: wasOpen, frame };
 }
 
 /** Scrolls the listing, and not the page, to the lines of the step. */
@@ -136,7 +137,7 @@ function revealStep(listing: HTMLElement): void {
           <CodeLine
             {line}
             ruleName={line.rule && source.rules?.getName(line.rule)}
-            ontoggle={canSwitch ? () => toggleRule(block, line) : undefined}
+            ontoggle={canSwitch ? () => toggleRule(line) : undefined}
           />
         {/each}
       </ol>

@@ -4,7 +4,7 @@ import BallotStage from './BallotStage.svelte';
 import { gameViews } from './views.ts';
 
 export default {
-  title: 'One ballot, message by message',
+  title: 'One ballot of Paxos',
   stage: BallotStage,
   scenarios: presetScenarios,
   ...gameViews,

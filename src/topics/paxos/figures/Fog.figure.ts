@@ -4,7 +4,7 @@ import FogStage from './FogStage.svelte';
 import { gameViews } from './views.ts';
 
 export default {
-  title: 'Lost, late and duplicated messages',
+  title: 'An unreliable network',
   extraHeight: 150,
   stage: FogStage,
   scenarios: gameScenarios,
