@@ -41,7 +41,13 @@ const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive))
 {/snippet}
 
 {#snippet allControls(isNarrowOnly: boolean)}
-  <button type="button" class="all" class:narrow={isNarrowOnly} onclick={fullScreen.fillWindow}>
+  <button
+    type="button"
+    class="all"
+    aria-label="All controls"
+    class:narrow={isNarrowOnly}
+    onclick={fullScreen.fillWindow}
+  >
     {#if hasTabs}<Icon name="expand" />{/if}<span>All controls</span>
   </button>
 {/snippet}
@@ -265,11 +271,7 @@ strong {
     line-clamp: 2;
   }
   .tabbed .all span {
-    position: absolute;
-    width: 1px;
-    overflow: hidden;
-    clip-path: inset(50%);
-    white-space: nowrap;
+    display: none;
   }
   .tabbed .all > :global(.icon) {
     display: inline;
