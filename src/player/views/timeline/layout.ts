@@ -1,4 +1,4 @@
-import type { Scene } from '#drawing/sequence/scene.ts';
+import type { Position, Scene, Shape } from '#drawing/sequence/scene.ts';
 import { layOutArrows, listFinalStrokes, type Stroke } from './arrows.ts';
 import { drawLabel, listLabels } from './labels.ts';
 import { layOutBands, layOutLifelines, layOutMarks, layOutParties } from './lanes.ts';
@@ -14,7 +14,15 @@ export interface Layout {
 
 const NOW_PX = { min: 12, max: 22 } as const;
 /** Half the size of the marks that no label may cover. Rings move with every step, so they may be. */
-const MARK_RADIUS_PX = { dot: 4, ring: 0, cross: 5, circle: 7, halo: 10, other: 8 } as const;
+const MARK_RADIUS_PX: Partial<Record<Shape, number>> = {
+  dot: 4,
+  ring: 0,
+  cross: 5,
+  circle: 7,
+  halo: 10,
+};
+const DEFAULT_RADIUS_PX = 8;
+const HEAD_RADIUS_PX = 5;
 
 function layOutNow(view: Viewport): Scene {
   const { plot, axis, now } = view;
@@ -25,19 +33,22 @@ function layOutNow(view: Viewport): Scene {
   return [{ type: 'area', key: 'now', kind: 'now', ...toStrip(plot, along - half, along + half) }];
 }
 
-/** Lists the boxes of the marks and bands in a scene. */
+const toSquare = ({ x, y }: Position, radius: number): Box => ({
+  x: Number(x) - radius,
+  y: y - radius,
+  width: 2 * radius,
+  height: 2 * radius,
+});
+
+/** Lists the boxes of the marks and bands in a scene, and of the current arrow's head. */
 const listObstacles = (scene: Scene): readonly Box[] =>
   scene.flatMap((part) => {
     if (part.type === 'area') return { ...part, x: Number(part.x), width: Number(part.width) };
+    if (part.type === 'arrow' && part.isBold && part.hasHead)
+      return toSquare(part.to, HEAD_RADIUS_PX);
     if (part.type !== 'mark') return [];
-    const radius = MARK_RADIUS_PX[part.shape as 'other'] ?? MARK_RADIUS_PX.other;
-    const box = {
-      x: Number(part.x) - radius,
-      y: part.y - radius,
-      width: 2 * radius,
-      height: 2 * radius,
-    };
-    return radius > 0 ? box : [];
+    const radius = MARK_RADIUS_PX[part.shape] ?? DEFAULT_RADIUS_PX;
+    return radius > 0 ? toSquare(part, radius) : [];
   });
 
 /** Lays out the visible part of a run. No label is placed on the `reserved` boxes. */
