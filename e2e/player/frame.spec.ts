@@ -130,7 +130,7 @@ test('a figure reports its frame and size, and executes commands', async ({ page
 
 test('an off-screen figure reports its height', async ({ page, baseURL }) => {
   const host = await Host.open(page, baseURL!, '', 6000);
-  await expect(host.figure.locator('.stage > *')).toHaveCount(1);
+  await expect(host.figure.locator('.stage > :not(.visually-hidden)')).toHaveCount(1);
   const { height } = (await host.last('resize'))! as unknown as { height: number };
   expect(await page.evaluate(() => window.scrollY)).toBe(0);
   await page.evaluate(() => window.scrollTo(0, document.body.scrollHeight));

@@ -65,7 +65,7 @@ test('on a phone the field precedes the caption, and presets and state follow th
     figure.caption.locator('..'),
     figure.button('Step'),
     figure.root.getByRole('combobox', { name: 'Preset' }),
-    figure.root.getByRole('table'),
+    figure.root.locator('.state').getByRole('table'),
   ];
   const tops = await Promise.all(parts.map(async (part) => (await part.boundingBox())!.y));
   expect(tops).toEqual(tops.toSorted((a, b) => a - b));

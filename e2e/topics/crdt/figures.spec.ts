@@ -233,7 +233,7 @@ test('swapped ids swap what ties decide, and the table has every order', async (
   await pressControl(figure, 'order-10');
   await expect(figure.caption).toContainText('bcraekaeds');
   await expectTreeText(figure, 'causal-tree', 'bcraekaeds');
-  await expect(figure.root.locator('table')).toContainText('breadcakes');
+  await expect(figure.root.locator('.state table')).toContainText('breadcakes');
 });
 
 test('each step of a merge has a caption, and is marked in the list', async ({ page }) => {
