@@ -12,8 +12,6 @@ import { findFigure } from './figures.ts';
 import DescribedStage from './testing/DescribedStage.svelte';
 import { topics } from './topics.ts';
 
-/** Sequence diagrams whose state is a table in their panel. */
-const DESCRIBED_BY_PANEL = ['fencing-tokens', 'two-phase-commit'];
 /** More entries would be slow to render, and nobody would listen to them. */
 const MAX_ENTRIES = 300;
 /** Signs of a value that was not put into words. */
@@ -55,23 +53,20 @@ const samples = uses.filter(
     use === uses.find(({ topic, figure }) => topic === use.topic && figure === use.figure),
 );
 
-test.each(samples.filter(({ figure }) => !DESCRIBED_BY_PANEL.includes(figure)))(
-  '$figure describes its state in $topic/$id',
-  async ({ topic, figure, id }) => {
-    const run = await describeRun(topic, figure, id, THOROUGH ? 6 : 3);
-    for (const { index, parts, name, caption } of run) {
-      const entries = Object.values(parts).flat(4).map(String);
-      expect
-        .soft(
-          entries.filter((entry) => RAW_VALUE.test(entry)),
-          `frame ${index}`,
-        )
-        .toEqual([]);
-      expect.soft(entries.length, `frame ${index}`).toBeLessThan(MAX_ENTRIES);
-      expect.soft(name, `frame ${index}`).not.toContain(caption);
-      for (const [title, rows] of parts.tables)
-        expect.soft(new Set(rows.map(({ length }) => length)).size, title).toBe(1);
-    }
-    expect(Object.values(run.at(-1)!.parts).flat()).not.toEqual([]);
-  },
-);
+test.each(samples)('$figure describes its state in $topic/$id', async ({ topic, figure, id }) => {
+  const run = await describeRun(topic, figure, id, THOROUGH ? 6 : 3);
+  for (const { index, parts, name, caption } of run) {
+    const entries = Object.values(parts).flat(4).map(String);
+    expect
+      .soft(
+        entries.filter((entry) => RAW_VALUE.test(entry)),
+        `frame ${index}`,
+      )
+      .toEqual([]);
+    expect.soft(entries.length, `frame ${index}`).toBeLessThan(MAX_ENTRIES);
+    expect.soft(name, `frame ${index}`).not.toContain(caption);
+    for (const [title, rows] of parts.tables)
+      expect.soft(new Set(rows.map(({ length }) => length)).size, title).toBe(1);
+  }
+  expect(Object.values(run.at(-1)!.parts).flat()).not.toEqual([]);
+});

@@ -45,7 +45,8 @@ const hidesLaterFrames = $derived(figureId === undefined || isQuestionOpen(figur
   }
   /* A simulator has the window to itself. */
   .figure[data-viewing].simulator {
-    --least-height: 432px;
+    --room: calc(100dvh - 288px - var(--tabs-height, 0px));
+    --least-height: min(432px, var(--room));
   }
   /* The exit layer also holds the previous caption. */
   .figure[data-viewing] .stage > :not(.view, .gone) {
@@ -79,7 +80,7 @@ const hidesLaterFrames = $derived(figureId === undefined || isQuestionOpen(figur
       }
       /* The picture's phone layout may be higher than the window has room for. */
       &.simulator > .stage > .view {
-        max-height: max(var(--kept-height), var(--least-height), 100dvh - 290px);
+        max-height: max(300px, var(--room));
       }
       &[role] > .side.side > .legend {
         display: block;

@@ -2,10 +2,8 @@
 import Legend from '#drawing/Legend.svelte';
 import MoveButtons from '#drawing/MoveButtons.svelte';
 import Stage from '#drawing/Stage.svelte';
-import { layOutLifelines } from '#drawing/sequence/lifelines-layout.ts';
-import SequenceDiagram from '#drawing/sequence/SequenceDiagram.svelte';
+import LifelineDiagram from '#drawing/sequence/LifelineDiagram.svelte';
 import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import type { LockAction, lockEngine } from '#topics/once/engine/lock.ts';
@@ -45,13 +43,7 @@ const moves = $derived(
 
 <Stage height={HEIGHT_PX} isPanelBrief>
   {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <SequenceDiagram
-          scene={layOutLifelines({ ...diagram, now: getNow() }, HEIGHT_PX, layout)}
-        />
-      {/snippet}
-    </TwoLayouts>
+    <LifelineDiagram diagram={{ ...diagram, now: getNow() }} height={HEIGHT_PX} />
   {/snippet}
   {#snippet panel()}
     <MoveButtons {moves} columns={3} act={controller?.act} />

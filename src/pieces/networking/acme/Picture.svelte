@@ -1,8 +1,7 @@
 <script lang="ts">
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import { layOutLadder } from '#drawing/sequence/ladder-layout.ts';
-import SequenceDiagram from '#drawing/sequence/SequenceDiagram.svelte';
+import LadderDiagram from '#drawing/sequence/LadderDiagram.svelte';
 import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
 import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
@@ -53,15 +52,13 @@ function listRows(state: AcmeState) {
 
 <Stage height={376}>
   {#snippet picture()}
-    <SequenceDiagram
-      scene={layOutLadder({
-        lanes: listLanes(frame.state),
-        steps: frames.map(toStep),
-        index: frame.index,
-        rows: 11,
-        lastPreview: frames.findIndex(({ state }) => state.order === 'valid'),
-        rowHeight: 23,
-      })}
+    <LadderDiagram
+      lanes={listLanes(frame.state)}
+      steps={frames.map(toStep)}
+      index={frame.index}
+      rows={11}
+      lastPreview={frames.findIndex(({ state }) => state.order === 'valid')}
+      rowHeight={23}
     />
     <Validity site={frame.state} y={299} />
   {/snippet}

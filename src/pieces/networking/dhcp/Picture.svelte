@@ -3,8 +3,7 @@ import DataCell from '#drawing/DataCell.svelte';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import { layOutLadder } from '#drawing/sequence/ladder-layout.ts';
-import SequenceDiagram from '#drawing/sequence/SequenceDiagram.svelte';
+import LadderDiagram from '#drawing/sequence/LadderDiagram.svelte';
 import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
 import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
@@ -49,15 +48,13 @@ const describeLease = (lease: string | undefined) =>
 
 <Stage height={378}>
   {#snippet picture()}
-    <SequenceDiagram
-      scene={layOutLadder({
-        lanes: [getLane(0), { name: 'DHCP server', left: 0.5 }, getLane(1)],
-        steps: frames.map(toStep),
-        index: frame.index,
-        rows: 9,
-        lastPreview: frames.findIndex(({ state }) => state.bound[0] !== null),
-        rowHeight: 29,
-      })}
+    <LadderDiagram
+      lanes={[getLane(0), { name: 'DHCP server', left: 0.5 }, getLane(1)]}
+      steps={frames.map(toStep)}
+      index={frame.index}
+      rows={9}
+      lastPreview={frames.findIndex(({ state }) => state.bound[0] !== null)}
+      rowHeight={29}
     />
     <text class="small" x="50%" y="323" text-anchor="middle">Leases in 10.0.0.x</text>
     {#each [0, 1] as i (i)}

@@ -2,8 +2,7 @@
 import DataCell from '#drawing/DataCell.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import { layOutLadder } from '#drawing/sequence/ladder-layout.ts';
-import SequenceDiagram from '#drawing/sequence/SequenceDiagram.svelte';
+import LadderDiagram from '#drawing/sequence/LadderDiagram.svelte';
 import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
 import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
@@ -41,15 +40,13 @@ const ROUTING_MENU = [
 
 <Stage height={342}>
   {#snippet picture()}
-    <SequenceDiagram
-      scene={layOutLadder({
-        lanes,
-        steps,
-        index: frame.index,
-        rows,
-        rowHeight: ROWS_HEIGHT_PX / rows,
-        lastPreview: LAST_PREVIEW,
-      })}
+    <LadderDiagram
+      {lanes}
+      {steps}
+      index={frame.index}
+      {rows}
+      rowHeight={ROWS_HEIGHT_PX / rows}
+      lastPreview={LAST_PREVIEW}
     />
     {#each facts as [heading, text, tone], i (i)}
       <DataCell

@@ -4,8 +4,7 @@ import DataCell from '#drawing/DataCell.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import { layOutLadder } from '#drawing/sequence/ladder-layout.ts';
-import SequenceDiagram from '#drawing/sequence/SequenceDiagram.svelte';
+import LadderDiagram from '#drawing/sequence/LadderDiagram.svelte';
 import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
 import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
@@ -69,23 +68,21 @@ describePicture(() => ({
 
 <Stage height={366}>
   {#snippet picture()}
-    <SequenceDiagram
-      scene={layOutLadder({
-        lanes: [
-          {
-            name: 'Client',
-            detail: `port ${PORTS[port]}`,
-            left: 0,
-            right: 0.34,
-          },
-          { name: 'Server', detail: 'port 80', left: 0.66, right: 1 },
-        ],
-        steps: frames.map(toStep),
-        index: frame.index,
-        lastPreview: Infinity,
-        rows: frame.state.config.closer === 'server' ? 9 : 8,
-        rowHeight: frame.state.config.closer === 'server' ? 23 : 26,
-      })}
+    <LadderDiagram
+      lanes={[
+        {
+          name: 'Client',
+          detail: `port ${PORTS[port]}`,
+          left: 0,
+          right: 0.34,
+        },
+        { name: 'Server', detail: 'port 80', left: 0.66, right: 1 },
+      ]}
+      steps={frames.map(toStep)}
+      index={frame.index}
+      lastPreview={Infinity}
+      rows={frame.state.config.closer === 'server' ? 9 : 8}
+      rowHeight={frame.state.config.closer === 'server' ? 23 : 26}
     />
     <text class="heading" x="50%" y="19" text-anchor="middle">Connection {Math.max(1, drawn)}</text>
     <DataCell

@@ -2,8 +2,7 @@
 import DataCell from '#drawing/DataCell.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import { layOutLadder } from '#drawing/sequence/ladder-layout.ts';
-import SequenceDiagram from '#drawing/sequence/SequenceDiagram.svelte';
+import LadderDiagram from '#drawing/sequence/LadderDiagram.svelte';
 import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
 import { getStage } from '#player/stage-context.ts';
 import ConfigMenus from '../../kit/ConfigMenus.svelte';
@@ -43,15 +42,13 @@ const MENUS = {
 
 <Stage height={374}>
   {#snippet picture()}
-    <SequenceDiagram
-      scene={layOutLadder({
-        lanes: LANES,
-        steps: frames.map(toStep),
-        index: frame.index,
-        rows: 8,
-        rowHeight: 26,
-        lastPreview: LAST_PREVIEW,
-      })}
+    <LadderDiagram
+      lanes={LANES}
+      steps={frames.map(toStep)}
+      index={frame.index}
+      rows={8}
+      rowHeight={26}
+      lastPreview={LAST_PREVIEW}
     />
     <DataCell
       title

@@ -1,10 +1,8 @@
 <script lang="ts">
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import { layOutLifelines } from '#drawing/sequence/lifelines-layout.ts';
-import SequenceDiagram from '#drawing/sequence/SequenceDiagram.svelte';
+import LifelineDiagram from '#drawing/sequence/LifelineDiagram.svelte';
 import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import { createDiagram } from './diagram.ts';
@@ -31,13 +29,7 @@ function toggleCrash(): void {
 
 <Stage height={HEIGHT_PX} panelWidth={280} isPanelBrief>
   {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <SequenceDiagram
-          scene={layOutLifelines({ ...diagram, now: getNow() }, HEIGHT_PX, layout)}
-        />
-      {/snippet}
-    </TwoLayouts>
+    <LifelineDiagram diagram={{ ...diagram, now: getNow() }} height={HEIGHT_PX} />
   {/snippet}
   {#snippet panel()}
     <NodeTable nodes={listNodeStates(frame.state)} previous={listNodeStates(previous.state)} />
