@@ -4,7 +4,7 @@ import type { Assisted } from './access/assist.ts';
  * Fetches the support for keyboards and screen readers, so that it does not delay a figure's start.
  * It begins once `ready` resolves. Returns the function that ends it.
  */
-export function loadAssistance(assisted: Assisted, ready?: Promise<void>): () => void {
+export function loadAssistance(assisted: Assisted, ready: Promise<void>): () => void {
   const life = new AbortController();
   // The figure also works without it, for example if the network has gone.
   const loading = import('./access/assist.ts').catch(() => null);

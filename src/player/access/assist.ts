@@ -2,7 +2,7 @@ import type { Player } from '../player.svelte.ts';
 import { keepFocus } from './keep-focus.ts';
 import { bindPageKeys } from './page-keys.ts';
 
-/** Figure or game that has started. */
+/** Figure that has started. */
 export interface Assisted {
   /** Element that takes the focus if no control can. */
   readonly root: HTMLElement;

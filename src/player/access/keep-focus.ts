@@ -83,13 +83,11 @@ class FocusKeeper {
     this.#isPressed = this.#isKeyboard && Boolean(this.#place?.control.contains(target as Node));
   }
 
-  #isLost(control: HTMLElement): boolean {
+  #isLost({ control, part }: FocusPlace): boolean {
     if (control.matches(':disabled') || !isShown(control)) return true;
-    // A control with `aria-disabled` can keep the focus, and does while it is busy or shows a choice.
-    return (
-      this.#isPressed &&
-      control.matches('[aria-disabled=true]:not([aria-busy=true], [aria-pressed=true])')
-    );
+    // A stage's action with `aria-disabled` keeps the focus, since a press explains its refusal.
+    const isSpent = control.matches('[aria-disabled=true]:not([aria-busy=true])');
+    return isSpent && this.#isPressed && part === 'bar';
   }
 
   #check(): void {
@@ -99,7 +97,7 @@ class FocusKeeper {
     const { control } = place;
     const focused = document.activeElement;
     if (focused !== control && focused !== root && focused !== document.body) return;
-    if (!this.#isLost(control)) {
+    if (!this.#isLost(place)) {
       // The control was moved within its list, or is available again.
       if (focused !== control) focusInPlace(root, control);
       return;

@@ -21,7 +21,8 @@ export interface FocusPlace {
   readonly ancestors: readonly Element[];
   /** Actions that precede the control, the closest first. */
   readonly predecessors: readonly Element[];
-  readonly enabledActions: ReadonlySet<Element>;
+  /** Labels of the actions that were enabled. */
+  readonly enabledActions: ReadonlyMap<Element, string>;
 }
 
 const isEnabled = (control: Element): boolean =>
@@ -39,10 +40,10 @@ const getName = (control: HTMLElement): string => control.dataset.name ?? getLab
 const isHarmful = (control: HTMLElement): boolean =>
   control.matches('.danger') || HARMFUL.test(`${getName(control)} ${getLabel(control)}`);
 
-/** Tests for a toggle, which only selects something, or a cell of a grid that the reader is not in. */
-function isSideline(action: Element, { ancestors }: FocusPlace): boolean {
+/** Tests for a cell of a grid that the reader is not in. There the arrow keys would not step. */
+function isInOtherGrid(action: Element, { ancestors }: FocusPlace): boolean {
   const grid = action.closest('[data-arrows]');
-  return action.ariaPressed !== null || (grid !== null && !ancestors.includes(grid));
+  return grid !== null && !ancestors.includes(grid);
 }
 
 const isAfter = (element: Element, other: Element): boolean =>
@@ -59,7 +60,7 @@ export function recordPlace(root: HTMLElement, control: HTMLElement): FocusPlace
     part: control.closest(STAGE_PARTS) ? 'stage' : control.closest(BAR_PARTS) ? 'bar' : 'other',
     ancestors,
     predecessors: actions.filter((action) => isAfter(control, action)).reverse(),
-    enabledActions: new Set(actions.filter(isEnabled)),
+    enabledActions: new Map(actions.filter(isEnabled).map((each) => [each, getLabel(each)])),
   };
 }
 
@@ -88,12 +89,15 @@ export function findNextAction(root: HTMLElement, place: FocusPlace): HTMLElemen
     ...root.querySelectorAll<HTMLElement>(selector),
   ]).find(isAvailable);
   if (place.part === 'bar') return onward ?? actions[0];
-  const isNew = (action: HTMLElement) => !place.enabledActions.has(action);
+  const isNew = (action: HTMLElement) => place.enabledActions.get(action) !== getLabel(action);
+  const isInReach = (action: HTMLElement) => !isInOtherGrid(action, place);
+  // A toggle selects something, and usually does not advance the run.
+  const isPlain = (action: HTMLElement) => isInReach(action) && action.ariaPressed === null;
   const preferences = [
     (action: HTMLElement) => getName(action) === place.name,
-    (action: HTMLElement) => isNew(action) && !isSideline(action, place),
-    isNew,
-    (action: HTMLElement) => !isSideline(action, place),
+    (action: HTMLElement) => isNew(action) && isPlain(action),
+    (action: HTMLElement) => isNew(action) && isInReach(action),
+    isPlain,
   ];
   const preferred = preferences
     .map((test) => actions.filter(test))

@@ -1,10 +1,10 @@
 <script lang="ts">
-import { onMount, type Snippet, tick, untrack } from 'svelte';
+import { getAbortSignal, onMount, type Snippet, tick, untrack } from 'svelte';
 import { assertWon, formatMoves, getGameStatus } from '#core/challenge.ts';
 import { Cancelled } from '#core/slices.ts';
 import { getBranch } from '#core/timeline.ts';
+import { keepFocus } from '../access/keep-focus.ts';
 import { replayEarlyInput } from '../early-input.ts';
-import { loadAssistance } from '../load-assistance.ts';
 import StageFrame from '../StageFrame.svelte';
 import type { AnyStageController, FigureSpec } from '../stage.ts';
 import { storeResult } from './best.ts';
@@ -164,7 +164,7 @@ async function openSharedGame(searchParams: URLSearchParams) {
   }
 }
 
-onMount(() => loadAssistance({ root: board }));
+$effect(() => keepFocus(board, getAbortSignal()));
 onMount(async () => {
   const searchParams = new URLSearchParams(location.search);
   if (props.days) {
