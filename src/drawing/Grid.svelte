@@ -54,7 +54,7 @@ const width = (parts = 1) => `${98 / parts / columns.length}%`;
 const isColour = (symbol: string): symbol is Colour => ['green', 'blue', 'red'].includes(symbol);
 
 describePicture(() => ({
-  [columns.map(({ title }) => title).join(', ')]: [
+  'Machines and their values': [
     ['Machine', ...columns.map(({ title, note, outcome }) => `${title}, ${note}: ${outcome}`)],
     ...rows.map(({ name, isLeader, cells }) => [
       isLeader ? `${name}, leader` : name,

@@ -40,7 +40,7 @@ function formatLock({ holders, waiters }: VersionView): string {
 
 describePicture(() => ({
   'rw-dependencies': view.dependencies.join(', '),
-  [`Row versions of ${view.title}`]: [
+  [`${view.title}, with every row version`]: [
     ['Row', 'Value', 'Written by', 'Row lock', 'Visible to'],
     ...view.versions.map((version) => [
       view.versions.find(({ rowKey }) => rowKey === version.rowKey)!.name,

@@ -26,15 +26,11 @@ const isChanged = (zone: number, { id, y, tone }: Box & { y: number }): boolean 
   tone !== 'vacant' &&
   before?.[zone]?.boxes.some((old) => old.id === id && old.y === y) === false;
 
-/** A box that is wider than the inode and starts in the first column stands for the whole row. */
-const getPart = ({ x, width }: Box): string =>
-  x < COLUMNS.inode.x && width > COLUMNS.inode.width
-    ? 'content'
-    : x < COLUMNS.inode.x
-      ? 'directory entry'
-      : x < COLUMNS['block-1'].x
-        ? 'inode'
-        : 'data block';
+/** The text of an inode names it. A box that starts left of it and is wider fills the whole row. */
+function getPrefix({ x, width }: Box): string {
+  if (x >= COLUMNS['block-1'].x) return 'data block: ';
+  return x < COLUMNS.inode.x && width <= COLUMNS.inode.width ? 'directory entry: ' : '';
+}
 describePicture(() =>
   Object.fromEntries(
     zones.map(({ id, boxes }) => [
@@ -42,7 +38,7 @@ describePicture(() =>
       boxes
         .filter(({ tone }) => tone !== 'vacant')
         .map(
-          (box) => `${getPart(box)}: ${box.text}${box.tone === 'durable' ? '' : `, ${box.tone}`}`,
+          (box) => `${getPrefix(box)}${box.text}${box.tone === 'durable' ? '' : `, ${box.tone}`}`,
         ),
     ]),
   ),
