@@ -39,6 +39,9 @@ export const MODULES = {
   /** Exceptions to `figures`, which are loaded on demand or by few figures. */
   optional: [
     'core/event-queue.ts',
+    'core/link.ts',
+    'core/packed-text.ts',
+    'core/run-file.ts',
     'core/search/packed/',
     'core/search/search-',
     'player/QrCode.svelte',
@@ -70,9 +73,12 @@ const isIn = (id: string, group: keyof typeof MODULES): boolean =>
 export const getTopicChunk = (id: string): string | null =>
   isIn(id, 'laterEngines') ? null : (/\/src\/topics\/([\w-]+)\/engine\//.exec(id)?.[1] ?? null);
 
+/** Only links and files need compression, so a figure starts without it. */
+const isSharedLibrary = (id: string): boolean => /\/node_modules\/(?!fflate\/)/.test(id);
+
 export const CHUNK_GROUPS: CodeSplittingGroup[] = [
   { name: 'page', test: (id) => id.includes('preload-helper') || isIn(id, 'page'), priority: 3 },
-  { name: 'libraries', test: /\/node_modules\//, minShareCount: 10, priority: 2 },
+  { name: 'libraries', test: isSharedLibrary, minShareCount: 10, priority: 2 },
   { name: 'rules', test: (id) => isIn(id, 'rules'), priority: 2 },
   {
     name: 'figures',

@@ -56,7 +56,7 @@ $effect(() => {
 <div class="caption" class:refused={player.refusedAction} class:prompting={isPrompting}>
   <div>
     <!-- The visible caption changes after the motion; the live region does not wait for it. -->
-    {#key text}<p data-shared-id="words" class="words">{text}</p>{/key}
+    {#key text}<p class="words">{text}</p>{/key}
     {#if isPrompting}<p class="prompt">{prompt}</p>{/if}
     {#if player.violation}
       <p class="notice"><strong>Violation:</strong> {player.violation}</p>
@@ -76,6 +76,7 @@ $effect(() => {
 
 <style>
 .caption {
+  position: relative;
   display: grid;
   grid-template-columns: minmax(0, 1fr) auto;
   align-items: center;
@@ -107,6 +108,16 @@ $effect(() => {
 }
 .caption p {
   margin: 0;
+}
+/* The previous caption, which the motion of a step shows until its elements have arrived. */
+.caption:global([data-leaving])::after {
+  position: absolute;
+  grid-area: 1 / 1 / 2 / 2;
+  align-self: center;
+  inset-inline: 0;
+  opacity: 0;
+  pointer-events: none;
+  content: attr(data-leaving) / '';
 }
 i::before {
   content: attr(data-text);

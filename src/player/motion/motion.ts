@@ -82,18 +82,28 @@ const NO_SHIFT: Shift = { x: 0, y: 0 };
 const hasSharedId = ({ element }: ElementSnapshot, name: string) =>
   element.dataset.sharedId === name;
 
+/** An element, or one of its pseudo-elements. */
+type Target = Element | { readonly host: Element; readonly pseudoElement: string };
+
+/** Tests whether a view of the run lies over a stage's picture. */
+const isCovered = (stage: Element): boolean =>
+  stage.parentElement!.hasAttribute('data-viewing') &&
+  getComputedStyle(stage.firstElementChild!).visibility === 'hidden';
+
 export class Motion {
   readonly #stage: HTMLElement;
   readonly #interpolation: Interpolation;
   #playback: StepPlayback = { speed: 1, isReverse: false };
   #before: ElementSnapshots | null = null;
   /** Animations that start together. One that had started would make the next measurement slow. */
-  readonly #planned: (readonly [Element, Keyframe[]])[] = [];
+  readonly #planned: (readonly [Target, Keyframe[]])[] = [];
   #animations: Animation[] = [];
   /** Elements whose class changed, which takes effect on arrival. */
   #restyled: Element[] = [];
   /** Layer with the removed elements during their exit. */
   #exitLayer: Element | null = null;
+  /** Caption that holds its previous text in `data-leaving`, which `Caption` draws. */
+  #caption: HTMLElement | null = null;
 
   constructor(stage: HTMLElement, interpolation: Interpolation) {
     this.#stage = stage;
@@ -104,8 +114,13 @@ export class Motion {
   prepare(playback: StepPlayback): void {
     const figure = this.#stage.parentElement!;
     if (figure.querySelector('[data-motionless]') || !shouldAnimate(figure)) return;
+    if (isCovered(this.#stage)) return;
     this.#playback = playback;
     this.#before = measureSharedElements(figure);
+    // In the exit layer, the old caption would cost every step a second layout.
+    const words = figure.querySelector<HTMLElement>(':scope > .caption .words');
+    this.#caption = words?.offsetParent ? words.closest<HTMLElement>('.caption') : null;
+    this.#caption?.setAttribute('data-leaving', words!.textContent);
     this.#interpolation.begin();
   }
 
@@ -128,7 +143,19 @@ export class Motion {
     const travels = this.#playback.isReverse
       ? this.#animateAll(now, before)
       : this.#animateAll(before, now);
+    this.#swapCaption();
     this.#startPlayback(this.#interpolation.checkRunning() || travels);
+  }
+
+  /** Shows the old caption until the elements have arrived. */
+  #swapCaption(): void {
+    const host = this.#caption;
+    const words = host?.querySelector('.words');
+    if (!host || !words || words.textContent === host.dataset.leaving) return;
+    const old = { host, pseudoElement: '::after' };
+    const [earlier, later] = this.#playback.isReverse ? [words, old] : [old, words];
+    this.#animate(earlier, { opacity: 1 }, { opacity: 0 }, [TRAVEL_END, TRAVEL_END]);
+    this.#animate(later, { opacity: 0 }, { opacity: 1 }, [TRAVEL_END, TRAVEL_END]);
   }
 
   /** Ends all animations immediately. */
@@ -138,6 +165,7 @@ export class Motion {
     this.#animations = [];
     this.#exitLayer?.remove();
     this.#exitLayer = null;
+    this.#caption?.removeAttribute('data-leaving');
     for (const element of this.#restyled) element.removeAttribute('data-turning');
     this.#restyled = [];
     this.#interpolation.progress = 1;
@@ -223,7 +251,7 @@ export class Motion {
 
   /** Plans to animate an element during one phase of the step, and to hold it otherwise. */
   #animate(
-    element: Element,
+    target: Target,
     from: Keyframe,
     to: Keyframe,
     [start, end]: Phase,
@@ -236,7 +264,7 @@ export class Motion {
       { ...to, offset: end },
       { ...to, offset: 1 },
     ];
-    this.#planned.push([element, frames]);
+    this.#planned.push([target, frames]);
   }
 
   #startPlayback(travels: boolean): void {
@@ -244,10 +272,11 @@ export class Motion {
     const speed = this.#playback.speed * (isContinuous ? (STEP_MS * FRAMES_PER_SECOND) / 1000 : 1);
     this.#animate(this.#stage, {}, {}, TRAVEL_PHASE);
     const direction = isReverse ? 'reverse' : 'normal';
-    for (const [element, frames] of this.#planned.splice(0))
-      this.#animations.push(
-        element.animate(frames, { duration: STEP_MS, fill: 'both', direction }),
-      );
+    const timing = { duration: STEP_MS, fill: 'both', direction } as const;
+    for (const [target, frames] of this.#planned.splice(0)) {
+      const { host, ...options } = target instanceof Element ? { host: target } : target;
+      this.#animations.push(host.animate(frames, { ...timing, ...options }));
+    }
     const clock = this.#animations.at(-1)!;
     clock.onfinish = () => this.finish();
     const transitions = this.#transitions();

@@ -48,8 +48,7 @@ const hidesLaterFrames = $derived(figureId === undefined || isQuestionOpen(figur
     --room: calc(100dvh - 288px - var(--tabs-height, 0px));
     --least-height: min(432px, var(--room));
   }
-  /* The exit layer also holds the previous caption. */
-  .figure[data-viewing] .stage > :not(.view, .gone) {
+  .figure[data-viewing] .stage > :not(.view) {
     visibility: var(--picture-visibility, hidden);
   }
   .figure[data-viewing] > .side > :is(.legend, .brief),
