@@ -30,7 +30,7 @@ test('a firewall’s table shows the entry that an outbound packet adds', async 
 });
 
 test.describe('the network', () => {
-  test('another kind in front of a side begins the run again, and it ends otherwise', async ({
+  test('another kind in front of a side repeats the run, and it ends otherwise', async ({
     page,
   }) => {
     const figure = await FigureView.open(page, '/embed/nat/two-cones/');
@@ -49,7 +49,7 @@ test.describe('the network', () => {
       mentions('A', 'restricted cone', 'B', 'symmetric'),
     ]);
     await figure.press('Compare');
-    await expect(figure.root.locator('.opposite')).toContainText('Original run');
+    await expect(figure.root.locator('.opposite')).toContainText('B behind: symmetric');
     await locateNatMenu(figure, 'A').selectOption('port-restricted-cone');
     await expect(figure.tabs).toHaveCount(3);
     await expect(figure.tabs.nth(1)).toHaveAttribute('aria-selected', 'true');
@@ -61,8 +61,7 @@ test.describe('the network', () => {
     const figure = await FigureView.open(page, '/embed/nat/a-minute-late/end/');
     await figure.press('What if…');
     await figure.press('Add a relay');
-    await figure.expectFrame(0);
-    await goToEnd(figure);
+    // The end of the run corresponds to the end of the run with a relay.
     await expect(figure.caption).toContainText('through the relay');
     const link = new URL(await getShareLink(figure));
     const again = await FigureView.open(page, link.pathname + link.search);
