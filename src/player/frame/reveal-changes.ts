@@ -53,7 +53,8 @@ export function revealChanges(state: HTMLElement): () => void {
   state.addEventListener('scroll', markEdges, { passive: true });
   resizes.observe(state);
   resizes.observe(state.firstElementChild!);
-  const observed = { childList: true, characterData: true, attributeFilter: ['class'] };
+  const attributeFilter = ['class', 'data-current', 'aria-current'];
+  const observed = { childList: true, characterData: true, attributeFilter };
   mutations.observe(state, { ...observed, subtree: true });
   return () => {
     resizes.disconnect();

@@ -250,5 +250,8 @@ td {
     padding-block: 0;
     line-height: 1.15;
   }
+  :global(.teaching) .by-hand {
+    gap: 0;
+  }
 }
 </style>

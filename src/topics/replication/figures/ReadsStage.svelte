@@ -99,7 +99,7 @@ td {
 
     & table {
       order: -1;
-      margin: -6px 0 0;
+      margin: -3px 0 0;
     }
     & :is(th, td) {
       padding-block: 0;

@@ -116,6 +116,24 @@ p {
   margin-bottom: 0;
   font-size: 13px;
 }
+/* Above a phone's text the rows scroll under their headings. */
+@container (width < 560px) {
+  :global(.teaching) .results {
+    --control-height: 28px;
+
+    & thead {
+      position: sticky;
+      top: 0;
+      background: var(--card);
+    }
+    & thead th:first-child {
+      width: 46%;
+    }
+    & b {
+      display: inline;
+    }
+  }
+}
 /* In a wide panel, each system is a column. */
 @container (width >= 660px) {
   .results {
