@@ -175,3 +175,13 @@ test('in an article a view keeps the figure’s height, and a prediction hides l
   await point();
   await expect(figure.picture).toBeVisible();
 });
+
+test('a view’s legend stays above the caption of a simulator in a low window', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const figure = await FigureView.open(page, '/simulators/raft/?show=timeline', 'simulator');
+  await figure.press('Crash');
+  await expect(figure.root.locator('.branches')).toBeVisible();
+  const view = (await figure.root.locator('.view').boundingBox())!;
+  const caption = (await figure.root.locator('.caption').boundingBox())!;
+  expect(view.y + view.height).toBeLessThanOrEqual(caption.y + 1);
+});

@@ -330,11 +330,11 @@ export class Player {
     this.#load(target, index);
   }
 
-  /** Closes the current branch, and returns to the frame at which it left its parent. */
+  /** Closes the current branch, and returns to the frame at which it left its parent, if it has one. */
   undoBranch(): void {
-    const { id, forkAt } = this.branch;
+    const { id, parent, forkAt } = this.branch;
     this.closeBranch(id);
-    this.send({ type: 'GOTO', frame: forkAt });
+    if (parent !== null) this.send({ type: 'GOTO', frame: forkAt });
   }
 
   setStepSize(stepSize: number): void {

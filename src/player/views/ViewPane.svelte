@@ -32,6 +32,7 @@ const hidesLaterFrames = $derived(figureId === undefined || isQuestionOpen(figur
   position: absolute;
   z-index: 1;
   inset: 0 0 0 var(--view-left, 0);
+  max-height: var(--view-height, none);
   padding: var(--stage-padding);
   background: var(--board);
 }
@@ -74,12 +75,9 @@ const hidesLaterFrames = $derived(figureId === undefined || isQuestionOpen(figur
         --view-left: calc(366px + var(--inset));
         padding-right: calc(100cqw - var(--view-left));
       }
-      & > .stage > .view {
-        background: none;
-      }
       /* The picture's phone layout may be higher than the window has room for. */
-      &.simulator > .stage > .view {
-        max-height: max(300px, var(--room));
+      &.simulator > .stage {
+        --view-height: max(300px, var(--room) + 36px);
       }
       &[role] > .side.side > .legend {
         display: block;
