@@ -119,3 +119,16 @@ test('on a phone no tab is cut, with two branches and with six', async ({ page }
     expect(await listCutTabs()).toEqual([]);
   }
 });
+
+test('a run that a setting has stopped is compared with the failure that it came from', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, '/embed/pieces/store-buffer/?f=0');
+  for (const core of [1, 1, 0, 0]) await figure.press(`Run core ${core}`);
+  await figure.root.getByLabel('Fences').selectOption('on both cores');
+  await figure.expectFrame(1);
+  await expect(figure.notice).toContainText('fence');
+  await figure.press('Compare');
+  await expect(figure.root.locator('.headings b').first()).toContainText('Fences');
+  await expect(figure.root.locator('.compared-caption')).toContainText('Violation');
+});

@@ -169,7 +169,10 @@ export class Player {
   }
   /** Returns all text below the picture at a frame index: the caption, and any violation. */
   describeFrame(index: number): string {
-    const frame = this.frames[index]!;
+    return this.describe(this.frames[index]!);
+  }
+  /** The same for a frame of any branch. */
+  describe(frame: AnyFrame): string {
     const violation = this.#getViolation(frame);
     return this.getCaption(frame) + (violation ? ` Violation: ${violation}` : '');
   }

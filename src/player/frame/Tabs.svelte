@@ -1,22 +1,9 @@
 <script lang="ts">
-import type { Branch } from '#core/timeline.ts';
 import Icon from '../Icon.svelte';
 import type { Player } from '../player.svelte.ts';
+import { getBranchTitle } from './branch-title.ts';
 
 const { player }: { player: Player } = $props();
-
-/** Names a branch that the reader has extended after its latest action. */
-function getTitle({ title, forkAt, run, frames }: Branch): string {
-  const actions = run.deviations.filter(({ at }) => at >= forkAt);
-  const getLabel = ({ at, action }: (typeof actions)[number]): string =>
-    player.scenario.engine.describe(frames[at]!.state, action);
-  // A configuration and the result of a search have titles of their own.
-  if (actions.length < 2 || title !== getLabel(actions[0]!)) return title;
-  const own = actions.filter(({ action }) => !player.scenario.isAutomatic?.(action));
-  const named = own.length > 0 ? own : actions;
-  const latest = getLabel(named.at(-1)!);
-  return named.length > 1 ? `${latest} (+${named.length - 1} earlier)` : latest;
-}
 
 /** Scrolls the row of tabs, and not the page, to the selected tab. */
 function revealSelected(list: HTMLElement) {
@@ -44,7 +31,11 @@ function onkeydown(event: KeyboardEvent) {
 </script>
 
 <div class="branches">
-  <span class="hint">Your actions start a new branch:</span>
+  {#if player.timeline.branches.length === 2 && player.timeline.branches[1]!.parent !== null}<span
+      class="hint"
+    >
+      Your actions start a new branch:
+    </span>{/if}
   <div
     class="tabs"
     role="tablist"
@@ -55,7 +46,7 @@ function onkeydown(event: KeyboardEvent) {
   >
     {#each player.timeline.branches as branch (branch.id)}
       {@const selected = branch.id === player.branchId}
-      {@const title = getTitle(branch)}
+      {@const title = getBranchTitle(player.scenario, branch)}
       {@const origin = branch.parent === null ? '' : `from ${branch.forkAt}`}
       <button
         type="button"

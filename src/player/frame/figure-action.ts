@@ -24,7 +24,8 @@ export function getFigureAction(
   }
   if (!invitation) return undefined;
   if (player.branchId !== 0) {
-    return { label: 'Undo what-if', isMain: false, run: () => player.undoBranch() };
+    const label = player.branch.parent === null ? 'Undo change' : 'Undo what-if';
+    return { label, isMain: false, run: () => player.undoBranch() };
   }
   const to = Math.min(invitation.to, player.last);
   if (player.index < to) {

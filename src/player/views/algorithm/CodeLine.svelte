@@ -21,7 +21,13 @@ const { line, ruleName, ontoggle }: Props = $props();
   data-line={line.id}
   style:--depth={line.depth - 1}
 >
-  {#snippet knob()}<i class="track" class:off={line.isOff}><i></i></i>{/snippet}
+  {#snippet knob()}<i
+      class="track"
+      class:off={line.isOff}
+      class:idle={line.isStruck && !line.isOff}
+    >
+      <i></i>
+    </i>{/snippet}
   {#if ruleName !== undefined && ontoggle}
     <button
       type="button"
@@ -42,9 +48,7 @@ const { line, ruleName, ontoggle }: Props = $props();
   {/if}
   <div>
     <code>{line.text}</code>
-    {#if line.isPassed}<b class="check">
-        {line.value ?? ''} <span role="img" aria-label="passed">✓</span>
-      </b>
+    {#if line.isPassed}<b class="check">{line.value ? `${line.value}: goes on` : 'goes on'}</b>
     {:else if line.value}<b>{line.value}</b>{/if}
   </div>
 </li>
@@ -132,6 +136,10 @@ button {
 .track.off {
   justify-content: start;
   background: var(--danger);
+}
+/* The rule is on, but has no effect while another rule is off. */
+.track.idle {
+  background: var(--edge);
 }
 .locked {
   opacity: 0.6;

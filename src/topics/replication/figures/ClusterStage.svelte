@@ -38,6 +38,29 @@ const cluster = $derived(stage.frame.state);
   gap: 6px;
   margin-block: 10px 4px;
 }
+/* Above a phone's text, the database's settings and the three conditions come first. */
+@container (width < 560px) {
+  :global(.teaching) .columns {
+    display: grid;
+    line-height: 1.2;
+
+    & > :first-child {
+      display: contents;
+    }
+    & > :first-child > :global(p),
+    & > .by-hand {
+      order: 1;
+    }
+    & > :global([data-safe]) {
+      margin-block: 0 4px;
+      padding: 0;
+      border: 0;
+    }
+    & :global(.proviso) {
+      display: none;
+    }
+  }
+}
 @container (width >= 660px) {
   .columns {
     display: grid;

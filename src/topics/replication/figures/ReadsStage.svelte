@@ -11,7 +11,12 @@ const stage = getStage<typeof clusterEngine>();
 const cluster = $derived(stage.frame.state);
 
 const ROW_COUNT = 6;
-const MODE_TEXTS = { local: 'local', token: 'with token', majority: 'majority' } as const;
+/** Only MongoDB calls an ordinary read “local”. */
+const modeTexts = $derived({
+  local: cluster.config.system === 'mongodb' ? 'local' : 'ordinary',
+  token: 'with token',
+  majority: 'majority',
+});
 
 const reads = $derived(
   stage.frames
@@ -38,7 +43,7 @@ const reads = $derived(
                 data-current={read === reads.at(-1) || undefined}
               >
                 <td>{node}</td>
-                <td>{MODE_TEXTS[mode!]}</td>
+                <td>{modeTexts[mode!]}</td>
                 <td class:stale={isStale}>
                   {result === 'behind' ? 'must wait' : [...ids].join(' ') || 'nothing'}{isStale
                     ? ' (stale)'
