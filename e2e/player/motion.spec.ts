@@ -27,11 +27,12 @@ for (const example of EXAMPLES) {
         /** All that is there, in whatever order attributes and classes are written. */
         const serializeStage = () =>
           [...document.querySelectorAll('section.figure .stage *')]
+            // The description for screen readers follows a step later, and so does the picture's name.
+            .filter((element) => !element.closest('.description'))
             .map(({ localName, attributes }) => {
-              const own = [...attributes].map(({ name, value }) => [
-                name,
-                value.split(' ').toSorted(),
-              ]);
+              const own = [...attributes]
+                .filter(({ name }) => localName !== 'svg' || name !== 'aria-label')
+                .map(({ name, value }) => [name, value.split(' ').toSorted()]);
               return `${localName} ${own.toSorted()}`;
             })
             .join('\n');
@@ -61,7 +62,8 @@ for (const example of EXAMPLES) {
   );
 }
 
-for (const example of EXAMPLES) {
+// Nothing leaves the Paxos board.
+for (const example of EXAMPLES.filter((each) => !each.startsWith('paxos/'))) {
   test(
     `${example}: what goes is last seen where it stood, in a larger picture too`,
     tagPage(`/embed/${example}/`),

@@ -47,7 +47,8 @@ export function installMotionProbe(): void {
     return { left, top, right: left + box.width, bottom: top + box.height };
   };
   const nextTask = () => new Promise<void>((done) => setTimeout(done));
-  const isDrawn = (e: Element) => !e.closest('.gone') && e.getClientRects().length > 0;
+  const isDrawn = (e: Element) =>
+    !e.closest('.gone, .visually-hidden') && e.getClientRects().length > 0;
   /** Distance between two intervals; 0 if one contains the other, as when text grows. */
   const gap = (a: number, b: number, c: number, d: number) =>
     (c - a) * (d - b) <= 0 ? 0 : Math.min(Math.abs(c - a), Math.abs(d - b));

@@ -5,7 +5,7 @@ import DeleteStage from './DeleteStage.svelte';
 
 export default {
   title: 'Deletion and tombstones',
-  extraHeight: 70,
+  extraHeight: 30,
   stage: DeleteStage,
   controls: DeleteControls,
   scenarios: deleteScenarios,
