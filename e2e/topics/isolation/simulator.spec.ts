@@ -32,13 +32,12 @@ for (const width of [1280, 390]) {
   });
 }
 
-test('a fix starts a named branch at frame 0, which the link keeps', async ({ page }) => {
+test('a fix repeats the statements on a named branch, which the link keeps', async ({ page }) => {
   const figure = await FigureView.open(page, PAGE, 'simulator');
   await run(figure, '12');
   await figure.root.getByLabel('Apply a fix').selectOption('for-update');
-  await figure.expectFrame(0);
+  await figure.expectFrame(2);
   await expect(figure.tabs.last()).toContainText('FOR UPDATE');
-  await run(figure, '12');
   await expect(page).toHaveURL(/f=read&/);
   await page.reload();
   await expect(locate(figure, 'session-1')).toContainText('waiting for T1');

@@ -20,11 +20,15 @@ for (const [width, height] of [
 
     if (width < 600) await figure.press('Settings');
     await figure.root.getByLabel('synchronous_standby_names').selectOption("'ANY 1 (b, c)'");
+    // The same write and promotion are repeated. The client was never told of a commit.
+    await figure.expectFrame(2);
+    await expect(write).toHaveAttribute('data-outcome', 'waiting');
     await figure.root.getByLabel('Failover promotes').selectOption({ index: 2 });
     await expect(verdict).toHaveAttribute('data-safe', 'false');
     await figure.root.getByLabel('Fence the old primary').selectOption('yes');
     await expect(verdict).toHaveAttribute('data-safe', 'true');
 
+    await figure.root.press('Home');
     await figure.press('Write a to A');
     await expect(write).toHaveAttribute('data-outcome', 'waiting');
     await figure.press('Send a to C');

@@ -33,7 +33,7 @@ const now = $derived(past.at(-1)!.state);
 const { config, lease, answer } = $derived(now);
 const stale = $derived(findStaleInterval(past));
 /** Whether this is a challenge, in which action buttons replace the LeaseGuard lane. */
-const isGame = $derived(!scenario.opening);
+const isGame = $derived(!scenario.configSchema);
 /** Latest second to display in a challenge, where waiting is unbounded. */
 const last = $derived(
   isGame ? Math.max(createLeaseBar(now).to, ticksToSeconds(config, lease.now)) : 0,
