@@ -54,7 +54,7 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={342} isPanelBrief>
+<Stage height={342}>
   {#snippet picture()}
     {#each progress as newest, shard (shard)}
       <Shard {shard} {newest} result={results[shard] ?? null} />

@@ -42,6 +42,8 @@ export function uncover(element: Element): void {
   }
   const mount = element.closest('[data-docked]')?.querySelector('[data-mount]');
   if (!mount || element.closest('.figure')) return;
+  // A link may be left with only its top pixel in the window.
+  element.scrollIntoView({ block: 'nearest', behavior: 'instant' });
   const [cover, { top }] = [mount.getBoundingClientRect(), element.getBoundingClientRect()];
   // At the end of its dock the figure has moved up, and comes down again with the text.
   if (top < cover.bottom)
