@@ -7,9 +7,10 @@ import { computeFrames, getBranch, isSameValue } from '#core/timeline.ts';
 import { getComparableBranches } from '#player/frame/comparable-branches.ts';
 import { Player } from '#player/player.svelte.ts';
 import { applySettings, readSettings } from '#topics/lsm/engine/sim/settings.ts';
+import { changeSetting } from '#topics/paxos/engine/game/settings.ts';
 import { topics } from './topics.ts';
 
-/** A change of setting repeats the reader's actions, in every figure that has settings. */
+/** A change of setting repeats the reader's actions, whichever figure it belongs to. */
 
 const all = topics.flatMap(({ id, scenarios }) =>
   scenarios.map((scenario) => ({ topic: id, scenario })),
@@ -52,6 +53,34 @@ function listSettings(scenario: AnyScenario, presets: readonly AnyScenario[]): o
   });
 }
 
+/** Lists the actions that a reader can take at a frame instead of the run's next one. */
+const listOthers = ({ frames, scenario }: Player, index: number) =>
+  scenario.engine
+    .enabled(frames[index]!.state)
+    .filter(
+      (each) => !isSameValue(each, frames[index + 1]?.action) && !scenario.isAutomatic?.(each),
+    );
+
+/** Presets in whose run the what-if menu offers nothing, so that only the branches are checked. */
+const WITHOUT_CHOICE = [
+  'own-failover',
+  'your-service',
+  'hot-account',
+  'dhcp',
+  'parquet',
+  'hnsw',
+  'timsort',
+  'simulation-testing',
+];
+/** First presets of engines whose settings `listSettings` cannot derive, since they are nested or typed in. */
+const WITHOUT_SIMPLE_SETTINGS = [
+  'three-rivals',
+  'same-repair',
+  'write-skew',
+  'yours',
+  'three-machines',
+];
+
 const configurable = Map.groupBy(
   all
     .map(({ scenario }) => scenario)
@@ -59,7 +88,11 @@ const configurable = Map.groupBy(
   ({ engine }) => engine,
 );
 
-test.each([...configurable.values()].map((presets) => [presets[0]!.id, presets] as const))(
+test.each(
+  [...configurable.values()]
+    .filter(([first]) => !WITHOUT_SIMPLE_SETTINGS.includes(first!.id))
+    .map((presets) => [presets[0]!.id, presets] as const),
+)(
   '%s keeps the actions under each setting, or names the one that is refused',
   async (_, presets) => {
     const scenario = await loadConfig(presets[0]!);
@@ -69,19 +102,24 @@ test.each([...configurable.values()].map((presets) => [presets[0]!.id, presets] 
     const labels: string[] = [];
     for (const choice of [-1, 0, 1]) {
       player.send({ type: 'STEP' });
-      const next = player.frames[player.index + 1]?.action;
-      const action = engine
-        .enabled(player.frame.state)
-        .filter((each: unknown) => !isSameValue(each, next) && !scenario.isAutomatic?.(each))
-        .at(choice);
-      if (!action) continue;
+      // The first frame from here on, or else the last before, at which the reader has a choice.
+      const hasChoice = ({ index }: { index: number }) => listOthers(player, index).length > 0;
+      const later = player.frames.slice(player.index).find(hasChoice);
+      const frame = later ?? (taken.length === 0 ? player.frames.findLast(hasChoice) : undefined);
+      if (!frame) continue;
+      player.goto(frame.index);
+      const others = listOthers(player, frame.index);
+      const action = others.at(choice) ?? others[0];
       taken.push(action.type);
       labels.push(engine.describe(player.frame.state, action));
       player.act(action);
     }
     const { branch: source, index } = player;
 
-    for (const config of listSettings(scenario, presets)) {
+    const settings = listSettings(scenario, presets);
+    expect(settings.length).toBeGreaterThan(0);
+    expect(taken.length === 0).toBe(WITHOUT_CHOICE.includes(scenario.id));
+    for (const config of settings) {
       player.showBranch(source.id);
       player.goto(index);
       player.configure(config);
@@ -163,6 +201,47 @@ describe('the same events under another rule', () => {
     expect([player.branchId, player.index]).toEqual([id, 4]);
   });
 
+  test('crypto-shredding: the same key is destroyed for a reader without a cache', () => {
+    const player = open('pieces', 'crypto-shredding');
+    const read = { type: 'read', place: 'backup', column: 'email' };
+    const actions = [{ type: 'backup' }, read, { type: 'destroy' }];
+    for (const action of actions) player.act(action);
+    set(player, { hasCache: false });
+    expect(player.frames.slice(1, player.index + 1).map(({ action }) => action)).toEqual(actions);
+  });
+
+  test('borrow checker: the reader’s order of lines stays with another method', () => {
+    const player = open('pieces', 'borrow-checker');
+    const moves = [4, 4].map((statement) => ({ type: 'raise', statement }));
+    for (const move of moves) player.act(move);
+    player.send({ type: 'LAST' });
+    set(player, { method: 'push' });
+    expect(listActions(player, 'raise')).toEqual(moves);
+  });
+
+  test('incremental view: the booking is still for the reader’s show under another rule', () => {
+    const player = open('pieces', 'incremental-view');
+    const booking = { type: 'book', show: 2 };
+    for (const action of [{ type: 'add' }, booking]) player.act(action);
+    player.send({ type: 'LAST' });
+    set(player, { rule: 'old' });
+    expect(listActions(player, 'book')).toEqual([booking]);
+  });
+
+  test('Paxos: the reader’s crash and deliveries stay when a rule is switched off', () => {
+    const player = open('paxos', 'empty-board');
+    player.act({ type: 'crash', member: 4 });
+    player.act({ type: 'ask', ballot: 1 });
+    for (let i = 0; i < 3; i += 1) player.send({ type: 'STEP' });
+    const listAll = () => player.frames.slice(0, player.index + 1).map(({ action }) => action);
+    const before = listAll();
+    const change = { setting: 'rule', rule: 'ignore-votes', isOn: false } as const;
+    player.configure(changeSetting(player.scenario.config, change));
+    expect(player.frame.state.config.board.broken).toBe('ignore-votes');
+    expect(before).toHaveLength(6);
+    expect(listAll()).toEqual(before);
+  });
+
   test('LSM: the other strategy stores the same writes', () => {
     const player = open('lsm', 'empty');
     const commands = [3, 1, 4, 1, 5, 9, 2, 6, 5, 3, 5, 8].map((key, value) => ({
@@ -182,7 +261,7 @@ describe('the same events under another rule', () => {
     expect(player.frame.state.seq).toBe(commands.length);
   });
 
-  test('Raft: a vote that a rule had refused is delivered again without the rule', () => {
+  test('Raft: the same messages are delivered in the same order with a rule off', () => {
     const player = open('raft', 'log-repair');
     player.send({ type: 'LAST' });
     player.act({ type: 'crash', server: 2 });
