@@ -55,9 +55,10 @@ export function run(command, args, options = {}) {
   });
 }
 
-/** Debian packages for the tests, by a program that each provides. */
-const DEBIAN = {
-  'chromium-headless-shell': 'chromium-headless-shell',
+/** Debian packages, by a program that each provides. */
+const CHROMIUM_PACKAGES = { 'chromium-headless-shell': 'chromium-headless-shell' };
+const TEST_PACKAGES = {
+  ...CHROMIUM_PACKAGES,
   'firefox-esr': 'firefox-esr',
   WebKitWebDriver: 'webkit2gtk-driver',
   Xvfb: 'xvfb',
@@ -66,10 +67,10 @@ const DEBIAN = {
 /** Runs a command; resolves with `null` if it cannot be started. */
 const tryRun = (...call) => run(...call).catch(() => null);
 
-async function installFromDebian(log) {
-  const missing = Object.keys(DEBIAN).filter((program) => !findProgram(program));
+async function installFromDebian(packagesByProgram, log) {
+  const missing = Object.keys(packagesByProgram).filter((program) => !findProgram(program));
   if (missing.length === 0 || process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return;
-  const packages = missing.map((program) => DEBIAN[program]);
+  const packages = missing.map((program) => packagesByProgram[program]);
   log(`Installing ${packages.join(', ')} with apt-get …`);
   await tryRun('apt-get', ['update', '-q'], { timeout: 300_000 });
   // One by one: what an older Debian lacks must not keep the others away.
@@ -85,12 +86,9 @@ export function findOtherBrowsers() {
   return { firefox: findProgram('firefox-esr') ?? findProgram('firefox'), webkit };
 }
 
-/**
- * Finds or installs the browsers, and logs the result. Throws without a Chromium; the absence of
- * another browser only skips its tests.
- */
-export async function ensureBrowsers(log) {
-  await installFromDebian(log);
+/** Finds or installs a Chromium, and returns its path. Throws if none can be installed. */
+export async function ensureChromium(log) {
+  if (!findBrowser()) await installFromDebian(CHROMIUM_PACKAGES, log);
   if (!findBrowser()) {
     log('No Chromium found. Asking Playwright to install its own …');
     const download = ['playwright', 'install', '--with-deps', 'chromium'];
@@ -103,9 +101,18 @@ export async function ensureBrowsers(log) {
     );
   }
   log(`Chromium: ${found.path} (${found.from}).`);
+  return found.path;
+}
+
+/**
+ * Finds or installs the browsers of the tests, and logs the result. Throws without a Chromium; the
+ * absence of another browser only skips its tests.
+ */
+export async function ensureBrowsers(log) {
+  await installFromDebian(TEST_PACKAGES, log);
+  await ensureChromium(log);
   for (const [engine, path] of Object.entries(findOtherBrowsers()))
     log(path ? `${engine}: ${path}.` : `No ${engine} was found: its tests are left out.`);
-  return found.path;
 }
 
 /** Chromium flags: no background traffic, no GPU, and no sandbox as root. */

@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
 import sharp from 'sharp';
 import { serveBuilt } from '../src/cli/server/static-server.ts';
-import { BROWSER_ARGS, ensureBrowsers } from './browser.mjs';
+import { BROWSER_ARGS, ensureChromium } from './browser.mjs';
 
 const ROOT = join(import.meta.dirname, '..');
 /** Size of a slide, in CSS pixels. */
@@ -53,7 +53,7 @@ async function takeScreenshot(
 const built = serveBuilt(join(ROOT, 'dist'));
 const talk = `${await listen(built)}/slides/talk`;
 const browser = await chromium.launch({
-  executablePath: await ensureBrowsers((text: string) => console.log(text)),
+  executablePath: await ensureChromium((text: string) => console.log(text)),
   args: BROWSER_ARGS,
 });
 try {
