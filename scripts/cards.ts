@@ -4,6 +4,8 @@ import type { Page } from '@playwright/test';
 import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
 import { formatMoves } from '#core/challenge.ts';
+import type { Topic } from '#core/topic.ts';
+import { createSlideTitle } from '#player/share/slide-title.ts';
 import { DIST, writeScreenshots } from './screenshots.ts';
 
 /**
@@ -17,12 +19,15 @@ import { DIST, writeScreenshots } from './screenshots.ts';
 
 /** Size that Open Graph recommends, in pixels. */
 const SIZE = { width: 1200, height: 630 };
+/** Window in which a figure is captured. A card enlarges the narrower layout, and so its text. */
+const FIGURE_VIEWPORT = { width: 800, height: 900 };
 
 interface Card {
   /** Path below `dist/cards`, without extension. */
   readonly name: string;
   /** The built page whose picture it shows. */
   readonly path: string;
+  /** Heading, as HTML. */
   readonly title: string;
   /** Number of moves played before a game's screenshot; 0 if its answers are final. */
   readonly moves?: number;
@@ -51,10 +56,24 @@ function readPageCard(name: string, folder: string, id: string): Card {
   };
 }
 
+/** Each heading names the topic or piece, since a title such as “1 candidate” says little alone. */
+function listScenarioCards(topic: Topic): readonly Card[] {
+  return topic.scenarios.map((scenario) => {
+    const piece = pieces.find(({ scenarios }) => scenarios.includes(scenario));
+    const title =
+      scenario.title === piece?.title
+        ? scenario.title
+        : createSlideTitle(piece?.name ?? topic.title, scenario.title);
+    return {
+      name: `${topic.id}/${scenario.id}`,
+      path: getPosterPage(topic.id, scenario.id),
+      title: title.replaceAll('&', '&amp;').replaceAll('<', '&lt;'),
+    };
+  });
+}
+
 function listCards(): readonly Card[] {
-  const scenarios = topics.flatMap(({ id, scenarios: all }) =>
-    all.map((s) => ({ name: `${id}/${s.id}`, path: getPosterPage(id, s.id), title: s.title })),
-  );
+  const scenarios = topics.flatMap(listScenarioCards);
   const isPagesOnly = process.argv[2] === 'pages';
   const pages = [
     ...topics.flatMap(({ article }) =>
@@ -116,12 +135,13 @@ async function playHints(page: Page, moves: number): Promise<void> {
 async function draw(page: Page, url: string, card: Card, to: string): Promise<void> {
   // Without its scripts a page shows the frame that it was built with, at once.
   if (!card.moves) await page.route(/\.js$/, (route) => route.abort());
+  if (card.path.startsWith('embed')) await page.setViewportSize(FIGURE_VIEWPORT);
   await page.goto(url);
   if (card.moves) await playHints(page, card.moves);
   // A picture's styles and layout depend on the elements around it, so it is captured in place.
   const picture = await page.locator('.stage').first().screenshot();
+  await page.setViewportSize(SIZE);
   await page.addStyleTag({ content: STYLE });
-  // The title was read from HTML, so it is already escaped.
   const html = `<div class="share-card"><h1>${card.title}</h1>
     <img src="data:image/png;base64,${picture.toString('base64')}"></div>`;
   await page.evaluate(async (html) => {
@@ -137,7 +157,7 @@ const drawn = await writeScreenshots(
   cards.map((card) => ({
     page: card.path,
     target: join(DIST, 'cards', `${card.name}.png`),
-    variant: card.title + STYLE + draw.toString(),
+    variant: card.title + STYLE + draw.toString() + FIGURE_VIEWPORT.width,
     draw: (page, url, file) => draw(page, url, card, file),
   })),
   // A picture may be enlarged on its card.
