@@ -1,6 +1,6 @@
 import { type FrameChange, onFrameChange, onRequest } from '#player/figure-events.ts';
 import { figuresLaidOut } from './deferred-layout.ts';
-import { prefetchAllowed, readerPresent } from './reader-presence.ts';
+import { readerPresent } from './reader-presence.ts';
 import { linkedMount, startForRequest, startOnce } from './running-figures.ts';
 
 /** Margin around the viewport within which figures are hydrated. */
@@ -66,4 +66,7 @@ document.addEventListener('click', onClick);
 onRequest(startForRequest);
 onFrameChange(markSentences);
 const deferredPreloads = document.querySelector<HTMLTemplateElement>('template#later');
-prefetchAllowed.then(() => deferredPreloads?.replaceWith(deferredPreloads.content));
+// Dozens of requests at once would compete with the layout for the processor.
+Promise.race([readerPresent, figuresLaidOut]).then(() =>
+  deferredPreloads?.replaceWith(deferredPreloads.content),
+);
