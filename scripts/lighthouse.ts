@@ -19,6 +19,10 @@ const MIN_SCORES = {
 } as const;
 /** Odd, so that there is one in the middle. */
 const RUNS = 3;
+/** Lighthouse's default of 4 assumes a fast desktop. `docs/budgets.md` says when to lower it. */
+const CPU_SLOWDOWN = Number(process.env.CPU_SLOWDOWN ?? 4);
+if (!(CPU_SLOWDOWN >= 1))
+  throw new Error(`CPU_SLOWDOWN is “${process.env.CPU_SLOWDOWN}”. It takes a number from 1 up.`);
 type Category = keyof typeof MIN_SCORES;
 
 const pathArguments = process.argv.slice(2);
@@ -62,6 +66,7 @@ async function measure(path: string): Promise<Report> {
     const result = await lighthouse(`http://localhost:${port}${path}`, {
       port: chrome.port,
       logLevel: 'error',
+      throttling: { cpuSlowdownMultiplier: CPU_SLOWDOWN },
       onlyCategories: Object.keys(MIN_SCORES),
     });
     if (!result) throw new Error(`Lighthouse gave no result for ${path}.`);
@@ -72,7 +77,7 @@ async function measure(path: string): Promise<Report> {
 }
 
 /** Prints a page's scores, and what cost points; true where all are high enough. */
-function report(path: string, { categories, audits }: Report): boolean {
+function report(path: string, { categories, audits, environment }: Report): boolean {
   const scores = (Object.keys(MIN_SCORES) as Category[]).map((id) => ({
     id,
     score: Math.round((categories[id]?.score ?? 0) * 100),
@@ -87,6 +92,7 @@ function report(path: string, { categories, audits }: Report): boolean {
     'speed-index',
   ];
   console.log(`  ${metrics.map((id) => `${id} ${audits[id]?.displayValue}`).join(', ')}`);
+  console.log(`  benchmark index ${environment.benchmarkIndex}, CPU slowdown ${CPU_SLOWDOWN}`);
   for (const { id } of scores.filter(({ score, least }) => score < least)) {
     for (const { id: audit, weight } of categories[id]!.auditRefs) {
       const found = audits[audit];
