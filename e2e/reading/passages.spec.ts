@@ -224,3 +224,17 @@ test('a link to another scenario loads it in the figure’s place, until the mar
   await expect(link).toBeInViewport();
   await expect(page.locator('.guest .figure')).toBeHidden();
 });
+
+test('the name of a scenario is shown in full, but not while a prediction asks for its outcome', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openArticle(page, '/articles/nat-traversal/');
+  const question = page.locator('.predict', { hasText: 'a minute later' });
+  const name = page.locator('.figure-slot.current .name > .preset');
+  await read(question);
+  await expect(name).toHaveCSS('visibility', 'hidden');
+  await question.locator('[data-right]').click();
+  await expect(name).toBeVisible();
+  await expect(name).toBeInViewport({ ratio: 0.95 });
+});
