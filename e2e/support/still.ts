@@ -16,21 +16,22 @@ const STAGE_ALONE = `.side, .still-frame .legend { display: none !important }
 /** Contrasts at which the margins are trimmed. Compression can take a faint edge below either. */
 const TRIM_THRESHOLDS = [42, 10];
 
-const toTrimmedThumbnail = async (image: Buffer, threshold: number): Promise<Buffer> =>
-  sharp(await sharp(image).trim({ threshold }).toBuffer())
-    .resize(60, 24, { fit: 'fill' })
-    .greyscale()
-    .raw()
-    .toBuffer();
+const toTrimmedThumbnail = (image: Buffer, threshold: number): Promise<Buffer> =>
+  sharp(image).trim({ threshold }).resize(60, 24, { fit: 'fill' }).greyscale().raw().toBuffer();
 
-/** Returns the share of pixels in which the thumbnails of two images differ. */
+/**
+ * Returns the share of pixels in which the thumbnails of two images differ. Trimming is slow, so the
+ * next threshold is tried only while the share is too high.
+ */
 async function measureDifference(first: Buffer, second: Buffer): Promise<number> {
-  const shares = TRIM_THRESHOLDS.map(async (threshold) => {
+  let least = 1;
+  for (const threshold of TRIM_THRESHOLDS) {
     const a = await toTrimmedThumbnail(first, threshold);
     const b = await toTrimmedThumbnail(second, threshold);
-    return a.filter((value, i) => Math.abs(value - b[i]!) > 30).length / a.length;
-  });
-  return Math.min(...(await Promise.all(shares)));
+    least = Math.min(least, a.filter((value, i) => Math.abs(value - b[i]!) > 30).length / a.length);
+    if (least < MAX_DIFFERENT_SHARE) break;
+  }
+  return least;
 }
 
 async function captureStage(figure: FigureView): Promise<Buffer> {
