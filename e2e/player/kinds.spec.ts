@@ -13,6 +13,7 @@ import {
   scenarioPages,
 } from '../support/runs.ts';
 import { expect, FigureView, sharedPageTest } from '../support/site.ts';
+import { findStaticGaps } from '../support/static-panel.ts';
 import { expectFitted, expectFrames, expectSteps } from '../support/stepping.ts';
 import { expectStillLikeScreen } from '../support/still.ts';
 import { tagPage } from '../support/tags.ts';
@@ -117,6 +118,7 @@ for (const kind of kinds) {
     // A wide layout is at its tightest at 600 px.
     await expectFittedAt(figure, run, poster, [320, 600, 1280]);
     await expectAccessible(page, path);
+    expect(await findStaticGaps(figure), 'gaps without JavaScript').toEqual([]);
     await page.setViewportSize({ width: 960, height: 700 });
     await expectCaptions(figure, run);
     await page.emulateMedia({ reducedMotion: 'no-preference' });

@@ -112,7 +112,7 @@ describePicture(() =>
   {/snippet}
   {#snippet panel()}
     <Moves {actions} isDisabled={!isSingleRun} />
-    <div style:visibility={isSingleRun ? undefined : 'hidden'}>
+    <div class="by-hand" style:visibility={isSingleRun ? undefined : 'hidden'}>
       <Switch
         label="Message loss"
         options={LOSS_PERCENTS.map((each) => [each, `${each}%`] as const)}

@@ -152,7 +152,7 @@ describePicture(() => {
     {/if}
   {/snippet}
   {#snippet panel()}
-    <div>
+    <div class="by-hand">
       <Moves
         actions={config.retention ? RETENTION_ACTIONS[config.retention] : actions}
         columns={2}

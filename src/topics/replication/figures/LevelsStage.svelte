@@ -48,7 +48,7 @@ function showFailure(level: Level, commitFrame: number, failure: Failure): void 
               <th scope="row">
                 <button
                   type="button"
-                  class="toggle"
+                  class="toggle has-content"
                   aria-pressed={level === config.level}
                   disabled={!controller}
                   onclick={() => {
@@ -56,7 +56,7 @@ function showFailure(level: Level, commitFrame: number, failure: Failure): void 
                     controller?.goToFrame(commitFrame);
                   }}
                 >
-                  {level}
+                  <span class="button-text">{level}</span>
                 </button>
               </th>
               {#each COLUMNS as [failure, heading] (failure)}
@@ -64,12 +64,12 @@ function showFailure(level: Level, commitFrame: number, failure: Failure): void 
                 <td>
                   <button
                     type="button"
-                    class={outcome}
+                    class="{outcome} has-content"
                     aria-label="{level}, {heading}: {outcome}"
                     disabled={!controller}
                     onclick={() => showFailure(level, commitFrame, failure)}
                   >
-                    {outcome}
+                    <span class="button-text">{outcome}</span>
                   </button>
                 </td>
               {/each}

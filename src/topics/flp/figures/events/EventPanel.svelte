@@ -31,6 +31,7 @@ const hasRounds = $derived(state.config.protocol.name === 'majority-rounds');
     {@const result = showsValency && next ? formatValency(valency) : ''}
     <button
       type="button"
+      class="has-content"
       class:idle={!hasEffect || !next}
       style={getValencyStyle(showsValency ? valency : null)}
       data-name="event-{i}"

@@ -57,7 +57,7 @@ const columns = $derived(
         {#if idleIndex > frame.index}
           Values once this work has finished:
         {:else if columns.length > 1}
-          Switching replays your writes.
+          <span class="by-hand">Switching replays your writes.</span>
         {/if}
       </td>
       {#each columns as { name, isShown, config } (name)}
@@ -65,11 +65,11 @@ const columns = $derived(
           {#if columns.length > 1}
             <button
               type="button"
-              class="toggle"
+              class="toggle has-content"
               aria-pressed={isShown}
               onclick={() => isShown || controller?.configure?.(config)}
             >
-              {name}
+              <span class="button-text">{name}</span>
             </button>
           {:else}{name}{/if}
         </th>

@@ -94,8 +94,8 @@ function formatQuantity(id: QuantityId, value: number): string {
 {#snippet barAction()}{@render stallButton('in-bar')}{/snippet}
 
 {#snippet panel()}
-  <div class="controls by-hand">
-    <div class="buttons">
+  <div class="controls">
+    <div class="buttons by-hand">
       {@render stallButton('in-panel')}
       <button
         type="button"
@@ -113,7 +113,7 @@ function formatQuantity(id: QuantityId, value: number): string {
       </span>
       <span>Retries: <b>{sample.retries}/s</b></span>
     </p>
-    <div class="mitigations">
+    <div class="mitigations by-hand">
       {#each ['client', 'server'] as side (side)}
         <h3>{capitalize(side)} mitigations</h3>
         {#each MITIGATION_IDS.filter((id) => MITIGATIONS[id].side === side) as mitigation (mitigation)}
@@ -209,6 +209,15 @@ h3 {
   margin: 4px 0 8px;
   font-size: 15px;
   font-variant-numeric: tabular-nums;
+}
+/* Without its controls, the panel has room for the numbers. */
+:global(html:not([data-js])) .readout {
+  display: grid;
+}
+@media print {
+  .readout {
+    display: grid;
+  }
 }
 .low {
   color: var(--danger-ink);
