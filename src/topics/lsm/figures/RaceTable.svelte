@@ -32,9 +32,10 @@ const MAX_EXPLAINED_STORES = 5;
         <td>
           {#if lane.largestCompactionBytes === 0}none{:else if showAt}<button
               type="button"
+              class="has-content"
               onclick={() => showAt(lane.largestCompactionAt)}
             >
-              {formatDecimalBytes(lane.largestCompactionBytes)}
+              <span>{formatDecimalBytes(lane.largestCompactionBytes)}</span>
             </button>{:else}{formatDecimalBytes(lane.largestCompactionBytes)}{/if}
         </td>
         <td>{formatStalls(lane.stalls)}</td>
