@@ -12,9 +12,9 @@ for (const [name, javaScriptEnabled, media] of [
       await page.emulateMedia({ media });
       const { root } = new FigureView(page);
       await page.goto('/embed/pieces/compression-100-mbit/');
-      const link = root.getByRole('combobox', { name: 'Link' });
-      await expect(link).toBeVisible();
-      await expect(link.locator(':checked')).toHaveText(/100 Mbit/);
+      const menu = root.getByRole('combobox', { name: 'Compressor' });
+      await expect(menu).toBeVisible();
+      await expect(menu.locator(':checked')).toHaveText('zstd');
 
       await page.goto('/embed/replication/synchronous-commit/');
       // With synchronous_commit = off, none of the four failures keeps the write.
