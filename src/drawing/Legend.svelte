@@ -32,6 +32,7 @@ ul {
   margin: 0;
   padding: 0;
   list-style: none;
+  color: var(--soft);
   font-size: 14px;
   line-height: 1.3;
 }

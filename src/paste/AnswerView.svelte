@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
-import Switch from '#drawing/Switch.svelte';
+import Switch from '#drawing/controls/Switch.svelte';
 import AnnotatedLines from './AnnotatedLines.svelte';
 import { ALL_CLEAR_LEAD, isAllClear } from './all-clear.ts';
 import type { TextAnalysis } from './read-text.ts';

@@ -104,7 +104,7 @@ $effect(() => {
 <section
   bind:this={figure.root}
   {id}
-  class="figure"
+  class="figure pale-sheet"
   class:simulator={props.simulator}
   class:on-page={isOnPage}
   class:teaching={figure.isTeaching}
@@ -150,11 +150,12 @@ $effect(() => {
   <Caption
     {player}
     prompt={props.invitation?.prompt}
+    compared={figure.comparedCaption}
     remark={outlet.parts.remark}
     hasStepBy={hasBar && controls === 'full' && !figure.isTeaching}
   />
   {#if outlet.parts.bar && figure.isTeaching}
-    <footer class="by-hand">{@render outlet.parts.bar()}</footer>
+    <footer class="dark-band by-hand">{@render outlet.parts.bar()}</footer>
   {:else if hasBar}
     <Bar
       {player}
@@ -209,6 +210,7 @@ $effect(() => {
   color: var(--ink);
   background: var(--board);
   border-radius: 6px;
+  box-shadow: 0 0 0 1px var(--hairline);
   margin: 18px 0 30px;
   overflow: clip;
 }
@@ -221,6 +223,8 @@ $effect(() => {
 }
 .figure > :global(footer) {
   order: 1;
+  /* Prevents a seam in a scaled figure. */
+  box-shadow: 0 -1px var(--band);
 }
 .figure > :global(.branches) {
   order: 9;
@@ -260,13 +264,6 @@ $effect(() => {
     grid-column: 1;
   }
 }
-/* One dark button invites the first press. */
-.inviting:has(:global(.story)):not(:has(:global([data-destructive]))) :global(.button.main.step) {
-  border-color: var(--edge);
-  background: var(--card);
-  color: var(--ink);
-  box-shadow: none;
-}
 .figure:focus-visible {
   outline: 2px solid var(--accent);
   outline-offset: 2px;
@@ -293,6 +290,12 @@ $effect(() => {
   .figure {
     break-inside: avoid;
     border: 1px solid var(--edge);
+    box-shadow: none;
+  }
+}
+@media (forced-colors: active) {
+  .figure {
+    outline: 1px solid;
   }
 }
 </style>

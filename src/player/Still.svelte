@@ -35,7 +35,7 @@ export function show(index: number, isAnimated: boolean): void {
 }
 </script>
 
-<div class="still-frame">
+<div class="still-frame pale-sheet">
   <StageFrame
     {stage}
     frame={frames[shown.index]!}

@@ -32,14 +32,9 @@ button {
   padding: 0 4px;
   line-height: 1.1;
 }
-button:disabled {
-  border-style: dashed;
-  background: none;
-  font-weight: 400;
-}
 small {
   display: block;
-  font-size: 12.5px;
+  font-size: 13px;
   font-weight: 400;
 }
 </style>

@@ -1,6 +1,6 @@
 <script lang="ts">
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import Moves from './Moves.svelte';
 import { IMPOSSIBLE, NEXT_ROUND, type RoundStatus } from './rounds.ts';
 
 /** The rule of the current round, with its two buttons. Empty outside a game with rounds. */

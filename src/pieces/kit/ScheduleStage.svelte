@@ -5,9 +5,9 @@ import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
 import ThreadCode from '#drawing/ThreadCode.svelte';
 import { type ExecutedLine, type Thread, TWO_ROWS_PX } from '#drawing/thread-code.ts';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from './ConfigMenus.svelte';
-import Moves from './Moves.svelte';
 import ScheduleSearch from './ScheduleSearch.svelte';
 
 /** Stage on which the reader is the scheduler: threads' code, their buttons, and a search. */

@@ -167,9 +167,6 @@ textarea::placeholder {
 .button[aria-pressed='true'] {
   box-shadow: inset 0 0 0 1.5px var(--ink);
 }
-.button[aria-disabled='true'] {
-  cursor: default;
-}
 .button.right {
   background: var(--fresh);
   color: var(--on-fresh);

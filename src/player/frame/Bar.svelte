@@ -7,10 +7,12 @@ import { openFromSite } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
 import type { FrameRange } from '../views/view.ts';
 import {
+  canStep,
   getFigureAction,
   getReturnAction,
   getTeachingAction,
   isReadersTurn,
+  REPLAY_LABEL,
   RETURN_LABEL,
 } from './figure-action.ts';
 import Transport from './Transport.svelte';
@@ -50,18 +52,20 @@ const { next, nextPage } = $derived<Partial<AnyScenario>>(
   player.index === player.last && player.branchId === 0 ? player.scenario : {},
 );
 const hasButton = $derived(Boolean(next || nextPage || storyAction));
-/** Whether a phone shows a dark button in the scrubber's place, which it never takes during a drag. */
+/** Whether a phone shows the figure's button in the scrubber's place, which it never takes during a drag. */
 const isOffering = $derived(
   player.mode !== 'scrubbing' && Boolean(next || nextPage || player.isUntouched || player.story),
-);
-const isOfferingReturn = $derived(
-  storyAction?.label === RETURN_LABEL && player.mode !== 'scrubbing' && isReadersTurn(player),
 );
 /** A simulator has no button for a story, and some of its presets have no example. */
 const returnAction = $derived(
   isSimulator && player.branchId !== 0 && player.timeline.branches[0]!.frames.length > 1
     ? getReturnAction(player)
     : undefined,
+);
+const isOfferingReturn = $derived(
+  (returnAction ?? storyAction)?.label === RETURN_LABEL &&
+    player.mode !== 'scrubbing' &&
+    isReadersTurn(player),
 );
 /** Longest label of the button, which sets its width so that the scrubber keeps its own. */
 const longestLabel = $derived(
@@ -75,13 +79,15 @@ const longestLabel = $derived(
 </script>
 
 <footer
+  class="dark-band"
+  class:can-step={canStep(player)}
   class:offering={action ||
     isOfferingReturn ||
     ((next || nextPage || storyAction?.isMain) && isOffering)}
   style:--digits={String(player.last).length}
 >
   <Transport {player} isBrief={isTeaching} {range} />
-  <div class="actions" class:empty={!hasWhatIf && !action && !hasButton}>
+  <div class="actions" class:empty={!hasWhatIf && !action && !hasButton && !returnAction}>
     {#if returnAction}
       <button type="button" class="button return" onclick={returnAction.run}>
         {returnAction.label}
@@ -110,7 +116,8 @@ const longestLabel = $derived(
           <button
             type="button"
             class="button story"
-            class:main={storyAction.isMain}
+            class:main={storyAction.isMain ||
+              (storyAction.label === REPLAY_LABEL && !canStep(player))}
             onclick={storyAction.run}
           >
             {storyAction.label}
@@ -130,7 +137,13 @@ footer {
   align-items: center;
   gap: 7px;
   padding: 8px var(--inset) 11px 0;
-  background: var(--well);
+  background: var(--band);
+}
+/* Step leads for as long as there is a next frame. */
+.can-step .action :global(.button.main:not(:disabled, [aria-disabled='true'])) {
+  background: none;
+  color: var(--main-ink, var(--mint));
+  box-shadow: none;
 }
 .empty {
   display: none;
@@ -154,10 +167,6 @@ a {
 }
 /* The parts become items of the figure's grid. */
 @container (max-width: 899px) {
-  /* Reset and the tabs remain. */
-  .return {
-    display: none;
-  }
   footer {
     display: contents;
   }
@@ -167,22 +176,29 @@ a {
   }
   .actions {
     grid-column: 2;
-    padding-top: 4px;
-    background: none;
+    margin-top: 6px;
+    padding-block: 8px 1px;
   }
 }
 @container (max-width: 599px) {
   .actions {
     flex-direction: row-reverse;
     grid-column: 1 / -1;
+    margin-top: 0;
     padding: 0 var(--inset) 11px;
   }
+  /* There is room for one button. The tabs also lead to the example. */
+  .return:has(~ .action) {
+    display: none;
+  }
+  .return,
   .action,
   .actions > :global(.what-if-button:only-child) {
     flex: 1;
     grid-template-columns: minmax(0, 1fr);
     min-width: 0;
   }
+  .return,
   .action > :global(.button) {
     padding-inline: 6px;
     line-height: 1.15;

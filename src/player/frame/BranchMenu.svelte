@@ -12,6 +12,7 @@ const { label, branches, selected, getTitle, onselect }: Props = $props();
 </script>
 
 <select
+  class="tiny-controls"
   aria-label={label}
   value={selected}
   onchange={({ currentTarget }) => onselect(Number(currentTarget.value))}
@@ -22,19 +23,7 @@ const { label, branches, selected, getTitle, onselect }: Props = $props();
 <style>
 select {
   min-width: 0;
-  max-width: 100%;
-  min-height: 24px;
-  padding: 0 4px;
-  border: 1px solid var(--edge);
-  border-radius: 6px;
-  background: var(--card);
   color: inherit;
   font: inherit;
-  text-overflow: ellipsis;
-}
-@media (pointer: coarse) {
-  select {
-    min-height: 44px;
-  }
 }
 </style>

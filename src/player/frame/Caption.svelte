@@ -9,10 +9,12 @@ interface Props {
   prompt?: string | undefined;
   /** Text of the stage that replaces the caption. */
   remark?: string | undefined;
+  /** Caption of the compared branch, for the right half of a wide figure. */
+  compared?: string | undefined;
   /** Whether a wide figure has the “Step by” menu beside the text. */
   hasStepBy: boolean;
 }
-const { player, prompt, remark, hasStepBy }: Props = $props();
+const { player, prompt, remark, compared, hasStepBy }: Props = $props();
 
 /** Debounce of the live region, so that scrubbing or typing announces only the final frame. */
 const SCRUB_DEBOUNCE_MS = 600;
@@ -59,7 +61,12 @@ $effect(() => {
 });
 </script>
 
-<div class="caption" class:refused={player.refusedAction} class:prompting={isPrompting}>
+<div
+  class="caption dark-band"
+  class:has-notice={player.violation || notice || note || player.refusedAction}
+  class:refused={player.refusedAction}
+  class:prompting={isPrompting}
+>
   <div>
     <!-- The visible caption changes after the motion; the live region does not wait for it. -->
     {#key text}<p class="words">{text}</p>{/key}
@@ -77,7 +84,11 @@ $effect(() => {
   </div>
   {#each spacers as spacer (spacer)}<i data-text={spacer}></i>{/each}
   {#if player.last > 0}<span class="position">{`${player.index} of ${player.last}`}</span>{/if}
-  {#if hasStepBy}<StepBy {player} />{/if}
+  {#if compared}
+    <p class="compared-caption">{compared}</p>
+  {:else if hasStepBy}
+    <StepBy {player} />
+  {/if}
   <p class="visually-hidden" aria-live="polite">{announcement}</p>
 </div>
 
@@ -87,7 +98,15 @@ $effect(() => {
   display: grid;
   grid-template-columns: minmax(0, 1fr) auto;
   align-items: center;
-  padding: 8px var(--inset) 10px;
+  padding: 9px var(--inset) 3px;
+  /* The gap is a border, since a teaching figure needs the margin to place the band. */
+  border-top: var(--gap-above, 6px) solid transparent;
+  background-clip: padding-box;
+}
+@media (forced-colors: active) {
+  .caption {
+    border-color: Canvas;
+  }
 }
 .caption,
 .words {
@@ -101,6 +120,17 @@ $effect(() => {
   display: none;
   grid-area: 1 / 2;
   margin: -4px 0 -4px 16px;
+  --field-line: transparent;
+  --card: var(--band);
+}
+.caption > .compared-caption {
+  grid-area: 1 / 2;
+  width: 50cqw;
+  padding-left: calc(2 * var(--inset));
+
+  @container (max-width: 899px) {
+    display: none;
+  }
 }
 /* The frame count, for a figure whose bar is hidden. */
 .caption > .position {
@@ -161,6 +191,9 @@ i::before {
   }
 }
 @container (max-width: 599px) {
+  .caption {
+    padding-block: 6px;
+  }
   .caption,
   .words {
     font-size: var(--caption-size, 17px);

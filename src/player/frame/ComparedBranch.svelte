@@ -27,6 +27,13 @@ const place = $derived.by(() => {
   if (frame.index === player.index) return '';
   return frame === branch.frames.at(-1) ? 'at its last frame' : `at frame ${frame.index}`;
 });
+const caption = $derived(player.describe(frame));
+$effect(() => {
+  figure.comparedCaption = caption;
+  return () => {
+    figure.comparedCaption = undefined;
+  };
+});
 const getTitle = (one: Branch, other: Branch = player.branch): string =>
   describeDifference(player.timeline, one, other, player.describeSettings);
 
@@ -69,9 +76,7 @@ function findCounterpart(): number {
   <StageFrame {stage} {frame} frames={branch.frames} {scenario} display={player.display}>
     {#if Pane}<Pane />{/if}
   </StageFrame>
-  <p>
-    <span class="compared-caption">{player.describe(frame)}</span>
-  </p>
+  <p class="narrow">{caption}</p>
 </div>
 
 <style>

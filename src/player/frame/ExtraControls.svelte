@@ -50,7 +50,6 @@ const lowWindow = new MediaQuery('height < 600px');
 
 <style>
 .extra-controls {
-  --control-height: 40px;
   display: flex;
   flex-wrap: wrap;
   align-items: center;

@@ -202,17 +202,22 @@ strong {
   padding: 0 8px;
   border: 0;
   background: none;
-  color: var(--accent);
-  font-size: 15px;
-  font-weight: 650;
+  color: var(--soft);
+  font-size: 14px;
+  font-weight: 550;
   line-height: 44px;
-  text-decoration: underline 1px;
+  text-decoration: none;
   text-underline-offset: 0.18em;
   outline-offset: -4px;
   cursor: pointer;
 }
-.tools :global(:is(button, a):is(:hover, [aria-expanded='true'], [aria-pressed='true'])) {
-  color: var(--ink);
+.tools .return,
+.tools
+  :global(
+    :is(button, a):is(:hover, :focus-visible, [aria-expanded='true'], [aria-pressed='true'])
+  ) {
+  color: var(--accent);
+  text-decoration: underline 1px;
 }
 /* The title has priority. The Embed and More panels have the hidden tools. */
 @container (max-width: 899px) {

@@ -31,7 +31,7 @@ function onchange(event: Event & { currentTarget: HTMLSelectElement }) {
 </script>
 
 {#if scenarios.length > 1 || (scenarios.length > 0 && player.scenario.hasCustomConfig)}
-  <select aria-label="Preset" {value} {onchange}>
+  <select class="small-controls" aria-label="Preset" {value} {onchange}>
     {#if isCustom}<option value={CUSTOM_OPTION}>
         {player.scenario.hasCustomConfig ? 'Yours' : 'Your settings'}
       </option>{:else if !isListed}<option value={player.scenario.id}>
@@ -45,21 +45,7 @@ function onchange(event: Event & { currentTarget: HTMLSelectElement }) {
 
 <style>
 select {
-  min-height: var(--control-height, 32px);
   width: var(--menu-width, auto);
-  max-width: 100%;
-  padding: 0 4px;
-  text-overflow: ellipsis;
-  border: 1px solid var(--edge);
-  border-radius: 6px;
-  background: var(--card);
-  color: var(--ink);
   font-size: 14px;
-  font-weight: 500;
-}
-@media (pointer: coarse) {
-  select {
-    min-height: 44px;
-  }
 }
 </style>

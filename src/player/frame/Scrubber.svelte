@@ -97,7 +97,6 @@ const count = $derived(player.scenario.hidesLength ? player.index : `${player.in
 .count {
   min-width: calc((2 * var(--digits) + 2.2) * 1ch);
   font: 650 14px / 28px var(--mono);
-  color: var(--soft);
   text-align: right;
   white-space: nowrap;
   word-spacing: -0.4ch;
@@ -140,6 +139,11 @@ const count = $derived(player.scenario.hidesLength ? player.index : `${player.in
   line-height: 15px;
   color: var(--soft);
   white-space: nowrap;
+}
+@container (min-width: 600px) {
+  .phase span {
+    font-size: 13px;
+  }
 }
 .range {
   position: absolute;
@@ -188,5 +192,13 @@ input::-moz-range-thumb {
   border-radius: 3px;
   background: var(--accent);
   translate: 0 -8px;
+}
+@media (forced-colors: active) {
+  .track::before,
+  input {
+    --accent: Highlight;
+    --ink: CanvasText;
+    forced-color-adjust: none;
+  }
 }
 </style>

@@ -7,7 +7,7 @@ const stepSizes = $derived(player.scenario.engine.stepSizes);
 </script>
 
 {#if stepSizes.length > 1}
-  <label class="step-by">
+  <label class="step-by small-controls">
     Step by
     <select
       value={player.stepSize}
@@ -26,18 +26,5 @@ label {
   font-size: 14px;
   color: var(--soft);
   white-space: nowrap;
-}
-select {
-  min-height: var(--control-height, 32px);
-  padding: 0 4px;
-  border: 1px solid var(--edge);
-  border-radius: 6px;
-  background: var(--card);
-  color: var(--ink);
-}
-@media (pointer: coarse) {
-  select {
-    min-height: 44px;
-  }
 }
 </style>

@@ -31,7 +31,7 @@ function onkeydown(event: KeyboardEvent) {
 }
 </script>
 
-<div class="branches">
+<div class="branches dark-band">
   <div
     class="tabs"
     role="tablist"
@@ -80,7 +80,7 @@ function onkeydown(event: KeyboardEvent) {
 
 <style>
 .branches {
-  background: var(--well);
+  box-shadow: 0 -1px var(--band);
   display: flex;
   padding: 0 16px 8px;
 }
@@ -99,15 +99,17 @@ button {
   border-radius: 0 0 8px 8px;
   padding: 0 12px;
   white-space: nowrap;
+  outline-offset: -3px;
   cursor: pointer;
   color: var(--soft);
 }
 [role='tab'] {
   position: relative;
-  border-color: var(--rule);
+  border-color: var(--card);
   border-top: 0;
 }
 [aria-selected='true'] {
+  background: var(--card);
   color: var(--ink);
   box-shadow: inset 0 2px var(--accent);
 }
@@ -133,8 +135,8 @@ button {
     flex-grow: 1;
     gap: 4px;
     background:
-      linear-gradient(to right, var(--well) 50%, transparent) left / 28px 100% local no-repeat,
-      linear-gradient(to left, var(--well) 50%, transparent) right / 28px 100% local no-repeat,
+      linear-gradient(to right, var(--band) 50%, transparent) left / 28px 100% local no-repeat,
+      linear-gradient(to left, var(--band) 50%, transparent) right / 28px 100% local no-repeat,
       linear-gradient(to right, var(--shadow), transparent) left / 12px 100% no-repeat,
       linear-gradient(to left, var(--shadow), transparent) right / 12px 100% no-repeat;
     scrollbar-width: none;
@@ -160,6 +162,11 @@ button {
 @media (pointer: coarse) {
   button {
     min-height: 44px;
+  }
+}
+@media (forced-colors: active) {
+  [aria-selected='true'] {
+    text-decoration: underline;
   }
 }
 </style>

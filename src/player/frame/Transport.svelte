@@ -3,6 +3,7 @@ import Icon from '../Icon.svelte';
 import type { Player } from '../player.svelte.ts';
 import type { FrameRange } from '../views/view.ts';
 import FirstButton from './FirstButton.svelte';
+import { canStep } from './figure-action.ts';
 import PlayButton from './PlayButton.svelte';
 import Scrubber from './Scrubber.svelte';
 
@@ -17,7 +18,7 @@ interface Props {
 const { player, isBrief = false, range = null }: Props = $props();
 
 const isAtStart = $derived(player.index === player.first);
-const isAtEnd = $derived(player.index === player.last && player.continuation === null);
+const isAtEnd = $derived(!canStep(player));
 </script>
 
 <div class="transport">
@@ -51,7 +52,7 @@ const isAtEnd = $derived(player.index === player.last && player.continuation ===
   gap: 12px;
   min-width: 0;
   padding: 8px var(--inset) 11px;
-  background: var(--well);
+  background: var(--band);
 }
 .buttons {
   display: flex;
@@ -64,6 +65,11 @@ button {
   gap: 4px;
   min-width: 44px;
   padding: 0 10px;
+}
+@container (min-width: 700px) {
+  .step {
+    min-width: 96px;
+  }
 }
 @container (max-width: 599px) {
   .transport {

@@ -12,7 +12,13 @@ onMount(() => box.querySelector<HTMLElement>('button')?.focus());
 </script>
 
 <div class="anchor">
-  <div class="what-if" bind:this={box} role="group" aria-label="What if" data-arrows="">
+  <div
+    class="what-if small-controls"
+    bind:this={box}
+    role="group"
+    aria-label="What if"
+    data-arrows=""
+  >
     <p>
       {#if choices.length > 0}
         Choose what happens after frame {player.index}. The current run stays open in a tab.
@@ -24,12 +30,16 @@ onMount(() => box.querySelector<HTMLElement>('button')?.focus());
       {#each groupChoices(choices) as group, row (row)}
         <div class="row">
           {#each group as choice, i (i)}
-            <button type="button" onclick={choice.take}>{choice.label}</button>
+            <button type="button" class="button" onclick={choice.take}>{choice.label}</button>
           {/each}
         </div>
       {/each}
     </div>
-    <button type="button" class="leave" onclick={() => player.send({ type: 'DISMISS' })}>
+    <button
+      type="button"
+      class="button as-text leave"
+      onclick={() => player.send({ type: 'DISMISS' })}
+    >
       Cancel
     </button>
   </div>
@@ -69,29 +79,13 @@ p {
   border-top: 1px solid var(--rule);
 }
 button {
-  min-height: 38px;
   padding: 4px 14px;
-  border: 1px solid var(--edge);
-  border-radius: 6px;
-  background: var(--card);
   font-size: 14px;
-  cursor: pointer;
-}
-button:hover {
-  border-color: var(--accent);
-  color: var(--accent);
+  white-space: normal;
 }
 .leave {
   position: absolute;
   top: 0;
   right: 8px;
-  border-color: transparent;
-  background: none;
-  color: var(--soft);
-}
-@media (pointer: coarse) {
-  button {
-    min-height: 44px;
-  }
 }
 </style>

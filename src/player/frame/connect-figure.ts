@@ -6,6 +6,7 @@ import { loadAssistance } from '../load-assistance.ts';
 import { pauseWhileHidden } from '../pause-while-hidden.ts';
 import type { FigureState } from './figure-state.svelte.ts';
 import { restoreFromHistory } from './follow-run.svelte.ts';
+import { uncoverAfterPresses } from './uncover-picture.ts';
 
 /** Inputs of a figure that come from its page. */
 export interface PageConnection {
@@ -25,7 +26,9 @@ export function connectFigure(figure: FigureState, page: PageConnection): () => 
   const stopPausing = pauseWhileHidden(player, root);
   const pagePlayer = figure.isAlone ? player : undefined;
   const stopAssisting = loadAssistance({ root, pagePlayer }, initialized);
+  const stopUncovering = uncoverAfterPresses(root);
   return () => {
+    stopUncovering();
     stopAssisting();
     stopRequests();
     stopPausing();

@@ -3,6 +3,10 @@ import type { Invitation } from '../invitation.ts';
 import type { Player } from '../player.svelte.ts';
 
 export const RETURN_LABEL = 'Back to example';
+export const REPLAY_LABEL = 'Replay';
+
+export const canStep = ({ index, last, continuation }: Player): boolean =>
+  index < last || continuation !== null;
 
 /** Additional button at the end of a figure's bar. */
 export interface FigureAction {
@@ -48,7 +52,7 @@ export function getFigureAction(
     const end = player.index < to ? to : player.last;
     player.narrator.playStory(end);
   };
-  return { label: 'Replay', isMain: false, run: replay };
+  return { label: REPLAY_LABEL, isMain: false, run: replay };
 }
 
 /** Tests whether the reader's own run goes on only if they act. */
@@ -69,7 +73,7 @@ export function getTeachingAction(
   const isInviting = invitation && player.isUntouched && player.index < invitation.to;
   if (player.story || isInviting) return getFigureAction(player, invitation)!;
   const isPlaying = player.mode === 'playing' && !player.isCatchingUp;
-  const label = player.index === player.last ? 'Replay' : isPlaying ? 'Pause' : 'Play';
+  const label = player.index === player.last ? REPLAY_LABEL : isPlaying ? 'Pause' : 'Play';
   const run = () => {
     if (player.isCatchingUp) player.send({ type: 'PAUSE' });
     player.narrator.togglePlayback();

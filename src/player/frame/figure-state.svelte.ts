@@ -72,6 +72,8 @@ export class FigureState {
   isDocked = $state(false);
   drawer = $state<Drawer | null>(null);
   showsFormalView = $state(false);
+  /** Caption of the compared branch's frame, which a wide figure shows beside its own. */
+  comparedCaption = $state<string>();
   /** ID of the compared branch, and of the branch that was shown when it was chosen. */
   #compared = $state.raw<{ readonly id: number; readonly beside: number } | null>(null);
   /** View that the text's latest request has named. */

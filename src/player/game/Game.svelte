@@ -123,7 +123,7 @@ onMount(async () => {
 >
   {#if !host}<p class="rules"><strong>{challenge.goal}</strong> {challenge.rules}</p>{/if}
 
-  <section class="board" tabindex="-1" aria-label="The board" bind:this={board}>
+  <section class="board pale-sheet" tabindex="-1" aria-label="The board" bind:this={board}>
     <StageFrame
       stage={spec.stage}
       frame={player.frame}
@@ -137,7 +137,7 @@ onMount(async () => {
     <div class="foot">
       <GameCaption {player} {outcome} {sharedMoves} {date} winCaption={host?.winCaption} />
 
-      <div class="tray">
+      <div class="tray dark-band">
         {#if host}
           {@render host.score()}
         {:else}
@@ -172,6 +172,7 @@ onMount(async () => {
   overflow: clip;
   border-radius: 6px;
   background: var(--board);
+  box-shadow: 0 0 0 1px var(--hairline);
   color: var(--ink);
   font-family: var(--sans);
 }
@@ -194,7 +195,7 @@ onMount(async () => {
   justify-content: space-between;
   gap: 8px 24px;
   padding: 10px 30px 14px;
-  background: var(--well);
+  box-shadow: 0 -1px var(--band);
 }
 .count {
   display: flex;
@@ -244,7 +245,6 @@ onMount(async () => {
     position: sticky;
     z-index: 2;
     bottom: 0;
-    container-type: scroll-state;
   }
   .board :global(.stage :is(a, button, input, select, textarea)) {
     scroll-margin-bottom: 180px;

@@ -33,7 +33,7 @@ const remark = $derived.by(() => {
 </script>
 
 <div class="room">
-  <div class="game-caption" aria-live="polite">
+  <div class="game-caption dark-band" aria-live="polite">
     {#if player.notice}
       <p class="notice">{player.notice}</p>
       {#if outcome === 'unwinnable'}<p><strong>You can no longer win.</strong></p>{/if}
@@ -77,17 +77,10 @@ const remark = $derived.by(() => {
   min-height: 84px;
 }
 .game-caption {
-  padding: 6px 30px 8px;
-  background: var(--board);
+  padding: 12px 30px 2px;
   pointer-events: auto;
   font-size: 19px;
   line-height: 1.45;
-}
-/* A shadow shows that the board may continue under the caption. */
-@container scroll-state(stuck: bottom) {
-  .game-caption {
-    box-shadow: 0 -8px 8px -6px color-mix(in oklab, var(--ink) 35%, transparent);
-  }
 }
 .game-caption p {
   margin: 0;
@@ -105,7 +98,7 @@ const remark = $derived.by(() => {
     min-height: 88px;
   }
   .game-caption {
-    padding: 2px 18px 8px;
+    padding: 8px 18px 2px;
     font-size: 16px;
     line-height: 1.4;
   }

@@ -83,11 +83,10 @@ async function createCode({ form, state, moments }: typeof request): Promise<str
       return { source: address, caption, includesCaption: true };
     try {
       const still = await run.getStill(frame, form.isSlide ? 'slide' : 'page');
-      const { background, color } = still;
       return {
         source: await encodeStill(still, form.imageFormat),
         caption,
-        colours: { background, color },
+        colours: still.colours,
       };
     } catch {
       // Without a picture the caption still names the moment.

@@ -5,13 +5,16 @@ import type { RenderedSlide } from './slide-rendering.ts';
 const PAGE_RULE = 'size: 13.333in 7.5in; margin: 0';
 const STYLE = `
   .handout figure {
-    display: grid; grid-template-rows: auto minmax(0, 1fr) auto auto; gap: 0.08in; box-sizing: border-box;
-    height: 7.49in; margin: 0; padding: 0.15in 0.4in; break-after: page;
+    display: grid; grid-template-rows: auto minmax(0, 1fr) auto auto; box-sizing: border-box;
+    height: 7.49in; margin: 0; padding: 0.15in 0.4in 0; break-after: page;
     font: 22pt/1.25 var(--sans); print-color-adjust: exact;
   }
   .handout h2 { margin: 0; font: 700 24pt/1.2 var(--sans); letter-spacing: 0 }
-  .handout img { width: 100%; height: 100%; object-fit: contain }
-  .handout a { color: inherit; font-size: 12pt; overflow-wrap: anywhere }`;
+  .handout img { width: 100%; height: 100%; padding-block: 0.06in; object-fit: contain }
+  .handout :is(figcaption, a) {
+    margin: 0 -0.4in; padding: 0.12in 0.4in; background: var(--band); color: var(--on-band);
+  }
+  .handout a { margin-top: -0.06in; padding-top: 0; font-size: 12pt; overflow-wrap: anywhere }`;
 
 /** Opens the print dialog with one slide a page. A resulting PDF has real text. */
 export async function printSlides(

@@ -10,6 +10,8 @@ import { wrapText } from './wrap-text.ts';
 const SIZE = { width: 13.333, height: 7.5 };
 const MARGIN = { x: 0.4, y: 0.15 };
 const GAP = 0.06;
+/** Space above and below the caption, within its band. */
+const BAND_PADDING = 0.1;
 const LINK_WIDTH = 1;
 /** Font sizes in points. Text that needs a second line at the large size gets the small one. */
 const FONT_SIZE = { large: 24, small: 18 };
@@ -62,12 +64,12 @@ function layOutSlides(slides: readonly RenderedSlide[]): SlideLayout {
   const captions = slides.map(({ caption }) => caption);
   const title = { ...MARGIN, ...fitTexts(titles, width - LINK_WIDTH) };
   const caption = fitTexts(captions, width);
-  const captionTop = SIZE.height - MARGIN.y - caption.h;
+  const captionTop = SIZE.height - BAND_PADDING - caption.h;
   const pictureTop = title.y + title.h + GAP;
   return {
     title,
     link: { ...title, x: title.x + title.w, w: LINK_WIDTH, fontSize: FONT_SIZE.small },
-    picture: { x: 0, y: pictureTop, w: SIZE.width, h: captionTop - GAP - pictureTop },
+    picture: { x: 0, y: pictureTop, w: SIZE.width, h: captionTop - BAND_PADDING - pictureTop },
     caption: { ...caption, x: MARGIN.x, y: captionTop },
   };
 }
@@ -82,6 +84,7 @@ function fitImage({ width, height }: ImageBitmap, box: Box): Box {
 /** Resolves a CSS custom property to six hexadecimal digits. */
 function resolveColour(name: string, theme: Theme): string {
   const sample = document.body.appendChild(document.createElement('i'));
+  sample.className = 'pale-sheet';
   if (theme !== 'auto') sample.style.colorScheme = theme;
   sample.style.color = `var(${name})`;
   const context = document.createElement('canvas').getContext('2d', { willReadFrequently: true })!;
@@ -97,10 +100,13 @@ function defineLayout(deck: PptxGenJS, { title, caption }: SlideLayout, theme: T
   deck.defineLayout({ name: 'wide', ...SIZE });
   deck.layout = 'wide';
   deck.theme = { headFontFace: FONT, bodyFontFace: FONT };
-  const style = { color: resolveColour('--ink', theme), align: 'left', margin: 0 } as const;
+  const style = { align: 'left', margin: 0 } as const;
+  const colours = { title: resolveColour('--ink', theme), body: resolveColour('--on-band', theme) };
+  const bandTop = caption.y - BAND_PADDING;
+  const band: Box = { x: 0, y: bandTop, w: SIZE.width, h: SIZE.height - bandTop };
   const createPlaceholder = (type: 'title' | 'body', objectName: string, box: TextBox) => ({
     placeholder: {
-      options: { ...style, ...box, type, name: type, objectName },
+      options: { ...style, ...box, color: colours[type], type, name: type, objectName },
       text: objectName,
     },
   });
@@ -108,6 +114,7 @@ function defineLayout(deck: PptxGenJS, { title, caption }: SlideLayout, theme: T
     title: LAYOUT_NAME,
     background: { color: resolveColour('--board', theme) },
     objects: [
+      { rect: { ...band, fill: { color: resolveColour('--band', theme) } } },
       createPlaceholder('title', 'Title', title),
       createPlaceholder('body', 'Caption', caption),
     ],

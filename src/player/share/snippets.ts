@@ -5,9 +5,11 @@ export interface CodeStill {
   readonly caption: string;
   /** Whether the caption is part of the picture. */
   readonly includesCaption?: true;
-  /** CSS colours of the picture's background and of text on it. */
-  readonly colours?: { readonly background: string; readonly color: string };
+  readonly colours?: StillColours;
 }
+
+/** CSS colours of the picture's background, the caption's background and the caption's text. */
+export type StillColours = Readonly<Record<'sheet' | 'band' | 'caption', string>>;
 
 /** State of a figure to embed. */
 export interface FigureState {
@@ -78,13 +80,14 @@ function formatPageStill(figure: ElementState): string {
 /** Formats a still that fills its box on a slide. `attributes` are the deck's own. */
 function formatSlideStill(still: CodeStill, attributes: string, area: string): string {
   const { source, caption, colours } = still;
-  const theme = colours ? `;background:${colours.background};color:${colours.color}` : '';
+  const theme = colours ? `;background:${colours.sheet}` : '';
+  const band = colours ? `;background:${colours.band};color:${colours.caption}` : '';
   const image =
     source &&
     `<img alt="" style="min-height:0;width:100%;height:100%;max-width:none;max-height:none;margin:0;object-fit:contain" src="${source}" />`;
   return (
     `<figure${attributes} style="grid-area:${area};grid-template:minmax(0,1fr) auto/100%;display:grid;container-type:size;print-color-adjust:exact;margin:0${theme}">${image ?? ''}` +
-    `<figcaption style="padding:0 2cqw 1cqw;font:max(15px,2cqw)/1.25 sans-serif;text-align:left">${escapeText(caption)}</figcaption></figure>`
+    `<figcaption style="padding:.5cqw 2cqw;font:max(15px,2cqw)/1.25 sans-serif;text-align:left${band}">${escapeText(caption)}</figcaption></figure>`
   );
 }
 

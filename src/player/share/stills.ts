@@ -2,6 +2,7 @@ import { listDrawnEntries, showEntries } from '../slide/legend.ts';
 import { exportSvg, rasterize } from './export.ts';
 import { readAsDataUrl } from './fonts.ts';
 import { type FrameRequest, withOffScreenFigure } from './off-screen.ts';
+import type { StillColours } from './snippets.ts';
 
 /** Width of the bitmap in an embed code. */
 const IMAGE_WIDTH_PX = 1400;
@@ -13,9 +14,7 @@ export interface Still {
   /** Markup of picture and caption, which needs the style sheets of this page. */
   readonly html: string;
   readonly caption: string;
-  /** CSS colours of the board and of text on it. */
-  readonly background: string;
-  readonly color: string;
+  readonly colours: StillColours;
 }
 
 /** Renders a frame with its caption. A slide's legend lists only what the frame draws. */
@@ -25,9 +24,14 @@ export function renderStill(request: FrameRequest & { readonly caption: string }
     if (layout === 'slide') showEntries(root, listDrawnEntries(root));
     // The value of a text area is not part of its markup.
     for (const field of root.querySelectorAll('textarea')) field.textContent = field.value;
-    const { backgroundColor: background, color } = getComputedStyle(root);
+    const style = getComputedStyle(root);
+    const colours: StillColours = {
+      sheet: style.backgroundColor,
+      band: style.getPropertyValue('--band'),
+      caption: style.getPropertyValue('--on-band'),
+    };
     const html = root.outerHTML;
-    return { html, svg: await exportSvg(root, caption, measure()), caption, background, color };
+    return { html, svg: await exportSvg(root, caption, measure()), caption, colours };
   });
 }
 

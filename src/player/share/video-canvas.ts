@@ -14,6 +14,7 @@ const TEXT_WIDTH = SIZE.width - 2 * MARGIN.x;
 const TITLE: TextStyle = { weight: 700, size: 48, line: 64 };
 const CAPTION: TextStyle = { weight: 400, size: 40, line: 52 };
 const GAP = 8;
+const BAND_PADDING = 14;
 
 /** Canvas on which each image of a video is drawn: title, picture with legend, and caption. */
 export class VideoCanvas {
@@ -33,22 +34,25 @@ export class VideoCanvas {
     this.#titleLines = this.#wrap(title, TITLE);
     const captionLines = Math.max(...captions.map((text) => this.#wrap(text, CAPTION).length));
     this.#pictureTop = MARGIN.y + this.#titleLines.length * TITLE.line + GAP;
-    this.#captionTop = SIZE.height - MARGIN.y - captionLines * CAPTION.line;
+    this.#captionTop = SIZE.height - BAND_PADDING - captionLines * CAPTION.line;
   }
 
   async draw(caption: string): Promise<void> {
     const image = await decodeSvg(await exportSvg(this.#root, caption, this.#bounds));
-    const { backgroundColor, color } = getComputedStyle(this.#root);
+    const style = getComputedStyle(this.#root);
     const context = this.#context;
-    context.fillStyle = backgroundColor;
+    context.fillStyle = style.backgroundColor;
     context.fillRect(0, 0, SIZE.width, SIZE.height);
-    const room = this.#captionTop - GAP - this.#pictureTop;
+    const room = this.#captionTop - BAND_PADDING - this.#pictureTop;
     const scale = Math.min(SIZE.width / image.width, room / image.height);
     const [width, height] = [image.width * scale, image.height * scale];
     const [left, top] = [(SIZE.width - width) / 2, this.#pictureTop + (room - height) / 2];
     context.drawImage(image, left, top, width, height);
-    context.fillStyle = color;
+    context.fillStyle = style.color;
     this.#write(this.#titleLines, TITLE, MARGIN.y);
+    context.fillStyle = style.getPropertyValue('--band');
+    context.fillRect(0, this.#captionTop - BAND_PADDING, SIZE.width, SIZE.height);
+    context.fillStyle = style.getPropertyValue('--on-band');
     this.#write(this.#wrap(caption, CAPTION), CAPTION, this.#captionTop);
   }
 

@@ -36,33 +36,25 @@ button {
   border: 0;
   background: none;
   font-size: var(--tab-font, 15px);
-  font-weight: 650;
+  font-weight: 550;
   outline-offset: -4px;
   cursor: pointer;
 }
 span {
   display: block;
-  padding: 0 var(--tab-padding, 12px);
-  border: 1px solid var(--edge);
-  background: var(--card);
+  padding: 1px var(--tab-padding, 12px);
+  color: var(--soft);
   line-height: var(--tab-face, 30px);
-}
-button + button span {
-  border-left: 0;
-}
-button:first-child span {
-  border-radius: 6px 0 0 6px;
-}
-button:last-child span {
-  border-radius: 0 6px 6px 0;
+  box-shadow: inset 0 -1px var(--rule);
 }
 button:hover span {
-  background: var(--accent-wash);
+  color: var(--accent);
 }
+/* Bold type would change the tab's width, and move its neighbours. */
 button[aria-pressed='true'] span {
-  border-color: var(--accent);
-  background: var(--accent);
-  color: var(--on-accent);
+  color: var(--ink);
+  text-shadow: 0.5px 0 currentColor;
+  box-shadow: inset 0 -3px var(--accent);
 }
 @media (forced-colors: active) {
   [aria-pressed='true'] span {

@@ -1,6 +1,6 @@
 <script lang="ts">
 import { onMount } from 'svelte';
-import Toggle from '#drawing/Toggle.svelte';
+import Toggle from '#drawing/controls/Toggle.svelte';
 import { shouldAnimate } from '#player/motion/motion.ts';
 import { getStage } from '#player/stage-context.ts';
 import { memberName, valueName } from '#topics/paxos/engine/game/names.ts';

@@ -6,15 +6,24 @@ import { expect, test } from 'vitest';
 const css = readFileSync(join(import.meta.dirname, 'tokens.css'), 'utf8');
 const COLOUR =
   /--([\w-]+): (?:light-dark\((oklch\([^)]+\)), (oklch\([^)]+\))\)|(oklch\([^)]+\)));/g;
-/** Each colour by name. */
-const tokens = new Map(
-  [...css.matchAll(COLOUR)].map(([, name, light, dark, both]) => [
-    name!,
-    { light: light ?? both!, dark: dark ?? both! },
-  ]),
+/** Returns each colour of a rule by name. */
+function readColours(selector: string) {
+  const rule = css.split(`${selector} {`)[1]!.split('}')[0]!;
+  return new Map(
+    [...rule.matchAll(COLOUR)].map(([, name, light, dark, both]) => [
+      name!,
+      { light: light ?? both!, dark: dark ?? both! },
+    ]),
+  );
+}
+const tokens = readColours(':root');
+const sheet = new Map([...tokens, ...readColours('.pale-sheet')]);
+// The band has the dark colours in both themes.
+const band = new Map(
+  [...sheet, ...readColours('.dark-band')].map(([name, { dark }]) => [name, { light: dark, dark }]),
 );
 
-const GROUNDS = ['paper', 'board', 'card', 'well'];
+const GROUNDS = ['paper', 'board', 'card', 'well', 'tint', 'control'];
 const findTokens = (pattern: RegExp) => [...tokens.keys()].filter((name) => pattern.test(name));
 const createPairs = (names: readonly string[], grounds: readonly string[]) =>
   names.flatMap((name) => grounds.map((ground) => [name, ground] as const));
@@ -27,17 +36,34 @@ const TEXT = [
   ...findTokens(/^on-(?!value)/).map((on) => [on, on.slice('on-'.length)] as const),
   ...createPairs(['on-value'], ['green', 'blue', 'red']),
   ['eye', 'tile'] as const,
+  ['accent', 'accent-wash'] as const,
 ].filter(([, ground]) => tokens.has(ground));
-const OUTLINES = createPairs(['edge', 'wall', 'tile', 'accent', ...findTokens(/-line$/)], GROUNDS);
+const OUTLINES = createPairs(
+  ['edge', 'wall', 'tile', 'accent', 'active-line', 'calm-line'],
+  GROUNDS,
+);
+const BAND_TEXT = [
+  ...createPairs(['on-band', 'soft', 'mint'], ['band', 'card']),
+  ['danger-ink', 'band'] as const,
+  ['eye', 'mint'] as const,
+];
 
 test.each([
-  ['text', 4.5, TEXT],
-  ['outlines', 3, OUTLINES],
-] as const)('%s contrast with their background by %d to 1', (_, minRatio, pairs) => {
-  expect(pairs.length).toBeGreaterThan(15);
+  ['texts of a page', 4.5, TEXT, tokens],
+  ['outlines of a page', 3, OUTLINES, tokens],
+  ['texts of a figure', 4.5, TEXT, sheet],
+  [
+    'outlines of a figure',
+    3,
+    [...OUTLINES, ...createPairs(['field-line'], ['board', 'card'])],
+    sheet,
+  ],
+  ['texts of the band', 4.5, BAND_TEXT, band],
+] as const)('%s contrast with their background by %d to 1', (_, minRatio, pairs, colours) => {
+  expect(pairs.length).toBeGreaterThan(5);
   const faint = pairs.flatMap(([name, ground]) =>
     (['light', 'dark'] as const).flatMap((theme) => {
-      const ratio = wcagContrast(tokens.get(name)![theme], tokens.get(ground)![theme]);
+      const ratio = wcagContrast(colours.get(name)![theme], colours.get(ground)![theme]);
       return ratio < minRatio ? [`${name} on ${ground}, ${theme}: ${ratio.toFixed(2)}`] : [];
     }),
   );

@@ -1,13 +1,13 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import Moves from '../../kit/Moves.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { getName, isDown, type RaceState, type raceEngine } from './piece.ts';
 
 /** Each worker's program with its next step, the DNS record, and the plans that it points to. */

@@ -1,17 +1,17 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Sketch from '#drawing/sketch/Sketch.svelte';
 import SketchKey from '#drawing/sketch/SketchKey.svelte';
 import TwoLayouts from '#drawing/TwoLayouts.svelte';
+import ActionMenu from '#player/controls/ActionMenu.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ActionMenu from '../../kit/ActionMenu.svelte';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
-import Moves from '../../kit/Moves.svelte';
 import PictureHint from '../../kit/PictureHint.svelte';
 import SketchButtons from '../../kit/SketchButtons.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import type { generalsEngine } from './engine.ts';
 import { describeTraitors, HEIGHT, layOutGenerals, listTargets } from './layout.ts';
 import {

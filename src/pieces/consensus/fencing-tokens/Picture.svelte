@@ -1,13 +1,13 @@
 <script lang="ts">
+import MoveButtons from '#drawing/controls/MoveButtons.svelte';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import Legend from '#drawing/Legend.svelte';
-import MoveButtons from '#drawing/MoveButtons.svelte';
 import Stage from '#drawing/Stage.svelte';
 import LifelineDiagram from '#drawing/sequence/LifelineDiagram.svelte';
 import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import type { LockAction, lockEngine } from '#topics/once/engine/lock.ts';
-import StateTable from '../../kit/StateTable.svelte';
 import { createDiagram, listStateRows } from './diagram.ts';
 
 /** Sequence diagram of the lock service, two workers and the storage service, with their state. */

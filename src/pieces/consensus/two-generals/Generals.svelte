@@ -1,12 +1,12 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
-import Moves from '../../kit/Moves.svelte';
 import PictureHint from '../../kit/PictureHint.svelte';
 import SceneStage from '../../kit/SceneStage.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import type { generalsEngine } from './engine.ts';
 import {
   countReceived,

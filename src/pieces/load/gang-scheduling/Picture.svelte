@@ -1,14 +1,14 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import DataCell from '#drawing/DataCell.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import Moves from '../../kit/Moves.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import {
   type clusterEngine,
   countFree,

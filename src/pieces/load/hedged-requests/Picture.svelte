@@ -1,8 +1,8 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { formatLatency } from '#topics/overload/engine/latency.ts';
 import HedgeTimeline from '#topics/overload/figures/HedgeTimeline.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { getBusyTime, getSlowest, type hedgeEngine } from './engine.ts';
 
 const stage = getStage<typeof hedgeEngine>();

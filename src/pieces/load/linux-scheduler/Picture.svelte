@@ -5,9 +5,9 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
-import Moves from '../../kit/Moves.svelte';
 import type { cpuEngine } from './engine.ts';
 import {
   getCpuTimes,

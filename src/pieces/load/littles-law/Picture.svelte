@@ -1,4 +1,5 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import LineChart from '#drawing/LineChart.svelte';
@@ -8,12 +9,11 @@ import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { locate } from '#drawing/span.ts';
 import { TONES } from '#drawing/tones.ts';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import { formatLatency } from '#topics/overload/engine/latency.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Intervention from '../../kit/Intervention.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { listSwitches, observeTenants, type poolEngine } from './engine.ts';
 import { END_MS, LIMITS, SLOTS, SLOW_DURATIONS, TENANTS } from './model.ts';
 import Tenant from './Tenant.svelte';

@@ -1,10 +1,10 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import Moves from '../../kit/Moves.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { formatMs, type Measurement } from './model.ts';
 import type { LoadTestState, loadTestEngine } from './piece.ts';
 import StallBars from './StallBars.svelte';

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -7,11 +8,10 @@ import LineChart from '#drawing/LineChart.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Intervention from '../../kit/Intervention.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { formatRatio, type shedderEngine } from './engine.ts';
 import { CAPACITY, SETPOINT_S, sumRates, TICK_S, TICKS, TIERS, type Tick } from './model.ts';
 import { getTraffic, listControllerRows } from './view.ts';

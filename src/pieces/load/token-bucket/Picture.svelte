@@ -8,9 +8,9 @@ import { toPercent } from '#drawing/percent.ts';
 import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { locate } from '#drawing/span.ts';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import Intervention from '../../kit/Intervention.svelte';
 import { formatTokens, getTokens, type limiterEngine } from './engine.ts';
 import {

@@ -1,11 +1,11 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
-import Moves from '../../kit/Moves.svelte';
 import Outcome from '../../kit/Outcome.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { type checkerEngine, describeVerdict, isDone, listFoundErrors } from './engine.ts';
 import Loans from './Loans.svelte';
 import { getText, STATEMENTS } from './loans.ts';

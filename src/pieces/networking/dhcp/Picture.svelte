@@ -1,4 +1,5 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import DataCell from '#drawing/DataCell.svelte';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -6,7 +7,6 @@ import Stage from '#drawing/Stage.svelte';
 import LadderDiagram from '#drawing/sequence/LadderDiagram.svelte';
 import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
 import { getStage } from '#player/stage-context.ts';
-import StateTable from '../../kit/StateTable.svelte';
 import { toStep } from './diagram.ts';
 import { type dhcpEngine, FIRST_ADDRESS, getIdentifier, hasConflict, VM_NAMES } from './engine.ts';
 

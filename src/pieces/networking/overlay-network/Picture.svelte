@@ -7,9 +7,9 @@ import Stage from '#drawing/Stage.svelte';
 import Sketch from '#drawing/sketch/Sketch.svelte';
 import SketchKey from '#drawing/sketch/SketchKey.svelte';
 import TwoLayouts from '#drawing/TwoLayouts.svelte';
+import ActionMenu from '#player/controls/ActionMenu.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ActionMenu from '../../kit/ActionMenu.svelte';
-import Moves from '../../kit/Moves.svelte';
 import { ADDED_BYTES, HOSTS, MTUS, PHYSICAL_MTU, TENANTS, tunnelEngine, VMS } from './engine.ts';
 import { HEIGHT, layOutTunnel } from './layout.ts';
 

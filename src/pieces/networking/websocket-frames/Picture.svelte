@@ -5,9 +5,9 @@ import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
 import KeyField from '../../kit/KeyField.svelte';
-import Moves from '../../kit/Moves.svelte';
 import {
   getReceiver,
   listBytes,

@@ -2,8 +2,8 @@
 import Cells from '#drawing/Cells.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import KeyField from '../../kit/KeyField.svelte';
 import Band from './Band.svelte';
 import { type columnEngine, getOrders } from './engine.ts';

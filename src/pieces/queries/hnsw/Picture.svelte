@@ -1,13 +1,13 @@
 <script lang="ts">
+import Slider from '#drawing/controls/Slider.svelte';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
-import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { TONES } from '#drawing/tones.ts';
 import { getStage } from '#player/stage-context.ts';
-import StateTable from '../../kit/StateTable.svelte';
 import { type hnswEngine, QUERY_RANGE } from './engine.ts';
 import Graph from './Graph.svelte';
 import { isMatch, LIMIT, LINKS, POINTS, type Search, type SearchConfig } from './model.ts';

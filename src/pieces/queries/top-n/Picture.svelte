@@ -1,15 +1,15 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
 import CompareBars from '#drawing/CompareBars.svelte';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import Moves from '../../kit/Moves.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { countReads, LIMIT, type Query, type topEngine } from './engine.ts';
 import { canSkip, getThreshold } from './model.ts';
 import { BLOCK_COUNT } from './table.ts';

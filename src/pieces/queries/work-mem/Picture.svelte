@@ -5,8 +5,8 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import {
   CAPACITIES,
   countWritten,

@@ -2,9 +2,9 @@
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
-import Moves from '../../kit/Moves.svelte';
 import RoundMoves from '../../kit/RoundMoves.svelte';
 import { listRoundFrames } from '../../kit/rounds.ts';
 import SceneStage from '../../kit/SceneStage.svelte';

@@ -6,8 +6,8 @@ import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import Moves from '../../kit/Moves.svelte';
 import ClockTable from './ClockTable.svelte';
 import { type clockEngine, findPath, getInputs, MAX_EVENTS, NAMES, nameEvent } from './piece.ts';
 

@@ -1,9 +1,9 @@
 <script lang="ts">
+import Switch from '#drawing/controls/Switch.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
-import Switch from '#drawing/Switch.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import Moves from '../../kit/Moves.svelte';
 import Databases from './Databases.svelte';
 import type { CutoverConfig, cutoverEngine } from './engine.ts';
 import { BATCH_SIZE } from './geometry.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-import Switch from '#drawing/Switch.svelte';
+import Switch from '#drawing/controls/Switch.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import Moves from '../../kit/Moves.svelte';
 import { COPIED_KEY, type ringEngine } from './engine.ts';
 import { POINT_COUNTS, SERVER_NAMES } from './ring.ts';
 import Shares from './Shares.svelte';

@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { EngineAction } from '#core/engine.ts';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -7,11 +8,10 @@ import Stage from '#drawing/Stage.svelte';
 import Sketch from '#drawing/sketch/Sketch.svelte';
 import SketchKey from '#drawing/sketch/SketchKey.svelte';
 import TwoLayouts from '#drawing/TwoLayouts.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import PictureHint from '../../kit/PictureHint.svelte';
 import SketchHandles from '../../kit/SketchHandles.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { listArrived, streamEngine } from './engine.ts';
 import { layOutStream, listDraggable, listHandles } from './layout.ts';
 import { formatWindow, listResults, processEvents, WAITS } from './windows.ts';

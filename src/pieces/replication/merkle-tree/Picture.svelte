@@ -1,16 +1,16 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
 import CompareBars from '#drawing/CompareBars.svelte';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Sketch from '#drawing/sketch/Sketch.svelte';
 import SketchKey from '#drawing/sketch/SketchKey.svelte';
 import TwoLayouts from '#drawing/TwoLayouts.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import SketchButtons from '../../kit/SketchButtons.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { LEAF_SIZES, listStaleKeys, type TreeState, type treeEngine } from './engine.ts';
 import { layOutTree, listTargets } from './layout.ts';
 import { formatEntry, KEY_COUNT, KEY_NAMES, nameRange } from './tree.ts';

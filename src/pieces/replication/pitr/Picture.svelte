@@ -1,4 +1,6 @@
 <script lang="ts">
+import Slider from '#drawing/controls/Slider.svelte';
+import Switch from '#drawing/controls/Switch.svelte';
 import DataArrow from '#drawing/DataArrow.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
@@ -6,11 +8,9 @@ import LegendItem from '#drawing/LegendItem.svelte';
 import LogStrip from '#drawing/LogStrip.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
-import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
-import Switch from '#drawing/Switch.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import Moves from '../../kit/Moves.svelte';
 import {
   DELETE_ID,
   isRecovered,

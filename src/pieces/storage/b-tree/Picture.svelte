@@ -1,15 +1,15 @@
 <script lang="ts">
 import { capitalize } from '#core/format.ts';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import DataCell from '#drawing/DataCell.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
 import KeyField from '../../kit/KeyField.svelte';
-import Moves from '../../kit/Moves.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import {
   type BTreeState,
   type bTreeEngine,

@@ -1,11 +1,11 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
-import Moves from '../../kit/Moves.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import type { TreeState, treeEngine } from './engine.ts';
 import { type Cache, countDiskWrites, PAGE_SIZE } from './model.ts';
 import Tree from './Tree.svelte';

@@ -1,14 +1,14 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import StateTable from '#drawing/controls/StateTable.svelte';
+import Switch from '#drawing/controls/Switch.svelte';
 import DataCell from '#drawing/DataCell.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import Switch from '#drawing/Switch.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import Moves from '../../kit/Moves.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import {
   type BitcaskState,
   type bitcaskEngine,

@@ -1,7 +1,7 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
-import Moves from '../../kit/Moves.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import type { CacheState } from './engine.ts';
 import { serveMisses } from './page-cache.ts';
 

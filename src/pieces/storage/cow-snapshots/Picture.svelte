@@ -1,12 +1,12 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
-import Moves from '../../kit/Moves.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { formatBlocks, nameSnapshot, type snapshotEngine } from './engine.ts';
 import { countExclusive, countHeld, DISK_SIZE, LETTERS, listUsed } from './model.ts';
 import { listDiskCells, listMapCells } from './view.ts';

@@ -8,9 +8,9 @@ import { toPercent } from '#drawing/percent.ts';
 import Shelf from '#drawing/Shelf.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { TONES } from '#drawing/tones.ts';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
-import Moves from '../../kit/Moves.svelte';
 import { BATCH_ROWS, listNextKeys, MAX_BATCHES, type tabletEngine } from './engine.ts';
 import { countByServer, findTablet, SERVERS, type Tablet } from './table.ts';
 

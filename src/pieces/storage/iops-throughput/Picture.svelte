@@ -1,15 +1,15 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Gantt from '#drawing/Gantt.svelte';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
-import Moves from '../../kit/Moves.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { type diskEngine, formatNumber, formatSize } from './engine.ts';
 import { DEVICES } from './model.ts';
 import ThinLanes from './ThinLanes.svelte';

@@ -1,13 +1,13 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
-import Moves from '../../kit/Moves.svelte';
 import RoundMoves from '../../kit/RoundMoves.svelte';
 import { listRoundFrames } from '../../kit/rounds.ts';
 import SceneStage from '../../kit/SceneStage.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { getSum, type WalState } from './database.ts';
 import type { walEngine } from './engine.ts';
 import { formatRecord, hasCommitted, PAGES } from './log.ts';

@@ -1,14 +1,14 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Sketch from '#drawing/sketch/Sketch.svelte';
 import SketchKey from '#drawing/sketch/SketchKey.svelte';
 import TwoLayouts from '#drawing/TwoLayouts.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
-import Moves from '../../kit/Moves.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { listProcessed, POISON, type QueueState, type queueEngine } from './engine.ts';
 import { layOutQueue } from './layout.ts';
 

@@ -6,8 +6,8 @@ import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import Moves from '../../kit/Moves.svelte';
 import { CODE, hasFailed, isRepeated, type Process, type workflowEngine } from './engine.ts';
 
 /** The process before the crash beside the process after it, above the history and the effects. */

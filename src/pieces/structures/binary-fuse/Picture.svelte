@@ -1,12 +1,12 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
 import KeyField from '../../kit/KeyField.svelte';
-import Moves from '../../kit/Moves.svelte';
 import Outcome from '../../kit/Outcome.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import {
   type fuseEngine,
   getNextStep,

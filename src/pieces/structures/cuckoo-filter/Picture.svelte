@@ -1,5 +1,6 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import DataCell from '#drawing/DataCell.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
@@ -10,7 +11,6 @@ import { getStage } from '#player/stage-context.ts';
 import KeyField from '../../kit/KeyField.svelte';
 import { abbreviate } from '../../kit/key-formats.ts';
 import Outcome from '../../kit/Outcome.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { type CuckooState, type cuckooEngine, KEY_FORMAT } from './engine.ts';
 import { BUCKET_SIZE, BUCKETS, type Entry } from './filter.ts';
 import { formatFingerprint, RULES } from './hashing.ts';

@@ -1,14 +1,14 @@
 <script lang="ts">
 import { formatCount, formatInteger } from '#core/format.ts';
 import Cells from '#drawing/Cells.svelte';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
 import BitRow from '../../kit/BitRow.svelte';
 import KeyField from '../../kit/KeyField.svelte';
-import Moves from '../../kit/Moves.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { countDistinct, NAME_FORMAT, type SketchState, type sketchEngine } from './engine.ts';
 import Formula from './Formula.svelte';
 import Histogram from './Histogram.svelte';

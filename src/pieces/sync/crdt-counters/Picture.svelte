@@ -1,10 +1,10 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import Moves from '../../kit/Moves.svelte';
 import SceneStage from '../../kit/SceneStage.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { formatValue, NAMES } from './crdt.ts';
 import { type CounterState, type counterEngine, isSet, mergeAll } from './engine.ts';
 import { HEIGHT, layOutReplicas } from './layout.ts';

@@ -6,8 +6,8 @@ import Packet from '#drawing/Packet.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import Moves from '../../kit/Moves.svelte';
 import { type escrowEngine, getAllowance, getName, getPayload, sum } from './piece.ts';
 import Shop from './Shop.svelte';
 

@@ -1,15 +1,15 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Sketch from '#drawing/sketch/Sketch.svelte';
 import SketchKey from '#drawing/sketch/SketchKey.svelte';
 import TwoLayouts from '#drawing/TwoLayouts.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import Moves from '../../kit/Moves.svelte';
 import PictureHint from '../../kit/PictureHint.svelte';
 import SketchButtons from '../../kit/SketchButtons.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { CITIES, type flowEngine, formatWeight, runQuery, SHOWS } from './engine.ts';
 import { layOutFlow, listTargets } from './layout.ts';
 

@@ -5,9 +5,9 @@ import Legend from '#drawing/Legend.svelte';
 import Listing from '#drawing/Listing.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
 import Stage from '#drawing/Stage.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
-import Moves from '../../kit/Moves.svelte';
 import { type glitchEngine, listShown } from './engine.ts';
 import { computeAll, createGraph } from './graph.ts';
 

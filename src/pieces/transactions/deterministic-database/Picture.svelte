@@ -1,4 +1,5 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -6,11 +7,10 @@ import Stage from '#drawing/Stage.svelte';
 import Sketch from '#drawing/sketch/Sketch.svelte';
 import SketchKey from '#drawing/sketch/SketchKey.svelte';
 import TwoLayouts from '#drawing/TwoLayouts.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
 import PictureHint from '../../kit/PictureHint.svelte';
 import SketchButtons from '../../kit/SketchButtons.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { type LogState, listExecuted, type logEngine, MILESTONES } from './engine.ts';
 import { layOutReplicas, listTargets } from './layout.ts';
 import { getBalances, getName, LOCK_QUEUES, LOG, ROW_NAMES } from './model.ts';

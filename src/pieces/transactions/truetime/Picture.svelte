@@ -1,4 +1,5 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -6,13 +7,12 @@ import Stage from '#drawing/Stage.svelte';
 import Sketch from '#drawing/sketch/Sketch.svelte';
 import SketchKey from '#drawing/sketch/SketchKey.svelte';
 import TwoLayouts from '#drawing/TwoLayouts.svelte';
+import ActionMenu from '#player/controls/ActionMenu.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ActionMenu from '../../kit/ActionMenu.svelte';
-import ConfigMenus from '../../kit/ConfigMenus.svelte';
-import Moves from '../../kit/Moves.svelte';
 import PictureHint from '../../kit/PictureHint.svelte';
 import SketchHandles from '../../kit/SketchHandles.svelte';
-import StateTable from '../../kit/StateTable.svelte';
 import { describeError, GAME_SHIFTS, NODES, type Shift, toShift } from './clocks.ts';
 import { timeEngine } from './engine.ts';
 import { describeInterval, describeTrial, HEIGHT, layOutTrials, listHandles } from './layout.ts';

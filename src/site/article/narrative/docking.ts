@@ -1,10 +1,24 @@
 import { fitsItsHeight } from '../figure-fit.ts';
-import { type Scene, twoColumns } from './marks.ts';
+import { getFoldingCaption, type Scene, twoColumns } from './marks.ts';
 
 /** Clearance between a docked figure and what the keyboard has focused. */
 const GAP_PX = 16;
 
 const getFigure = ({ mount }: Scene): HTMLElement => mount.querySelector(':scope > .figure')!;
+
+/** Gives `docked-caption.css` the height of each caption, which grows with a reader's own run. */
+const captionObserver = new ResizeObserver((entries) => {
+  for (const { target, borderBoxSize } of entries) {
+    const mount = target.closest<HTMLElement>('[data-mount]');
+    mount?.style.setProperty('--caption-height', `${borderBoxSize[0]!.blockSize}px`);
+  }
+});
+
+/** Keeps the height of a figure's caption up to date. A figure may replace it when it starts. */
+export function observeCaption(scene: Scene): void {
+  const caption = getFoldingCaption(scene);
+  if (caption) captionObserver.observe(caption, { box: 'border-box' });
+}
 
 /**
  * Decides which figures stay at the top of a window with one column. `narrative.css` limits the
@@ -19,6 +33,7 @@ export function updateDocking(scenes: readonly Scene[]): void {
   const heights = candidates.map(({ mount }) => mount.offsetHeight);
   for (const [i, { dock }] of candidates.entries())
     dock.style.setProperty('--figure-height', `${heights[i]}px`);
+  for (const scene of candidates) observeCaption(scene);
 }
 
 /** Tests whether the reader sees a figure together with its passages. */

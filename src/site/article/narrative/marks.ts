@@ -24,6 +24,8 @@ export interface Mark {
 
 /** The same condition as in `narrative.css`. */
 export const twoColumns = matchMedia('screen and (min-width: 1200px) and (min-height: 600px)');
+/** The same condition as in `docked-caption.css`. */
+const phone = matchMedia('screen and (width < 600px) and (height >= 600px)');
 
 /** Height of the reading line under a docked figure, as a fraction of the space that it leaves. */
 const LINE_BELOW_FIGURE = 0.35;
@@ -74,9 +76,20 @@ export const listMarks = (narrative: HTMLElement): readonly Mark[] =>
     listSceneMarks(dock, narrative),
   );
 
-/** Returns the height of the window that a scene's figure covers. */
-const getCover = ({ dock, mount }: Scene): number =>
-  'docked' in dock.dataset ? mount.offsetHeight : 0;
+/** Returns the caption of a figure if a passage can take its place; otherwise `null`. */
+export const getFoldingCaption = ({ mount }: Scene): HTMLElement | null =>
+  phone.matches ? mount.querySelector(':scope > .figure > .caption:has(~ footer)') : null;
+
+/** Returns the height of the window that a scene's figure covers while it follows a passage. */
+function getCover(scene: Scene): number {
+  if (!('docked' in scene.dock.dataset)) return 0;
+  const caption = getFoldingCaption(scene);
+  if (!caption) return scene.mount.offsetHeight;
+  // The padding depends on whether a passage is current, which must not move the reading line.
+  const { paddingTop, paddingBottom } = getComputedStyle(caption);
+  const padding = Number.parseFloat(paddingTop) + Number.parseFloat(paddingBottom);
+  return scene.mount.offsetHeight - (caption.clientHeight - padding);
+}
 
 function hasPassed({ element, scene, isPassage }: Mark): boolean {
   // A dock has no box beside the text, where its figure appears with the introduction.

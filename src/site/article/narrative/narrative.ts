@@ -2,7 +2,7 @@ import { type FrameChange, onFrameChange, requestFrame } from '#player/figure-ev
 import { type Guest, loadGuest } from '../guests.ts';
 import type { PointingText } from '../mount.ts';
 import { isOpenedByLink, jumpToAnchor } from './anchors.ts';
-import { accompaniesText, uncover, updateDocking } from './docking.ts';
+import { accompaniesText, observeCaption, uncover, updateDocking } from './docking.ts';
 import {
   bringIntoView,
   findCurrentMark,
@@ -144,7 +144,9 @@ export class Narrative implements PointingText {
   }
 
   #onFrameChange({ figure, isAway }: FrameChange): void {
-    if (figure === this.#current.scene.id) this.#outlinePassage(isAway);
+    if (figure !== this.#current.scene.id) return;
+    this.#outlinePassage(isAway);
+    observeCaption(this.#current.scene);
   }
 
   /** Shows a linked figure in the current figure's place, or in one column over the page. */

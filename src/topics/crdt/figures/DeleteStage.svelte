@@ -1,5 +1,5 @@
 <script lang="ts">
-import MoveButtons from '#drawing/MoveButtons.svelte';
+import MoveButtons from '#drawing/controls/MoveButtons.svelte';
 import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import { type Id, isSameId } from '../engine/algorithm.ts';

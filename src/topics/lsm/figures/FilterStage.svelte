@@ -1,8 +1,8 @@
 <script lang="ts">
+import Slider from '#drawing/controls/Slider.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
-import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import {

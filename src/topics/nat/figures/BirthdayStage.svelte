@@ -1,11 +1,11 @@
 <script lang="ts">
+import Switch from '#drawing/controls/Switch.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import Switch from '#drawing/Switch.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { type birthdayEngine, countFlows } from '../engine/birthday/engine.ts';
 import { createBirthdayView, type PortMark } from './birthday/view.ts';

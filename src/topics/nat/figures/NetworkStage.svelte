@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
-import Toggle from '#drawing/Toggle.svelte';
+import Toggle from '#drawing/controls/Toggle.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { needsRemedy } from '../engine/connect.ts';
 import { PEER_IDS } from '../engine/pair.ts';

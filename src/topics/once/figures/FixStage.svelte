@@ -1,5 +1,5 @@
 <script lang="ts">
-import MoveButtons from '#drawing/MoveButtons.svelte';
+import MoveButtons from '#drawing/controls/MoveButtons.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { fixEngine } from '../games/fix-handler.ts';
 import CaseTable from './CaseTable.svelte';

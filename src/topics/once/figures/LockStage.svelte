@@ -1,10 +1,10 @@
 <script lang="ts">
 import { attachArrowKeys } from '#drawing/arrow-keys.ts';
+import Switch from '#drawing/controls/Switch.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import Switch from '#drawing/Switch.svelte';
 import Tile from '#drawing/Tile.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { type lockBoardEngine, spellOrder } from '../engine/lock-board.ts';

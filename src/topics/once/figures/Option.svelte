@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { ComponentProps } from 'svelte';
-import Toggle from '#drawing/Toggle.svelte';
+import Toggle from '#drawing/controls/Toggle.svelte';
 
 /** Switch for which off is an ordinary state, so that it lacks the colour of a broken rule. */
 const props: ComponentProps<typeof Toggle> = $props();

@@ -1,11 +1,11 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import Slider from '#drawing/controls/Slider.svelte';
+import Switch from '#drawing/controls/Switch.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
-import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
-import Switch from '#drawing/Switch.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { COPY_CAP, type FleetConfig, type fleetEngine, SERVER_COUNT } from '../engine/fleet.ts';
 import { formatLatency, formatShare } from '../engine/latency.ts';

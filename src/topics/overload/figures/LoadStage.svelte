@@ -1,9 +1,9 @@
 <script lang="ts">
+import Slider from '#drawing/controls/Slider.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
-import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { LOADS, type LoadPoint, type loadEngine, STEP_MS } from '../engine/load-steps.ts';

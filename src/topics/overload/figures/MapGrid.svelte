@@ -2,12 +2,12 @@
 import { scaleLinear } from 'd3-scale';
 import { withCustomConfig } from '#core/engine.ts';
 import { attachArrowKeys } from '#drawing/arrow-keys.ts';
+import Switch from '#drawing/controls/Switch.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import Switch from '#drawing/Switch.svelte';
 import { getStage } from '#player/stage-context.ts';
 import {
   estimateTriggerStall,
@@ -139,7 +139,7 @@ describePicture(() => ({
         <header class={layout}>
           <Switch
             label="Policy"
-            isLabelHidden
+            labelPlace="hidden"
             options={MAP_POLICY_IDS.map((id) => [id, MAP_POLICIES[id][key]] as const)}
             value={policy}
             onchange={(id) =>

@@ -1,5 +1,5 @@
 <script lang="ts">
-import Switch from '#drawing/Switch.svelte';
+import Switch from '#drawing/controls/Switch.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { RaceConfig, raceEngine } from '../scenarios/tail.ts';
 import HedgeTimeline from './HedgeTimeline.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
 import Axis from '#drawing/Axis.svelte';
+import Slider from '#drawing/controls/Slider.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
-import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { createXScale } from '#drawing/scale.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-import Slider from '#drawing/Slider.svelte';
-import Switch from '#drawing/Switch.svelte';
+import Slider from '#drawing/controls/Slider.svelte';
+import Switch from '#drawing/controls/Switch.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { formatSeconds } from '../engine/presets.ts';
 import { MAX_STOP_MS, type StopsConfig, type stopsEngine, TRY_COUNTS } from '../scenarios/stop.ts';

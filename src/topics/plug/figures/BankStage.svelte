@@ -1,10 +1,10 @@
 <script lang="ts">
+import Switch from '#drawing/controls/Switch.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import Switch from '#drawing/Switch.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { bankEngine } from '../engine/bank.ts';
 import { describeBankDisk } from '../engine/bank-captions.ts';

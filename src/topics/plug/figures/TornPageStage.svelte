@@ -1,11 +1,11 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import Switch from '#drawing/controls/Switch.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import Switch from '#drawing/Switch.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { HALVES, PROTECTIONS, type RedoSettings, sumAccounts } from '../engine/redo.ts';
 import {

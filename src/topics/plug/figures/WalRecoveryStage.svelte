@@ -1,4 +1,6 @@
 <script lang="ts">
+import Switch from '#drawing/controls/Switch.svelte';
+import Toggle from '#drawing/controls/Toggle.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -6,8 +8,6 @@ import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import Switch from '#drawing/Switch.svelte';
-import Toggle from '#drawing/Toggle.svelte';
 import { getStage } from '#player/stage-context.ts';
 import {
   countImages,

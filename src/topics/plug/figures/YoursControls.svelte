@@ -1,7 +1,7 @@
 <script lang="ts">
 import { untrack } from 'svelte';
 import { withCustomConfig } from '#core/engine.ts';
-import Switch from '#drawing/Switch.svelte';
+import Switch from '#drawing/controls/Switch.svelte';
 import PasteField from '#paste/PasteField.svelte';
 import { type Answer, withSetting } from '#paste/reading.ts';
 import type { FigureControlsProps } from '#player/stage.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-import Slider from '#drawing/Slider.svelte';
+import Slider from '#drawing/controls/Slider.svelte';
 import type { StageController } from '#player/stage.ts';
 import {
   getMaxSafeLease,

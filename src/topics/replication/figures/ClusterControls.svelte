@@ -1,5 +1,5 @@
 <script lang="ts">
-import Switch from '#drawing/Switch.svelte';
+import Switch from '#drawing/controls/Switch.svelte';
 import type { ClusterAction } from '../engine/engine.ts';
 import { getCurrentPrimary } from '../engine/state.ts';
 import { type ClusterState, NODE_IDS, type NodeId, WRITE_IDS } from '../engine/types.ts';

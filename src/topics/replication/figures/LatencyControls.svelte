@@ -1,6 +1,6 @@
 <script lang="ts">
-import Slider from '#drawing/Slider.svelte';
-import Switch from '#drawing/Switch.svelte';
+import Slider from '#drawing/controls/Slider.svelte';
+import Switch from '#drawing/controls/Switch.svelte';
 import { COMMIT_MODES, type LatencyState, MAX_DELAY_MS } from '../engine/latency.ts';
 import { DEFAULT_CONFIG } from '../engine/state.ts';
 import ConfigSummary from './ConfigSummary.svelte';

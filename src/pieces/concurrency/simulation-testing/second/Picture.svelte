@@ -1,4 +1,5 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import DataCell from '#drawing/DataCell.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
@@ -6,9 +7,8 @@ import Stage from '#drawing/Stage.svelte';
 import TileButtons from '#drawing/TileButtons.svelte';
 import TileGrid from '#drawing/TileGrid.svelte';
 import type { TileChoices } from '#drawing/tile-grid.ts';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../../kit/ConfigMenus.svelte';
-import StateTable from '../../../kit/StateTable.svelte';
 import type { simulationEngine } from './engine.ts';
 import Network from './Network.svelte';
 import { hasEnded, MAX_STEPS, runSimulation, SEEDS } from './simulator.ts';

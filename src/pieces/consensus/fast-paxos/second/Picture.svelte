@@ -1,8 +1,8 @@
 <script lang="ts">
+import MoveButtons from '#drawing/controls/MoveButtons.svelte';
 import Grid, { type Cell } from '#drawing/Grid.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
-import MoveButtons from '#drawing/MoveButtons.svelte';
 import Value from '#drawing/Value.svelte';
 import { getStage } from '#player/stage-context.ts';
 import {

@@ -1,11 +1,11 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import Moves from '../../../kit/Moves.svelte';
-import StateTable from '../../../kit/StateTable.svelte';
 import ClientField from './ClientField.svelte';
 import ClientList from './ClientList.svelte';
 import { CROWD, countNotices, type HerdState, type herdEngine, type Lock } from './runs.ts';

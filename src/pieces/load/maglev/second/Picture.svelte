@@ -1,11 +1,11 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LetterRow from '#drawing/LetterRow.svelte';
 import Stage from '#drawing/Stage.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../../kit/ConfigMenus.svelte';
-import Moves from '../../../kit/Moves.svelte';
-import StateTable from '../../../kit/StateTable.svelte';
 import { countDisrupted, type Table } from '../model.ts';
 import { assign, countTaken, type maglevEngine, NAMES, SIZE } from './engine.ts';
 import Preferences from './Preferences.svelte';

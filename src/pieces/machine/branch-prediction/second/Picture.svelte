@@ -1,15 +1,15 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
 import Cells from '#drawing/Cells.svelte';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import TwoLayouts from '#drawing/TwoLayouts.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../../kit/ConfigMenus.svelte';
-import Moves from '../../../kit/Moves.svelte';
 import Outcome from '../../../kit/Outcome.svelte';
-import StateTable from '../../../kit/StateTable.svelte';
 import { type LoopState, listIterations, type loopEngine } from './engine.ts';
 import Memory from './Memory.svelte';
 import {

@@ -1,14 +1,14 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import DataCell from '#drawing/DataCell.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
 import Stage from '#drawing/Stage.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../../kit/ConfigMenus.svelte';
-import Moves from '../../../kit/Moves.svelte';
-import StateTable from '../../../kit/StateTable.svelte';
 import {
   ADDED_BYTES,
   getGatewayRate,

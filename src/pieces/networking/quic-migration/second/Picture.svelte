@@ -1,13 +1,13 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import DataCell from '#drawing/DataCell.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import LadderDiagram from '#drawing/sequence/LadderDiagram.svelte';
 import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../../kit/ConfigMenus.svelte';
-import Moves from '../../../kit/Moves.svelte';
-import StateTable from '../../../kit/StateTable.svelte';
 import { createDiagram } from './diagram.ts';
 import type { migrationEngine } from './engine.ts';
 import { getConnectionId, getPort } from './model.ts';

@@ -4,8 +4,8 @@ import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import Moves from '../../../kit/Moves.svelte';
 import type { viewEngine } from './engine.ts';
 import { BLOCKS, countPackages, DELETED_ID, findErrors, getPackage, type Part } from './model.ts';
 

@@ -1,12 +1,12 @@
 <script lang="ts">
+import Switch from '#drawing/controls/Switch.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import OrderGrid from '#drawing/OrderGrid.svelte';
 import { beginsWith, listOrders, type OrderTile } from '#drawing/order-grid.ts';
 import Stage from '#drawing/Stage.svelte';
-import Switch from '#drawing/Switch.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import Moves from '../../../kit/Moves.svelte';
 import {
   abbreviate,
   type CalmConfig,
@@ -87,7 +87,7 @@ describePicture(() => ({
     <div class="by-hand">
       <Switch
         label="Query"
-        isLabelHidden
+        labelPlace="hidden"
         options={QUERY_OPTIONS}
         value={config.query}
         onchange={(query) => configure({ query })}

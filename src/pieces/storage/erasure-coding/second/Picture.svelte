@@ -1,11 +1,11 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../../kit/ConfigMenus.svelte';
-import Moves from '../../../kit/Moves.svelte';
-import StateTable from '../../../kit/StateTable.svelte';
 import Counter from './Counter.svelte';
 import Disks from './Disks.svelte';
 import { CLIENTS, countBytes, DISK_COUNT, type ObjectState, type objectEngine } from './engine.ts';

@@ -7,9 +7,9 @@ import LegendItem from '#drawing/LegendItem.svelte';
 import LogStrip from '#drawing/LogStrip.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../../kit/ConfigMenus.svelte';
-import Moves from '../../../kit/Moves.svelte';
 import {
   type consumerEngine,
   countRepeats,

@@ -5,9 +5,9 @@ import Legend from '#drawing/Legend.svelte';
 import LogStrip from '#drawing/LogStrip.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Stage from '#drawing/Stage.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../../kit/ConfigMenus.svelte';
-import Moves from '../../../kit/Moves.svelte';
 import { formatPosition, isRunning, listLost, type slotEngine, WAL_CAPACITY } from './engine.ts';
 
 /** The WAL with both positions, then the connector, then the Kafka topic. */

@@ -1,15 +1,15 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
+import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { getStage } from '#player/stage-context.ts';
-import ConfigMenus from '../../../kit/ConfigMenus.svelte';
 import KeyField from '../../../kit/KeyField.svelte';
 import Outcome from '../../../kit/Outcome.svelte';
-import StateTable from '../../../kit/StateTable.svelte';
 import Bars from './Bars.svelte';
 import { countComparisons, getInput, LIST_FORMAT, SORTS, type sortEngine } from './engine.ts';
 import { findUnstable, getLength, type Item, type Range } from './sorting.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-import Switch from '#drawing/Switch.svelte';
+import Switch from '#drawing/controls/Switch.svelte';
 import type { AlgorithmChoice } from './algorithm-choice.svelte.ts';
 
 /** Selects the algorithm in which the replicas are drawn. */

@@ -178,7 +178,7 @@ b:empty {
   min-width: 0;
   width: 54px;
   height: 100%;
-  background: var(--band, none);
+  background: var(--row-shade, none);
   isolation: isolate;
 }
 .cell:not(:last-child)::before {

@@ -169,8 +169,8 @@ function pick({ detail, clientY }: MouseEvent): void {
 }
 /* A band joins the characters of an opened run, or its children would seem to hang from the first. */
 .banded {
-  --band: color-mix(in oklab, var(--board) 55%, var(--card));
-  --ground: var(--band);
+  --row-shade: color-mix(in oklab, var(--board) 55%, var(--card));
+  --ground: var(--row-shade);
 }
 .edge,
 .bracket {

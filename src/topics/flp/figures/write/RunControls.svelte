@@ -1,6 +1,6 @@
 <script lang="ts">
 import { formatList } from '#core/format.ts';
-import Slider from '#drawing/Slider.svelte';
+import Slider from '#drawing/controls/Slider.svelte';
 import Icon from '#player/Icon.svelte';
 import type { CheckState } from './check-state.svelte.ts';
 

@@ -1,13 +1,13 @@
 <script lang="ts">
 import { cumsum, max, range } from 'd3-array';
 import { formatCount } from '#core/format.ts';
+import Toggle from '#drawing/controls/Toggle.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import Toggle from '#drawing/Toggle.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../../engine/sim/engine.ts';
 import { formatKey, nameEntry } from '../../engine/sim/phrases.ts';

@@ -136,12 +136,12 @@ const share = (id: string | undefined): string | undefined => id && `${orientati
 <style>
 .a {
   --side: var(--a);
-  --tint: var(--blue);
+  --peer-colour: var(--blue);
   --side-ink: var(--a-ink);
 }
 .b {
   --side: var(--b);
-  --tint: var(--pink);
+  --peer-colour: var(--pink);
   --side-ink: var(--b-ink);
 }
 .zone,
@@ -178,12 +178,12 @@ line.selected {
   stroke-width: 21;
 }
 .bore {
-  stroke: color-mix(in oklab, var(--tint) 72%, var(--card));
+  stroke: color-mix(in oklab, var(--peer-colour) 72%, var(--card));
   stroke-width: 17;
 }
 .funnel,
 circle {
-  fill: color-mix(in oklab, var(--tint) 55%, var(--card));
+  fill: color-mix(in oklab, var(--peer-colour) 55%, var(--card));
   stroke: var(--side);
   stroke-width: 1.5;
   vector-effect: non-scaling-stroke;
@@ -227,7 +227,7 @@ path.selected {
   stroke-width: 5.5;
 }
 .badge {
-  fill: var(--tint);
+  fill: var(--peer-colour);
 }
 svg g text.letter.letter {
   fill: var(--on-value);

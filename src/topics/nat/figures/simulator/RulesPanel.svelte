@@ -1,5 +1,5 @@
 <script lang="ts">
-import Slider from '#drawing/Slider.svelte';
+import Slider from '#drawing/controls/Slider.svelte';
 import { getDeviceBehavior, PEER_IDS } from '../../engine/pair.ts';
 import { describeLead, getLeadMs } from '../../engine/traversal/action-rules.ts';
 import { AXES, listEditableAxes, withAxis } from '../../engine/traversal/axes.ts';

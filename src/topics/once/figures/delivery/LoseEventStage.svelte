@@ -1,5 +1,5 @@
 <script lang="ts">
-import MoveButtons from '#drawing/MoveButtons.svelte';
+import MoveButtons from '#drawing/controls/MoveButtons.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { type lateCommitEngine, lateCommitModel } from '../../engine/delivery/late-commit.ts';

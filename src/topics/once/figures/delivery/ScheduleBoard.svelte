@@ -9,7 +9,7 @@ import type { PlayableEngine } from '#core/engine.ts';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
-import Switch from '#drawing/Switch.svelte';
+import Switch from '#drawing/controls/Switch.svelte';
 import Tile from '#drawing/Tile.svelte';
 import { getStage } from '#player/stage-context.ts';
 import {

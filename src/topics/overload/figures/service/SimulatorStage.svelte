@@ -1,7 +1,7 @@
 <script lang="ts">
 import { capitalize } from '#core/format.ts';
-import Slider from '#drawing/Slider.svelte';
-import Toggle from '#drawing/Toggle.svelte';
+import Slider from '#drawing/controls/Slider.svelte';
+import Toggle from '#drawing/controls/Toggle.svelte';
 import { getStage } from '#player/stage-context.ts';
 import {
   isEnabled,

@@ -52,13 +52,12 @@ const tokens = $derived(getTokens());
   margin: 0 0 6px;
   padding: 0 12px;
   border-radius: 6px;
-  background: light-dark(var(--tile), var(--paper));
-  color: light-dark(var(--eye), var(--ink));
+  background: var(--well);
   font-size: 15px;
   line-height: 1;
 }
 b {
-  color: var(--active);
+  color: var(--active-ink);
   font: 800 15px var(--display);
 }
 .tokens,

@@ -103,13 +103,6 @@ $effect(() => {
     :global(> header :is(.number, .preset)) {
       display: none;
     }
-    /* The first press belongs on the board. */
-    :global(> footer .story.story) {
-      --face: var(--card);
-      --on-face: var(--ink);
-      --side: transparent;
-      border-color: var(--edge) !important;
-    }
   }
   /* The examples of a level may have other marks than the level. */
   :global(.figure:has(> .stage > [data-level]:not([data-level='1'])) .board-legend) {

@@ -1,5 +1,5 @@
 <script lang="ts">
-import Toggle from '#drawing/Toggle.svelte';
+import Toggle from '#drawing/controls/Toggle.svelte';
 import {
   getLines,
   getSafeguards,

@@ -1,5 +1,5 @@
 <script lang="ts">
-import Switch from '#drawing/Switch.svelte';
+import Switch from '#drawing/controls/Switch.svelte';
 import { hasRow, SYSTEM_TABLE } from '../../engine/systems.ts';
 import { PAYLOADS, type SyncConfig } from '../../engine/types.ts';
 

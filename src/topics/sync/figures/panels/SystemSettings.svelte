@@ -1,5 +1,5 @@
 <script lang="ts">
-import Toggle from '#drawing/Toggle.svelte';
+import Toggle from '#drawing/controls/Toggle.svelte';
 import { createConfig, SYSTEM_TABLE } from '../../engine/systems.ts';
 import { SYSTEMS, type SyncConfig } from '../../engine/types.ts';
 

@@ -66,11 +66,6 @@ const { moves, capacity = moves.length, columns, act }: Props = $props();
   padding: 0 2px;
   font-size: 14px;
 }
-.button:disabled {
-  border-style: dashed;
-  background: none;
-  font-weight: 400;
-}
 @container (width < 560px) {
   .button {
     font-size: 13px;

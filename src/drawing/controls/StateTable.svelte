@@ -1,8 +1,8 @@
 <script lang="ts">
 import { untrack } from 'svelte';
-import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
+import { provideFacts } from '../panel-outlet.svelte.ts';
 
-/** State of a piece, one named row per party or measure. Values that have changed are marked. */
+/** State of a figure, one named row per party or measure. Values that have changed are marked. */
 interface Props {
   /** Headings of the value columns, if there are several. */
   columns?: readonly string[] | undefined;

@@ -1,16 +1,20 @@
 <script lang="ts">
-import { getStage } from '#player/stage-context.ts';
+import Menu from '#drawing/controls/Menu.svelte';
+import { getStage } from '../stage-context.ts';
 
-/** Menus for fields of a piece's configuration. A choice repeats the reader's run under it. */
+/** Menus for fields of `state.config`. A choice repeats the reader's run under it. */
 interface Props {
-  menus: Readonly<Record<string, Menu>>;
+  menus: Readonly<Record<string, Field>>;
   /** Fields under whose other values the reader's actions would mean something else. */
   startNewRun?: readonly string[];
   /** Values that any choice gives to other fields. */
   resets?: Config;
 }
 type Config = Readonly<Record<string, unknown>>;
-type Menu = readonly [label: string, options: readonly (readonly [value: unknown, text: string])[]];
+type Field = readonly [
+  label: string,
+  options: readonly (readonly [value: unknown, text: string])[],
+];
 const { menus, startNewRun = [], resets }: Props = $props();
 const stage = getStage();
 const { frame, controller } = $derived(stage);
@@ -43,25 +47,12 @@ function choose(field: string, value: unknown): void {
 </script>
 
 {#each entries as [field, [label, options]] (field)}
-  <label>
+  <Menu
     {label}
-    <select
-      disabled={!controller}
-      value={options.findIndex(([value]) => value === config[field])}
-      onchange={({ currentTarget }) => choose(field, options[currentTarget.selectedIndex]![0])}
-    >
-      {#each options as [, text], i (text)}<option value={i}>{text}</option>{/each}
-    </select>
-  </label>
+    labelPlace="column"
+    options={options.map(([, text], i) => [i, text] as const)}
+    value={options.findIndex(([value]) => value === config[field])}
+    disabled={!controller}
+    onchange={(i) => choose(field, options[i]![0])}
+  />
 {/each}
-
-<style>
-label {
-  display: grid;
-  grid-template-columns: 1fr minmax(0, 68%);
-  align-items: center;
-  gap: 6px;
-  margin-top: 4px;
-  line-height: 1.15;
-}
-</style>

@@ -1,18 +1,28 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
 
-/** On/off switch of a rule, as wide as its container. It is red while the rule is off. */
+/** On/off switch, as wide as its container. */
 interface Props {
   isOn: boolean;
+  /** Whether off is a normal state. Otherwise it breaks a rule, and is red. */
+  isOptional?: boolean;
+  disabled?: boolean;
   ontoggle: () => void;
   children: Snippet;
   title?: string;
   'data-name'?: string;
 }
-const { isOn, ontoggle, children, ...attributes }: Props = $props();
+const { isOn, isOptional = false, ontoggle, children, ...attributes }: Props = $props();
 </script>
 
-<button type="button" role="switch" aria-checked={isOn} onclick={ontoggle} {...attributes}>
+<button
+  type="button"
+  role="switch"
+  class:optional={isOptional}
+  aria-checked={isOn}
+  onclick={ontoggle}
+  {...attributes}
+>
   {@render children()}
 </button>
 
@@ -37,11 +47,15 @@ button::after {
   width: 32px;
   height: 18px;
   border-radius: 9px;
+  forced-color-adjust: none;
   background: radial-gradient(circle at var(--knob, 23px), var(--card) 6.5px, transparent 7.5px)
     var(--track, var(--fresh));
 }
 [aria-checked='false'] {
   --knob: 9px;
+  --track: var(--edge);
+}
+[aria-checked='false']:not(.optional) {
   --track: var(--danger);
   color: var(--danger-ink);
   font-weight: 650;

@@ -1,10 +1,10 @@
 <script lang="ts">
 import { parse } from 'valibot';
 import { prepareAction } from '#core/pending.ts';
-import MoveButtons from '#drawing/MoveButtons.svelte';
-import { getStage } from '#player/stage-context.ts';
+import MoveButtons from '#drawing/controls/MoveButtons.svelte';
+import { getStage } from '../stage-context.ts';
 
-/** Buttons for a piece's actions. Each is disabled while the player would refuse its action. */
+/** Buttons for an engine's actions. Each is disabled while the player would refuse its action. */
 interface Props {
   /** Actions, each with its text if that is not the engine's. */
   actions: readonly (readonly [action: object, label?: string])[];
