@@ -151,7 +151,7 @@ test('a setting that prevents an action says so, and is compared with the failur
   await expect(figure.root.locator('.compared-caption')).toContainText('Violation');
 
   await test.step('a reload keeps all branches of a piece', async () => {
-    await page.waitForFunction(() => history.state?.position?.includes('Fences'));
+    await page.waitForFunction(() => history.state?.figures.piece?.position.includes('Fences'));
     await page.reload();
     await expect(figure.tabs).toHaveCount(3);
     await figure.expectFrame(2);

@@ -4,9 +4,9 @@ import type { HistoryEntry, PageHistory } from './page-history.ts';
 /** Browsers limit the rate of history changes. */
 const UPDATE_DELAY_MS = 300;
 
-/** Tests whether a figure is a simulator or a piece's first figure, on its own page. */
-const ownsHistory = ({ options, isAlone }: FigureState): boolean =>
-  isAlone && Boolean(options.simulator ?? options.text);
+/** Tests whether a figure has a fixed place in a simulator's page, an article or a piece. */
+const ownsHistory = ({ options }: FigureState): boolean =>
+  !options.onleave && Boolean(options.simulator ?? options.text);
 
 /** Keeps the page's entry in the history up to date. Call while a component is initialized. */
 export function followRunInHistory(figure: FigureState): void {
@@ -18,7 +18,7 @@ export function followRunInHistory(figure: FigureState): void {
     void [player.position, views.selected];
     const hasChanged = figure.options.simulator
       ? !player.isUntouched || player.display.parameter || views.selected
-      : figure.follower.hasOwnRun;
+      : figure.follower.hasOwnRun || player.display.parameter;
     if (player.notice || !(hasChanged || pageHistory)) return;
     pageHistory ??= import('./page-history.ts').then((module) => new module.PageHistory(figure));
     const timer = setTimeout(async () => (await pageHistory)!.update(), UPDATE_DELAY_MS);
@@ -28,11 +28,13 @@ export function followRunInHistory(figure: FigureState): void {
 
 /** Shows the branches that the page had before a reload. Returns whether it did. */
 export async function restoreFromHistory(figure: FigureState): Promise<boolean> {
-  const { position }: Partial<HistoryEntry> = (ownsHistory(figure) && history.state) || {};
-  if (!position) return false;
+  const { figures }: Partial<HistoryEntry> = (ownsHistory(figure) && history.state) || {};
+  const saved = figures?.[figure.id];
+  if (!saved) return false;
   try {
     const { loadPosition } = await import('../saved-position.ts');
-    figure.player.show(await loadPosition(position, figure.scenarios));
+    figure.player.show(await loadPosition(saved.position, figure.scenarios));
+    if (saved.followsText) figure.follower.adoptRun();
     return true;
   } catch {
     // The entry may be from another version of the site. The address still applies.

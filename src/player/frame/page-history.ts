@@ -7,8 +7,14 @@ import type { FigureState } from './figure-state.svelte.ts';
 /** State of a page's entry in the browser's history. */
 export interface HistoryEntry {
   readonly key: number;
-  /** The reader's branches, of which an address has at most one. */
-  readonly position?: string;
+  /** The reader's branches in each figure, by its ID. An address has at most one branch. */
+  readonly figures: Readonly<Record<string, SavedFigure | null>>;
+}
+
+interface SavedFigure {
+  readonly position: string;
+  /** Whether only a choice of the drawing is the reader's, so that the text may move the figure. */
+  readonly followsText: boolean;
 }
 
 /**
@@ -23,6 +29,8 @@ export class PageHistory {
 
   constructor(figure: FigureState) {
     this.#figure = figure;
+    // A link to a heading makes a new entry, which has no state.
+    if (!figure.options.simulator) window.addEventListener('hashchange', () => this.update());
     // A frame shares its history with the page around it.
     if (window.parent !== window || !figure.options.simulator) return;
     figure.player.replacedRuns.onkeep = () => this.#addEntry();
@@ -30,12 +38,17 @@ export class PageHistory {
   }
 
   update(): void {
-    const { player, options } = this.#figure;
+    const { player, options, follower, id } = this.#figure;
     const { branches, scenario } = player.timeline;
-    const isOwn = branches.length > 1 || scenario.hasCustomConfig;
+    const isChanged = options.simulator
+      ? branches.length > 1 || scenario.hasCustomConfig
+      : follower.hasOwnRun || player.display.parameter;
+    const saved = isChanged
+      ? { position: savePosition(player), followsText: !follower.hasOwnRun }
+      : null;
     const entry: HistoryEntry = {
       key: this.#key,
-      ...(isOwn && { position: savePosition(player) }),
+      figures: { ...history.state?.figures, [id]: saved },
     };
     history.replaceState(entry, '', options.simulator && this.#getAddress());
   }
