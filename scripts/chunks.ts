@@ -59,6 +59,7 @@ export const MODULES = {
     'player/frame/branch-title.ts',
     'player/game/',
     'player/job.',
+    'player/legend/',
     'player/load-failure.ts',
     'player/room.ts',
     'player/saved-position.ts',

@@ -66,7 +66,9 @@ async function expectFirstScreen(page: Page): Promise<void> {
     await page.setViewportSize(viewport);
     await expect(problem).toBeInViewport({ ratio: 0.99 });
     await expect(figure.button('Step')).toBeInViewport({ ratio: 0.99 });
-    await expect(figure.root.locator('.caption')).toBeInViewport({ ratio: 0.99 });
+    // On a phone the picture has priority over the opening question.
+    if (viewport.width >= 600)
+      await expect(figure.root.locator('.caption')).toBeInViewport({ ratio: 0.99 });
   }
   const leaving = '.narrative a[href^="/embed/"]:not([data-points], [data-guest], [id])';
   await expect(page.locator(leaving)).toHaveCount(0);

@@ -135,6 +135,14 @@ for (const viewport of SIZES) {
           await dropped!.getByRole('link').click();
           await expect.poll(() => look(dropped!)).toEqual([]);
           await expect(figure.button('Back to your run')).toBeVisible();
+
+          await figure.press('Back to your run');
+          const caption = await figure.caption.textContent();
+          await page.waitForFunction(() => history.state?.figures.doors);
+          await page.reload();
+          await figure.waitUntilReady();
+          await expect(figure.root.locator('header')).toContainText('Your run');
+          await expect(figure.caption).toHaveText(caption!);
         });
       },
       viewport !== LARGE,

@@ -71,6 +71,37 @@ test('a figure grows with the window, and only its state scrolls in a low one', 
   await expect(tall.root.locator('.side > .state')).toHaveAttribute('data-scrolls');
 });
 
+test('on a phone, Step uncovers the picture and the caption without moving', async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await openArticle(page, '/articles/lsm-compaction/');
+  const figure = new FigureView(page, 'opening');
+  await figure.waitUntilReady();
+  await page.evaluate(() => scrollTo(0, 0));
+  const [step, caption] = [figure.button('Step'), figure.root.locator('.caption')];
+  const tombstone = figure.root.getByRole('list', { name: 'Legend' }).getByText('tombstone');
+  const expectStepInPlace = async () => {
+    const { x, y } = (await step.boundingBox())!;
+    await page.mouse.click(x + 20, y + 20);
+    await expect(caption).toBeInViewport({ ratio: 0.99 });
+    await expect.poll(async () => (await step.boundingBox())!.y).toBeCloseTo(y, -0.5);
+  };
+
+  // The run's first step is a delete.
+  await expect(tombstone).toBeHidden();
+  await expectStepInPlace();
+  await expect(tombstone).toBeVisible();
+  const picture = (await figure.picture.boundingBox())!;
+  expect(picture.y + picture.height).toBeLessThanOrEqual((await caption.boundingBox())!.y);
+
+  const passage = page.locator('.passage[data-figure=opening]').nth(2);
+  await read(passage);
+  expect(await look(passage)).toEqual([]);
+  await expectStepInPlace();
+  await figure.root.press('Home');
+  await expect(figure.root).toHaveAttribute('data-legend', 'current');
+  await expect(tombstone).toBeVisible();
+});
+
 test('at a zoom of 200% a pointer expands the figure, and closing returns to it', async ({
   page,
 }) => {

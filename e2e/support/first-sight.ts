@@ -94,8 +94,8 @@ export async function expectWholeAtFirstSight(page: Page): Promise<void> {
 const SMALL_VIEWPORTS = [SCREENS[1].viewport, { width: 640, height: 360 }];
 
 /**
- * Expects the page's first figure to show its caption and Step on a phone's first screen, and in both
- * small windows as long as its picture is at the top.
+ * Expects the page's first figure to show Step on a phone's first screen, and also its caption in
+ * both small windows as long as its picture is at the top.
  */
 export async function expectBarWithPicture(page: Page): Promise<void> {
   for (const viewport of SMALL_VIEWPORTS) {
@@ -104,13 +104,12 @@ export async function expectBarWithPicture(page: Page): Promise<void> {
     const hidden = await first.evaluate((figure, isPhone) => {
       const getBox = (selector: string) => figure.querySelector(selector)?.getBoundingClientRect();
       const isOnScreen = (box?: DOMRect) => !box || (box.top >= 0 && box.bottom <= innerHeight + 1);
-      const listHidden = (place: string) =>
-        ['.caption', '.step'].flatMap((part) => (isOnScreen(getBox(part)) ? [] : [part + place]));
+      const listHidden = () => ['.caption', '.step'].filter((part) => !isOnScreen(getBox(part)));
       scrollTo(0, 0);
-      const atFirst = isPhone ? listHidden(' on the first screen') : [];
+      const atFirst = isPhone && !isOnScreen(getBox('.step')) ? ['.step on the first screen'] : [];
       scrollBy(0, getBox('.stage')!.top);
       const isCovered = isPhone && getBox('.picture')!.bottom > getBox('.caption')!.top + 1;
-      const found = [...atFirst, ...listHidden(''), ...(isCovered ? ['.picture'] : [])];
+      const found = [...atFirst, ...listHidden(), ...(isCovered ? ['.picture'] : [])];
       scrollTo(0, 0);
       return found;
     }, viewport === SMALL_VIEWPORTS[0]);

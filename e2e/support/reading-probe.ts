@@ -47,6 +47,11 @@ function installReadingProbe(): void {
       owner.contains(document.elementFromPoint((left + right) / 2, y)),
     );
   };
+  /** Returns the caption of a docked figure on a phone, whose place a passage takes. */
+  const getFoldingCaption = (passage: Element) =>
+    innerWidth < 600
+      ? passage.closest('[data-docked]')?.querySelector('.figure > .caption:has(~ footer)')
+      : null;
   const look = async (passage: HTMLElement) => {
     const pointer = passage.querySelector<HTMLAnchorElement>('a[data-points]')!;
     const figure = document.getElementById(pointer.dataset.points!)!;
@@ -61,7 +66,8 @@ function installReadingProbe(): void {
       ...Object.fromEntries(
         ['header', '.stage', '.caption', 'footer'].map((selector) => {
           const element = part(selector);
-          return [selector, !element || isSeen(element, element)];
+          const isFolded = element === getFoldingCaption(passage) && !part('.has-notice');
+          return [selector, !element || isSeen(element, element) !== isFolded];
         }),
       ),
     };
@@ -77,7 +83,8 @@ function installReadingProbe(): void {
     rest,
     look,
     async read(passage) {
-      const cover = passage.closest('[data-docked]')?.querySelector('.figure')?.clientHeight ?? 0;
+      const figure = passage.closest('[data-docked]')?.querySelector('.figure');
+      const cover = (figure?.clientHeight ?? 0) - (getFoldingCaption(passage)?.clientHeight ?? 0);
       const line = cover + (cover ? 0.35 : 0.45) * (innerHeight - cover);
       scrollBy(0, getBox(passage).top - line + 8);
       while (!passage.matches('.current')) await nextFrame();

@@ -46,6 +46,16 @@ ul > :global(li) {
 ul > :global(li[hidden]) {
   display: none;
 }
+/* `growing-legend.ts` marks what no frame has drawn yet. It cannot tell forced colours apart. */
+@media screen and (forced-colors: none) {
+  ul {
+    height: var(--full-height);
+  }
+  ul > :global(li[data-undrawn]) {
+    order: 1;
+    visibility: hidden;
+  }
+}
 i {
   flex: none;
   width: 14px;

@@ -1,3 +1,4 @@
+import { growLegend } from '../legend/growing-legend.ts';
 import type { Player } from '../player.svelte.ts';
 import { keepFocus } from './keep-focus.ts';
 import { bindPageKeys } from './page-keys.ts';
@@ -10,8 +11,10 @@ export interface Assisted {
   readonly pagePlayer?: Player | undefined;
 }
 
-/** Adds the support for keyboards and screen readers, until `signal` aborts. */
+/** Adds the support for keyboards and screen readers and the growing legend, until `signal` aborts. */
 export function assist({ root, pagePlayer }: Assisted, signal: AbortSignal): void {
   keepFocus(root, signal);
+  // A slide has only the entries of its current frame.
+  if (document.documentElement.dataset.view !== 'slide') growLegend(root, signal);
   if (pagePlayer) bindPageKeys(root, pagePlayer, signal);
 }

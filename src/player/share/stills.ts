@@ -1,4 +1,4 @@
-import { listDrawnEntries, showEntries } from '../slide/legend.ts';
+import { listDrawnEntries, showEntries } from '../legend/drawn-entries.ts';
 import { exportSvg, rasterize } from './export.ts';
 import { readAsDataUrl } from './fonts.ts';
 import { type FrameRequest, withOffScreenFigure } from './off-screen.ts';

@@ -1,7 +1,7 @@
 import { tick } from 'svelte';
+import { listDrawnEntries, showEntries } from '../legend/drawn-entries.ts';
 import { findSchedule } from '../motion/motion.ts';
 import { createSchedule } from '../motion/schedule.ts';
-import { listDrawnEntries, showEntries } from '../slide/legend.ts';
 import { ENCODERS } from './encoders.ts';
 import { type FrameRequest, type OffScreenFigure, withOffScreenFigure } from './off-screen.ts';
 import { waitForLayout } from './slide-rendering.ts';

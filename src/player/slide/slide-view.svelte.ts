@@ -1,7 +1,8 @@
 import { flushSync, mount, tick } from 'svelte';
 import type { EmbedContext } from '../embed/context.ts';
+import { listDrawnEntries, listEntries, showEntries } from '../legend/drawn-entries.ts';
+import { waitForMotion } from '../legend/wait-for-motion.ts';
 import { createFitter } from './fit.ts';
-import { listDrawnEntries, listEntries, showEntries } from './legend.ts';
 import StateLine from './StateLine.svelte';
 
 /** Adds the line of state above the caption. */
@@ -17,18 +18,6 @@ function addStateLine({ root, outlet, player }: EmbedContext): void {
     },
   });
   flushSync();
-}
-
-/** Waits until the figure has finished the motion of a step, in which colours change late. */
-async function waitForMotion(root: HTMLElement): Promise<void> {
-  await tick();
-  const animations = root.querySelector('.stage')!.getAnimations({ subtree: true });
-  const finite = animations.filter(
-    ({ effect }) => effect!.getComputedTiming().endTime !== Number.POSITIVE_INFINITY,
-  );
-  await Promise.allSettled(finite.map(({ finished }) => finished));
-  // Held values follow in the next animation frame.
-  if (finite.length > 0) await new Promise(requestAnimationFrame);
 }
 
 /** Tests whether a fact covers an entry of the legend, with which the facts may share a line. */
@@ -78,7 +67,9 @@ export function fillFrame(context: EmbedContext): void {
   $effect.root(() => {
     $effect(() => {
       void player.frame;
-      void waitForMotion(root).then(trimLegend);
+      void tick()
+        .then(() => waitForMotion(root))
+        .then(trimLegend);
     });
   });
   // Some stages compute their picture in the background.

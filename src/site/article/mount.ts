@@ -1,6 +1,6 @@
 import { type FrameChange, onFrameChange, onRequest } from '#player/figure-events.ts';
 import { figuresLaidOut } from './deferred-layout.ts';
-import { readerPresent } from './reader-presence.ts';
+import { prefetchAllowed, readerPresent } from './reader-presence.ts';
 import { linkedMount, startForRequest, startOnce } from './running-figures.ts';
 
 /** Margin around the viewport within which figures are hydrated. */
@@ -45,6 +45,14 @@ function markSentences({ figure, scenario, labels, index }: FrameChange): void {
   }
 }
 
+/** The first figure is on the screen before it starts, and must not open with its whole legend. */
+async function trimFirstLegend(): Promise<void> {
+  const figure = document.querySelector<HTMLElement>('[data-mount] > .figure');
+  if (!figure || document.documentElement.dataset.view === 'slide') return;
+  const legend = await import('#player/legend/growing-legend.ts').catch(() => null);
+  legend?.trimPrerenderedLegend(figure);
+}
+
 // Beside the text, all figures but the current one are outside the viewport.
 const observer = new IntersectionObserver(
   (entries) => {
@@ -62,6 +70,7 @@ for (const element of document.querySelectorAll<HTMLElement>('[data-mount]')) {
   if (window.parent !== window || element === linkedMount) startOnce(element);
   else readerPresent.then(() => observer.observe(element));
 }
+prefetchAllowed.then(trimFirstLegend);
 document.addEventListener('click', onClick);
 onRequest(startForRequest);
 onFrameChange(markSentences);

@@ -10,7 +10,9 @@ const SHAPES = 'rect, circle, ellipse, line, path, polygon, polyline, text, tspa
 /** Elements of a stage that are not its picture. `.gone` is the exit layer. */
 const NOT_PICTURE = `${ENTRIES}, marker, .state-line, .gone, .visually-hidden`;
 
-const isPainted = (paint: string): boolean => paint !== 'none' && paint !== 'rgba(0, 0, 0, 0)';
+/** No token is black, so black is the default fill of a line that is drawn as a path. */
+const NO_PAINTS = ['none', 'rgba(0, 0, 0, 0)', 'rgb(0, 0, 0)'];
+const isPainted = (paint: string): boolean => !NO_PAINTS.includes(paint);
 
 /** Tests whether a shape has no extent, like a path without data. */
 function isEmptyShape(element: Element): boolean {
@@ -81,7 +83,7 @@ export const listEntries = (root: Element): readonly HTMLElement[] => [
 
 /** Lists the entries of a figure's legend that its stage draws at the moment. */
 export function listDrawnEntries(root: Element): readonly HTMLElement[] {
-  const marks = listMarks(root.querySelector('.stage')!);
+  const marks = [...root.querySelectorAll('.stage')].flatMap(listMarks);
   const painted = new Set(marks.flatMap(listPaints));
   const entries = listEntries(root);
   const samples = entries.map(listSamplePaints);
