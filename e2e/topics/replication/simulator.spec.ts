@@ -44,7 +44,12 @@ describeScreens([LAPTOP, PHONE], ({ width, height }) => {
     await actions.filter({ hasText: 'Promote C' }).click();
     await expect(figure.picture.locator('[data-node=C] .role')).toHaveText('Primary');
     await expect(write).toHaveAttribute('data-outcome', 'committed');
-    if (width < 600) return;
+    if (width < 600) {
+      await figure.root.getByText('Timeline', { exact: true }).click();
+      await expect(figure.root.locator('.view')).toBeVisible();
+      await expect(actions).toHaveCount(places.length);
+      return;
+    }
 
     const getBottom = () =>
       figure.root.evaluate((root) => root.getBoundingClientRect().bottom + scrollY);

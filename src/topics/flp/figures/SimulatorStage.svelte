@@ -49,15 +49,22 @@ const isGame = $derived(config.maxDelay !== undefined);
   </div>
 {/snippet}
 
+{#snippet crashButtons()}
+  <CrashButtons state={stage.frame.state} act={stage.controller?.act} />
+{/snippet}
+
 {#snippet faults()}
   <p>Press a message to deliver it. At most one process may crash.</p>
-  <CrashButtons state={stage.frame.state} act={stage.controller?.act} />
+  <div class="without-view">{@render crashButtons()}</div>
 {/snippet}
 
 {#if isGame}
   <LanesStage {settings} panelPlace="below"><div class="wide"><ModeSwitch /></div></LanesStage>
 {:else if config.protocol.name === 'majority-rounds'}
   <LanesStage {settings} panel={config.faults > 0 ? faults : undefined} panelWidth={316} />
+  {#if config.faults > 0}<div class="with-view figure-controls by-hand">
+      {@render crashButtons()}
+    </div>{/if}
 {:else}
   <GraphStage {settings} />
 {/if}
@@ -99,6 +106,16 @@ a {
   .wide {
     display: none;
   }
+}
+/* A view takes the place of the panel, so the Crash buttons move below the messages. */
+div.with-view,
+:global([data-viewing]) .without-view {
+  display: none;
+}
+:global([data-viewing]) .with-view {
+  display: block;
+  margin: 0;
+  padding: 4px 0 0;
 }
 /* Below a view, a phone has room only for the messages in flight. */
 @media (max-width: 600px) {

@@ -33,6 +33,7 @@ function onclick({ target }: MouseEvent): void {
   >
     <MainActions />
     {#snippet panel()}
+      <div class="with-view"><MainActions /></div>
       <details class="by-hand" bind:open={isUnfolded}>
         <summary>All actions</summary>
         <ClusterControls {cluster} bind:selected act={stage.controller?.act} />
@@ -45,6 +46,16 @@ function onclick({ target }: MouseEvent): void {
 </div>
 
 <style>
+.with-view {
+  display: none;
+}
+/* In a window of this width, a view covers the picture and the actions below it. */
+@media (width < 1180px) {
+  :global([data-viewing]) .with-view {
+    display: block;
+    margin-bottom: 6px;
+  }
+}
 summary {
   margin-block: -3px -1px;
   color: var(--accent);
