@@ -14,9 +14,12 @@ const EXAMPLES = [...SAMPLE, 'lsm/uniform', 'flp/slow-or-dead', 'crdt/backward']
 const RECEIVERS: Readonly<Record<string, string>> = {
   'nat/two-cones': '[data-device-table]',
   'paxos/three-rivals': '.column .outcome',
+  'lsm/reads': '.picture .unread',
+  'crdt/fugue-rule': '.origins',
+  'crdt/backward': '.run .node.compared',
   'lsm/store': '.tally',
-  'flp/slow-or-dead': '[data-name^=process-]',
-  'crdt/two-recipes': '.editor .lines',
+  'flp/slow-or-dead': '[data-name^=process-], .events',
+  'crdt/two-recipes': '.editor .lines, .connection .count',
 };
 const countAnimations = (page: Page) => page.evaluate(() => document.getAnimations().length);
 

@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectShown, mentions } from '../../support/facts.ts';
 import { UNDO } from '../../support/free-play.ts';
+import { installMotionProbe } from '../../support/motion-probe.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 import { shouldCheck } from '../../support/thorough.ts';
 import { describeScreens, FURTHER_OUTCOMES, LAPTOP, PHONE } from '../../support/topic-cases.ts';
@@ -107,6 +108,18 @@ describeScreens([PHONE, LAPTOP], (viewport) => {
 test('inputs, protocol and preset can be changed', async ({ page }) => {
   const figure = await openSimulator(page);
 
+  await test.step('an event that is pressed during a step follows that step', async () => {
+    await figure.press('Step');
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await page.evaluate(installMotionProbe);
+    await page.evaluate(() => window.motionProbe.pressAndPause('ArrowRight'));
+    // This event is in the last row, which the step removes.
+    await figure.root.locator('.events button', { hasText: '(p1, ∅)' }).click();
+    await expectShown(figure, { index: 3, action: { p: 1, message: null } });
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await figure.press('Reset');
+  });
+
   await test.step('a no vote makes the run 0-valent', async () => {
     await figure.press('Step');
     await locateControl(figure, 'input-1').click();
@@ -124,6 +137,10 @@ test('inputs, protocol and preset can be changed', async ({ page }) => {
     await figure.root.getByLabel('Protocol').selectOption('Majority rounds');
     await expect(page).toHaveURL(/&a=/);
     await expect(locateMessages(figure, /^start.*bivalent/)).toHaveCount(3);
+    await figure.root.getByText('Timeline', { exact: true }).click();
+    await expect(figure.root.locator('.view')).toBeVisible();
+    await figure.press('Crash p1');
+    await expectShown(figure, { state: { stopped: [false, true, false] } });
     await figure.root.getByLabel('Preset').selectOption('lasso');
     await expect(figure.root).toHaveAttribute('data-scenario', 'lasso');
     await figure.root.press('End');

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { hold } from '#player/motion/hold.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import type { Id, ListElement } from '../engine/algorithm.ts';
 import type { sessionEngine } from '../engine/session/engine.ts';
@@ -20,7 +21,8 @@ const focus = $derived.by(() => {
     : { id: { replica, counter }, isMerging: false };
 });
 const source = $derived(createFocusedTree(frame.state, 0, author, focus));
-const { current, doc } = $derived(source);
+const getHeldSource = hold(() => source);
+const { current, doc } = $derived(getHeldSource());
 
 function pick({ id }: ListElement): void {
   controller?.select('readCount', null);
@@ -47,7 +49,7 @@ const right = $derived(current && formatOrigin(current.rightOrigin, 'end'));
 />
 <div class="footer">
   <TreeLegend marks={['current']} />
-  {#if controller}<TraversalButton {controller} length={doc.length} />{/if}
+  {#if controller}<TraversalButton {controller} length={source.doc.length} />{/if}
 </div>
 
 {#snippet panel()}

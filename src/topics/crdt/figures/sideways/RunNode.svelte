@@ -1,4 +1,5 @@
 <script lang="ts">
+import { hold } from '#player/motion/hold.svelte.ts';
 import { getAuthorStyle } from '../tree/authors.ts';
 import type { Row } from './rows.ts';
 
@@ -13,6 +14,7 @@ interface Props {
 }
 const { row, id, from, stagger }: Props = $props();
 const { text, cells, author, label } = $derived(row);
+const getHeldRow = hold(() => row);
 const isSide = $derived(/^[LR]$/.test(label));
 const hiddenCount = $derived(row.end - row.first - (cells?.length ?? 0));
 </script>
@@ -30,7 +32,8 @@ const hiddenCount = $derived(row.end - row.first - (cells?.length ?? 0));
     <b class={isSide ? 'side-name' : 'id'}>{cells && !isSide ? '' : label}</b>
   </span>
   {#if cells}
-    {#each cells as { value, id: name, mark }, i (i)}
+    {#each cells as { value, id: name }, i (i)}
+      {@const mark = getHeldRow().cells?.find((cell) => cell.id === name)?.mark}
       <span class="cell">
         <span class="node {mark ?? ''}" class:deleted={row.isDeleted}>{value}</span>
         <b class="id">{name}</b>
@@ -38,7 +41,11 @@ const hiddenCount = $derived(row.end - row.first - (cells?.length ?? 0));
     {/each}
     {#if hiddenCount > 0}<span class="cell more">+{hiddenCount}</span>{/if}
   {:else}
-    <span class="node {row.mark ?? ''}" class:fold={author === null} class:deleted={row.isDeleted}>
+    <span
+      class="node {getHeldRow().mark ?? ''}"
+      class:fold={author === null}
+      class:deleted={row.isDeleted}
+    >
       {#if text.filled}<span class="filled">{text.filled}</span>{/if}{#if text.middle}<span
           class="middle"
         >

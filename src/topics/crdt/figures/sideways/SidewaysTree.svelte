@@ -1,4 +1,5 @@
 <script lang="ts">
+import { hold } from '#player/motion/hold.svelte.ts';
 import type { Panel } from './panels.ts';
 import RunNode from './RunNode.svelte';
 import type { Row } from './rows.ts';
@@ -17,7 +18,9 @@ interface Props {
   onpick?: ((index: number | null) => void) | undefined;
 }
 const { panel, slot, rowCount, maxRows, transfer, onpick }: Props = $props();
-const { rows, bracket } = $derived(panel);
+const { rows } = $derived(panel);
+const hasBracket = hold(() => panel.bracket !== undefined);
+const bracket = $derived(hasBracket() ? panel.bracket : undefined);
 const isSender = $derived(transfer?.from === slot);
 const getOwnRow = ([sent, received]: Transfer['copies'][number]): Row =>
   isSender ? sent : received;

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { describePicture } from '#drawing/description.svelte.ts';
+import { hold } from '#player/motion/hold.svelte.ts';
 import { createPanelView, listLabelledEdges, type PanelBox } from './panel-view.ts';
 import SideLabel from './SideLabel.svelte';
 import { formatId, getNotes, getStructure, type TreeSource } from './source.ts';
@@ -21,6 +22,7 @@ const { name, source, box, readCount, corner }: Props = $props();
 const { top, span, isNarrow } = $derived(box);
 const view = $derived(createPanelView(source, box, readCount));
 const { radius, startY, cellY, cellHeight, columnWidth } = $derived(view);
+const getHeldMarks = hold(() => new Map(view.nodes.map(({ key, mark }) => [key, mark])));
 const notes = $derived(getNotes(source.algorithm));
 const isInOrder = $derived(notes.hasSides);
 const note = $derived.by(() => {
@@ -110,7 +112,8 @@ describePicture(() => {
     {/each}
   {/if}
   {#each view.nodes as node, column (column)}
-    {@const { key, x, y, author, label, mark, isDeleted, isUnread } = node}
+    {@const { key, x, y, author, label, isDeleted, isUnread } = node}
+    {@const mark = getHeldMarks().get(key) ?? null}
     {@const colour = 'abcde'[author]}
     <g style:transform="translate({x}%, {cellY}px)">
       <g data-shared-id={share(`cell ${key}`)}>

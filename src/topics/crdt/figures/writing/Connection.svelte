@@ -1,4 +1,5 @@
 <script lang="ts">
+import { hold } from '#player/motion/hold.svelte.ts';
 import { getReplica, getReplicaIndex } from '../../engine/session/references.ts';
 import type { SessionState } from '../../engine/session/types.ts';
 import { getAuthorStyle } from '../tree/authors.ts';
@@ -7,13 +8,14 @@ import type { Editing } from './editing.svelte.ts';
 /** The link between two editors, which a press cuts or restores, with each side's unsent operations. */
 const { state: current, editing }: { state: SessionState; editing: Editing } = $props();
 
-const unsent = $derived(
+const getUnsent = hold(() =>
   [0, 1].map((author) => {
     const r = getReplicaIndex(current, author);
     const [own, other] = [author, 1 - author].map((each) => getReplica(current, 0, each));
     return own!.versionVector[r]! - other!.versionVector[r]!;
   }),
 );
+const unsent = $derived(getUnsent());
 const total = $derived(unsent[0]! + unsent[1]!);
 const isLinked = $derived(editing.isOnline || current.queue.length > 0);
 const status = $derived(editing.isOnline ? 'online' : isLinked ? 'syncing' : 'offline');

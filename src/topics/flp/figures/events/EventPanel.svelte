@@ -1,5 +1,7 @@
 <script lang="ts">
+import { isSameValue } from '#core/timeline.ts';
 import { attachArrowKeys } from '#drawing/arrow-keys.ts';
+import { hold } from '#player/motion/hold.svelte.ts';
 import type { FlpAction, FlpState } from '../../engine/run/types.ts';
 import { hasFewMessages } from '../configuration/configuration-view.ts';
 import ValencyIcon from '../ValencyIcon.svelte';
@@ -16,9 +18,20 @@ interface Props {
 }
 const { state, options, showsValency, act }: Props = $props();
 const isDense = $derived(!hasFewMessages(state));
-const shown = $derived(isDense ? foldIdleEvents(state, options) : options);
+const enabled = $derived(isDense ? foldIdleEvents(state, options) : options);
+const getShown = hold(() => enabled);
 /** A sender with a round leaves room only for the symbol of a valency. */
 const hasRounds = $derived(state.config.protocol.name === 'majority-rounds');
+
+/** Event under the pointer when it went down. During a step, it is one of the previous frame. */
+let pointed: FlpAction | null = null;
+
+/** Takes the event that was pressed if it is still enabled, or else the one that gets its place. */
+function take({ detail }: MouseEvent, slot: number): void {
+  const same = enabled.find(({ action }) => detail > 0 && isSameValue(action, pointed));
+  const option = same ?? enabled[slot] ?? enabled.at(-1);
+  if (option) act?.(option.action);
+}
 </script>
 
 <header>
@@ -27,7 +40,7 @@ const hasRounds = $derived(state.config.protocol.name === 'majority-rounds');
   <span class="narrow">∅: a step without a message</span>
 </header>
 <div class="events" class:dense={isDense} data-arrows="" {@attach act && attachArrowKeys(1)}>
-  {#each shown as { name, effect, tag, valency, hasEffect, next, action }, i (i)}
+  {#each getShown() as { name, effect, tag, valency, hasEffect, next, action }, i (i)}
     {@const result = showsValency && next ? formatValency(valency) : ''}
     <button
       type="button"
@@ -37,7 +50,8 @@ const hasRounds = $derived(state.config.protocol.name === 'majority-rounds');
       data-name="event-{i}"
       title={effect}
       disabled={!act}
-      onclick={() => act?.(action)}
+      onpointerdown={() => (pointed = action)}
+      onclick={(event) => take(event, i)}
     >
       <b class="event">{name}</b>
       <span class="effect">{effect}</span>

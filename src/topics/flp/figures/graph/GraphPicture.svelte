@@ -11,12 +11,14 @@ import type { GraphView } from './graph-view.ts';
 const props: { view: GraphView } = $props();
 let previous: GraphView | undefined;
 /** Svelte skips the parts that are the same objects as before, which in a step are most. */
-const view = $derived.by(() => {
+const getView = hold(() => {
   previous = shareUnchanged(props.view, previous);
   return previous;
 });
+const view = $derived(getView());
+/** Only the marker moves with the message. The graph changes when that has arrived. */
+const marker = $derived(props.view.current);
 const { current } = $derived(view);
-const getValency = hold(() => current.valency);
 </script>
 
 {#each view.regions as { id, x, y, width, height, valency } (id)}
@@ -53,7 +55,7 @@ const getValency = hold(() => current.valency);
   </svg>
 {/each}
 {#each view.nodes as { id, x, y, valency } (id)}
-  {#if id !== current.id}
+  {#if id !== current.id || id !== marker.id}
     <svg x={toPercent(x)} y={toPercent(y)} overflow="visible">
       <Glyph {valency} x={0} y={0} r={8} />
     </svg>
@@ -64,10 +66,10 @@ const getValency = hold(() => current.valency);
     <text class="event" y="4" text-anchor="middle" data-shared-id="note {id}">{text}</text>
   </svg>
 {/each}
-<svg x={toPercent(current.x)} y={toPercent(current.y)} overflow="visible">
+<svg x={toPercent(marker.x)} y={toPercent(marker.y)} overflow="visible">
   <g data-shared-id="current">
     <circle class="current" r="16" />
-    <Glyph valency={getValency()} x={0} y={0} r={10} />
+    <Glyph valency={current.valency} x={0} y={0} r={10} />
   </g>
 </svg>
 

@@ -62,6 +62,8 @@ const boxRows = $derived(
 );
 const boxes = $derived([...boxRows.keys()]);
 const tables = $derived(boxes.filter(({ id, left, right }) => id && left < 0.99 && right > 0.01));
+/** An SSTable is marked or dimmed when the lookup's line, or the step's entry, has arrived. */
+const getHeldTones = hold(() => new Map(tables.map(({ id, tone }) => [id, tone])));
 const looseCells = $derived(
   [...boxRows].flatMap(([{ id, cells }, row]) =>
     id
@@ -128,7 +130,8 @@ const LINK_X = { start: '0', middle: '50%', end: '100%' };
 {/each}
 
 {#each tables as box (box.id)}
-  {@const { id, from, tone, left, right, cells } = box}
+  {@const { id, from, left, right, cells } = box}
+  {@const tone = getHeldTones().get(id) ?? box.tone}
   {@const y = boxRows.get(box)?.y ?? 0}
   {@const [start, end] = [Math.max(-OVERHANG, left + gap), Math.min(1 + OVERHANG, right - gap)]}
   <SharedElement name={prefix + id} from={from && prefix + from} x={0} {y}>
