@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { AnyScenario } from '#core/engine.ts';
+import { type AnyScenario, loadConfig } from '#core/engine.ts';
 import { createLinkParameters, openLink } from '#core/link.ts';
 import { isSettingAction } from '#core/setting-actions.ts';
 import { getBranch } from '#core/timeline.ts';
@@ -55,7 +55,8 @@ async function expectSettingToHold(player: Player, action: unknown): Promise<voi
 
 test.each(all.filter((each) => each.settingActions).map((each) => [each.id, each] as const))(
   '%s keeps each setting from its first frame to its last, and in a link',
-  async (_, scenario) => {
+  async (_, preset) => {
+    const scenario = await loadConfig(preset);
     const player = new Player({ scenario });
     const { timeline, last } = player;
     for (const frame of [0, Math.floor(last / 2), last])
@@ -168,4 +169,58 @@ test('two-phase commit: undoing the crash keeps the reader’s earlier action', 
   undoActions(player, index);
   expect([player.index, player.branch.run]).toEqual([index, branch.run]);
   expect(branch.run.deviations).toHaveLength(1);
+});
+
+test.each(['doctors', 'doctors-levels', 'on-call'])(
+  '%s repeats the opened interleaving at serializable, which aborts one doctor',
+  (id) => {
+    const player = open(id, 20);
+    player.act({ type: 'open', order: '121212' });
+    player.goto(player.last);
+    chooseAction(player, {
+      type: 'at',
+      system: 'postgresql-15',
+      level: 'serializable',
+      again: false,
+    });
+    expect(player.frame.state.replay.state.txns).toMatchObject([
+      { status: 'committed' },
+      { status: 'aborted' },
+    ]);
+    expect(player.frames[0]!.state.exploration.level).toBe('serializable');
+  },
+);
+
+test('lock: the early write stays in view under each check, with or without a lock', () => {
+  const player = open('half-a-fence', 'admitted');
+  for (const [fence, prefix] of [
+    ['both', '11221'],
+    ['cas', '121'],
+    ['none', '11221'],
+  ]) {
+    chooseAction(player, { type: 'tiles', fence });
+    expect(player.frame.state).toMatchObject({ prefix, showsTiles: true });
+    expect(player.frames[0]!.state.lock.config.fence).toBe(fence);
+  }
+});
+
+test.each([
+  ['last-red-tile', 'start'],
+  ['last-red-tile', 'key-inside'],
+  ['every-cut', 'tiles'],
+  ['two-cuts', 'pairs'],
+])('once: an edit in %s at %s keeps the table, and applies from the first frame', (id, label) => {
+  const player = open(id, label);
+  const { subject, showsPairs } = player.frame.state;
+  chooseAction(player, { type: 'edit', edit: { kind: 'toggle', line: 'charge' } });
+  const { state } = player.frame;
+  expect(state).toMatchObject({ run: null, revealStep: null, showsPairs });
+  expect(state.subject.program).not.toEqual(subject.program);
+  expect(player.frames.filter(({ action }) => action?.type === 'edit')).toEqual([]);
+});
+
+test('port guessing has the chosen number of sockets from the first frame', () => {
+  const player = open('birthday', 'open');
+  chooseAction(player, { type: 'set', sockets: 64, probes: 2048 });
+  expect([player.index, player.frame.state.openedCount]).toEqual([1, 64]);
 });

@@ -56,10 +56,12 @@ const WITHOUT_SIMPLE_SETTINGS = [
   'three-rivals',
   'same-repair',
   'write-skew',
-  'yours',
   'three-machines',
   // These have only `settingActions`.
   'bank',
+  'doctors',
+  'filters',
+  'holder-sleeps',
   'overlay-network-vxlan',
   'one-payment',
   'late-commit',

@@ -146,7 +146,8 @@ export function changeConfig(timeline: Timeline, change: ConfigChange): Configur
     typeof scenario.settingActions?.countKeptSteps?.(source.frames[index]!.action) === 'number';
   const last = branch.frames.length - 1;
   // The end corresponds to the end, except that a reader's schedule must not run on by itself.
-  const isAtEnd = frame > 0 && frame === source.frames.length - 1;
+  // A run that has only compared settings is still at its start.
+  const isAtEnd = counterparts[frame] !== 0 && frame === source.frames.length - 1;
   const goesToEnd = isCutShort || (isAtEnd && !(scenario.isSchedule && own.length > 0));
   const counterpart = goesToEnd ? last : Math.min(counterparts[frame] ?? frame, last);
   return {

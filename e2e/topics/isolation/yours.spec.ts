@@ -111,6 +111,7 @@ test('a rule of one’s own, and a level of its own for the second console', asy
   await expectAnomalies(figure, 0);
   await figure.root.getByRole('combobox', { name: 'Session 2' }).selectOption('read-committed');
   await expectAnomalies(figure, 18);
+  await expect(figure.root.getByRole('tab', { selected: true })).toContainText('Serializable');
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await figure.root.getByRole('button', { name: 'Copy both transactions' }).click();
   await expect

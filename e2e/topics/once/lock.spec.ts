@@ -18,6 +18,8 @@ test('the switch changes the tiles, and a tile plays its order, on a phone too',
     await figure.press(option);
     await expect(figure.caption).toHaveText(mentions(...counts));
   }
+  await figure.press('Back');
+  await expect(figure.button('Token on writes')).toHaveAttribute('aria-pressed', 'true');
   await page.getByRole('button', { name: /BBAABBAA/ }).click();
   await figure.root.press('End');
   await expect(figure.picture.locator('text.lost')).toHaveText('write by B');

@@ -32,9 +32,9 @@ function onchange(event: Event & { currentTarget: HTMLSelectElement }) {
 
 {#if scenarios.length > 1 || (scenarios.length > 0 && player.scenario.hasCustomConfig)}
   <select class="small-controls" aria-label="Preset" {value} {onchange}>
-    {#if isCustom}<option value={CUSTOM_OPTION}>
-        {player.scenario.hasCustomConfig ? 'Yours' : 'Your settings'}
-      </option>{:else if !isListed}<option value={player.scenario.id}>
+    {#if isCustom}<option value={CUSTOM_OPTION}> Your settings </option>{:else if !isListed}<option
+        value={player.scenario.id}
+      >
         {player.scenario.title}
       </option>{/if}
     {#each mounted ? scenarios : [] as scenario (scenario.id)}

@@ -129,3 +129,9 @@ export function groupOutcomes(outcomes: readonly Outcome[]): readonly OutcomeGro
     .map((same) => ({ orders: same.length, example: same[0]! }))
     .sort((a, b) => b.orders - a.orders);
 }
+
+/** Finds the interleaving that starts most like `order`. There must be at least one outcome. */
+export function findSimilarOrder(outcomes: readonly Outcome[], order: string): string {
+  const found = outcomes.find((each) => each.order.startsWith(order));
+  return found?.order ?? findSimilarOrder(outcomes, order.slice(0, -1));
+}

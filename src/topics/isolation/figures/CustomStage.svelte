@@ -58,6 +58,7 @@ let lastFix = $state.raw<{
 } | null>(null);
 const appliedFix = $derived(lastFix?.fixedCase === customCase ? lastFix : null);
 
+/** Repeats the run if only settings have changed. Other statements start a new run. */
 async function showExploration(next: Exploration, keptInput: CustomInput | null = null) {
   const message = getValidationError(next);
   if (message) {
@@ -65,6 +66,10 @@ async function showExploration(next: Exploration, keptInput: CustomInput | null 
     return;
   }
   draft = keptInput && { ...keptInput, source: next.own! };
+  if (next.own!.txns === customCase.txns) {
+    controller?.configure?.(next, { absorbsSettings: true });
+    return;
+  }
   await controller?.open(withCustomConfig(scenario, next));
   controller?.playToEnd('end');
 }

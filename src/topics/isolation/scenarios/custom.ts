@@ -1,11 +1,12 @@
 import { type AnyScenario, defineScenario } from '#core/engine.ts';
 import { runInSlices } from '#core/slices.ts';
-import { explorationEngine, exploreAll, getNextAction } from '../engine/exploration/engine.ts';
+import { explorationEngine, getNextAction, isExplored } from '../engine/exploration/engine.ts';
 import {
   type CustomCase,
+  createExplorationSchema,
   type Exploration,
-  explorationSchema,
 } from '../engine/exploration/setup.ts';
+import { explorationSettings } from './exploration-settings.ts';
 
 /** Well-known anomaly, as SQL to display (`texts`) and as mini-language lines to run (`txns`). */
 interface Example extends Omit<CustomCase, 'texts'> {
@@ -189,7 +190,8 @@ const defineExample = (
 ): AnyScenario =>
   defineScenario(explorationEngine, {
     ...source,
-    configSchema: explorationSchema,
+    ...explorationSettings,
+    configSchema: createExplorationSchema(id),
     describeConfig: (exploration) =>
       isExample(exploration)
         ? null
@@ -204,7 +206,7 @@ const defineExample = (
     summary,
     labels: {
       start: ({ index }) => index === 0,
-      tried: ({ state }) => state.revealedCount === exploreAll(state.exploration).tiles.length,
+      tried: ({ state }) => isExplored(state),
     },
     phases: { interleavings: 'start' },
     opening: { from: 0, prompt, buttonLabel: 'Run all interleavings' },

@@ -2,10 +2,11 @@ import { type AnyScenario, defineScenario } from '#core/engine.ts';
 import {
   type ExplorationState,
   explorationEngine,
-  exploreAll,
   getNextAction,
+  isExplored,
 } from '../engine/exploration/engine.ts';
 import type { Exploration } from '../engine/exploration/setup.ts';
+import { defineCaseSettings } from './exploration-settings.ts';
 
 /**
  * Defines a scenario that runs all interleavings of a case, at the level where the result is most
@@ -28,6 +29,7 @@ const defineExploration = (options: {
     again: false,
   } as const;
   return defineScenario(explorationEngine, {
+    ...defineCaseSettings(config, false),
     config,
     course: getNextAction,
     maxFrames: 250,
@@ -47,12 +49,18 @@ const defineExploration = (options: {
 };
 
 const LEVEL_TOUR = ['read-committed', 'repeatable-read', 'serializable'] as const;
-const isExplored = ({ exploration, revealedCount }: ExplorationState): boolean =>
-  revealedCount === exploreAll(exploration).tiles.length;
+const TOUR_START: Exploration = {
+  id: 'doctors-rows',
+  system: 'postgresql-15',
+  level: LEVEL_TOUR[0],
+  again: false,
+};
 
 /** Runs all interleavings of the doctors at PostgreSQL's lowest level, then raises the level. */
 const doctorsLevels: AnyScenario = defineScenario(explorationEngine, {
-  config: { id: 'doctors-rows', system: 'postgresql-15', level: LEVEL_TOUR[0], again: false },
+  ...defineCaseSettings(TOUR_START, true),
+  config: TOUR_START,
+  selectCourse: ({ hasOwnSettings }) => (hasOwnSettings ? getNextAction : null),
   course: (state, { hasDeviated }) => {
     const next = getNextAction(state);
     if (next || hasDeviated) return next;

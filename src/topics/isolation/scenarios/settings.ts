@@ -1,7 +1,8 @@
 import type { ScenarioOf } from '#core/engine.ts';
 import { getLevelTitle } from '../engine/display/level-names.ts';
+import { findSimilarOrder } from '../engine/interleavings.ts';
 import type { SimulatorState, simulatorEngine } from '../engine/simulator/engine.ts';
-import { analyzeSetup, describeSql, type Setup, setupSchema } from '../engine/simulator/setup.ts';
+import { analyzeSetup, describeSql, setupSchema } from '../engine/simulator/setup.ts';
 import { isFinished } from '../engine/state.ts';
 import { findSystem } from '../engine/systems/levels.ts';
 
@@ -9,12 +10,6 @@ import { findSystem } from '../engine/systems/levels.ts';
 
 const countSent = ({ database }: SimulatorState, txn: number): number =>
   database.sendOrder.filter((each) => each === txn).length;
-
-/** Finds the interleaving that starts most like `order`, since a fix can add or remove statements. */
-function findSimilarOrder(setup: Setup, order: string): string {
-  const found = analyzeSetup(setup).outcomes.find((each) => each.order.startsWith(order));
-  return found?.order ?? findSimilarOrder(setup, order.slice(0, -1));
-}
 
 /** `comparesLevels`: whether the preset's course goes on to other levels. */
 export const defineSettings = (
@@ -39,8 +34,11 @@ export const defineSettings = (
             ...(comparesLevels && { hasOwnSettings: true }),
           },
   },
+  // A fix can add or remove statements.
   translateAction: (action, _, { setup }) =>
-    action.type === 'select' ? { ...action, order: findSimilarOrder(setup, action.order) } : action,
+    action.type === 'select'
+      ? { ...action, order: findSimilarOrder(analyzeSetup(setup).outcomes, action.order) }
+      : action,
   hasReached(state, { action, state: earlier }) {
     if (action?.type !== 'run') return null;
     const { txn } = action;

@@ -1,6 +1,13 @@
+import * as v from 'valibot';
 import { type AnyScenario, defineScenario } from '#core/engine.ts';
+import { isSameValue } from '#core/timeline.ts';
 import { createBloomFilter, getProbeBits, mayContain } from '../engine/filter/bloom.ts';
-import { type FilterConfig, filterCourse, filterEngine } from '../engine/filter/engine.ts';
+import {
+  bitsPerKeySchema,
+  type FilterConfig,
+  filterCourse,
+  filterEngine,
+} from '../engine/filter/engine.ts';
 
 const TABLE_COUNT = 7;
 const KEYS_PER_TABLE = 12;
@@ -38,6 +45,13 @@ export const filterScenario: AnyScenario = defineScenario(filterEngine, {
   title: 'Seven SSTables with Bloom filters',
   summary: 'Bloom filters let a lookup skip SSTables. Then an absent key causes a false positive.',
   config,
+  configSchema: v.strictObject({
+    tables: v.custom<FilterConfig['tables']>((input) => isSameValue(input, tables)),
+    bitsPerKey: bitsPerKeySchema,
+    lookups: v.custom<FilterConfig['lookups']>((input) => isSameValue(input, config.lookups)),
+  }),
+  describeSettings: ({ bitsPerKey }) => [`Bits per key: ${bitsPerKey}`],
+  settingActions: { types: ['rebuild'], toConfig: ({ bitsPerKey }) => ({ ...config, bitsPerKey }) },
   course: filterCourse,
   maxFrames: 60,
   phases: { 'present key': 0, 'absent key': 6 },

@@ -1,7 +1,9 @@
+import * as v from 'valibot';
 import { type AnyScenario, defineScenario, type ScenarioOf } from '#core/engine.ts';
 import {
   type BirthdayAction,
   birthdayEngine,
+  CONFIG_LIMITS,
   isFirstTrialFinished,
 } from '../engine/birthday/engine.ts';
 import { DEMO_SEED } from '../engine/birthday/formula.ts';
@@ -28,7 +30,23 @@ function course(state: BirthdayState): BirthdayAction | null {
   return left > 0 ? { type: 'runs', count } : null;
 }
 
+/**
+ * Parameters from the sources that describe the technique: 256 sockets, 2,048 guesses at 100 a
+ * second.
+ */
+const DEFAULT_CONFIG = { sockets: 256, probes: 2048, rate: 100, runs: 499 } as const;
+
+const countUpTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(max));
+
 const scenarioDefaults = {
+  configSchema: v.strictObject({
+    sockets: countUpTo(CONFIG_LIMITS.sockets),
+    probes: countUpTo(CONFIG_LIMITS.probes),
+    rate: v.literal(DEFAULT_CONFIG.rate),
+    runs: v.literal(DEFAULT_CONFIG.runs),
+  }),
+  describeSettings: ({ sockets, probes }) => [`${sockets} sockets`, `${probes} guesses`],
+  settingActions: { types: ['set'], toConfig: ({ config }) => config, countKeptSteps: () => 0 },
   seed: DEMO_SEED,
   course,
   maxFrames: 400,
@@ -41,12 +59,6 @@ const scenarioDefaults = {
   figures: ['Birthday'],
   poster: 'five-hundred',
 } satisfies Partial<ScenarioOf<typeof birthdayEngine>>;
-
-/**
- * Parameters from the sources that describe the technique: 256 sockets, 2,048 guesses at 100 a
- * second.
- */
-const DEFAULT_CONFIG = { sockets: 256, probes: 2048, rate: 100, runs: 499 } as const;
 
 export const birthdayScenarios: readonly AnyScenario[] = [
   defineScenario(birthdayEngine, {

@@ -1,11 +1,24 @@
+import * as v from 'valibot';
 import { type AnyScenario, defineScenario, type ScenarioOf } from '#core/engine.ts';
+import { isSameValue } from '#core/timeline.ts';
 import { DEVICE_KIND_IDS } from '../engine/kinds.ts';
 import { matrixEngine } from '../engine/matrix/engine.ts';
 import { isFull, isRowDone } from '../engine/matrix/types.ts';
+import { getMatrixVariant, MATRIX_VARIANT_IDS } from '../engine/matrix/variants.ts';
 
 /** Every kind against every kind, row by row. */
 const scenarioDefaults = {
   seed: 7,
+  configSchema: v.strictObject({
+    kinds: v.custom<typeof DEVICE_KIND_IDS>((input) => isSameValue(input, DEVICE_KIND_IDS)),
+    variant: v.picklist(MATRIX_VARIANT_IDS),
+  }),
+  describeSettings: ({ variant }) => [getMatrixVariant(variant).title],
+  settingActions: {
+    types: ['circumstances'],
+    toConfig: ({ config }) => config,
+    countKeptSteps: () => 0,
+  },
   course(state) {
     const a = state.config.kinds.find((kind) => !isRowDone(state, kind));
     return a ? { type: 'row', a } : null;

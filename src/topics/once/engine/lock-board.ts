@@ -11,6 +11,7 @@ import {
   WORKER_NAMES,
 } from './lock.ts';
 import {
+  convertOrder,
   countVerdict,
   createOrderConfig,
   getNextLine,
@@ -21,6 +22,12 @@ import {
 } from './lock-orders.ts';
 
 /** Engine that shows every order of two workers as a tile, and plays any one of them. */
+
+interface LockBoardConfig {
+  readonly fence: Fence;
+  /** Whether the reader has chosen the check. The tiles are then shown from the start. */
+  readonly hasOwnSettings?: true;
+}
 
 export interface LockBoardState {
   readonly lock: LockState;
@@ -34,7 +41,7 @@ export interface LockBoardState {
 /** Order in which B does all its work while A pauses between its read and its write. */
 export const PAUSE_ORDER = '11222211';
 const PAUSE_ORDER_WITHOUT_LOCK = '1221';
-const FENCE_SENTENCES: Readonly<Record<Fence, string>> = {
+export const FENCE_SENTENCES: Readonly<Record<Fence, string>> = {
   none: 'No check',
   write: 'Token check on writes',
   both: 'Token check on reads and writes',
@@ -52,11 +59,7 @@ function captionTiles({ config }: LockState): string {
   return `${FENCE_SENTENCES[config.fence]}: an update is lost in ${lost || 'none'} of ${outcomes.length} interleavings. ${refusals}`;
 }
 
-const { row, engine } = createEngineTables<
-  { readonly fence: Exclude<Fence, 'cas'> },
-  LockBoardState,
-  LockEvent
->();
+const { row, engine } = createEngineTables<LockBoardConfig, LockBoardState, LockEvent>();
 
 const actions = {
   step: row(
@@ -108,11 +111,11 @@ const actions = {
 export type LockBoardAction = ActionIn<typeof actions>;
 
 export const lockBoardEngine = engine({
-  init: ({ fence }) => ({
+  init: ({ fence, hasOwnSettings = false }) => ({
     lock: lockEngine.init(createOrderConfig(fence), 1),
-    order: PAUSE_ORDER,
+    order: convertOrder(PAUSE_ORDER, createOrderConfig(fence)),
     prefix: '',
-    showsTiles: false,
+    showsTiles: hasOwnSettings,
   }),
   indexBounds: () => ({ worker: WORKER_NAMES.length }),
   actions,
@@ -121,7 +124,7 @@ export const lockBoardEngine = engine({
     if (events.length > 0) return events.map(({ caption }) => caption).join(' ');
     if (prefix === order) return captionTiles(lock);
     return showsTiles || order !== PAUSE_ORDER
-      ? `The run restarts, and the workers take steps in the order ${[...spellOrder(order)].join(' ')}.`
+      ? `In this run, the workers take steps in the order ${[...spellOrder(order)].join(' ')}.`
       : lockEngine.caption(lock, []);
   },
 });

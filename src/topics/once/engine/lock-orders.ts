@@ -38,6 +38,15 @@ export const listLines = ({ release }: LockConfig): readonly Line[] =>
 export const getNextLine = (config: LockConfig, prefix: string, worker: number): Line | undefined =>
   listLines(config)[[...prefix].filter((digit) => Number(digit) === worker + 1).length];
 
+/** Converts an order to one with the same reads and writes, for workers with or without a lock. */
+export function convertOrder(order: string, config: LockConfig): string {
+  if (order.length === WORKER_NAMES.length * listLines(config).length) return order;
+  if (config.release) return order.replace(/./g, '$&$&');
+  return [...order]
+    .filter((digit, i) => i > order.indexOf(digit) && i < order.lastIndexOf(digit))
+    .join('');
+}
+
 /** Runs a worker's next line. Before `take`, the other worker's lease expires. */
 export function runLine(
   state: LockState,

@@ -2,7 +2,8 @@ import * as v from 'valibot';
 import type { ScenarioOf } from '#core/engine.ts';
 import { isSameValue } from '#core/timeline.ts';
 import {
-  type boardEngine,
+  type BoardAction,
+  boardEngine,
   createBoardCourse,
   cutsSchema,
   explainFix,
@@ -98,11 +99,16 @@ function hasTakenStep({ subject, run }: BoardState, earlier: BoardState): boolea
 
 export const defineBoardSettings = (
   preset: BoardConfig,
+  script: readonly BoardAction[] = [],
 ): Partial<ScenarioOf<typeof boardEngine>> => ({
   configSchema,
   selectCourse(config) {
     if (!config.hasOwnSettings) return null;
-    if (config.isHidden) return createBoardCourse();
+    const start = boardEngine.init(config, 1);
+    const tables = script.filter(
+      (action) => action.type === 'tiles' && boardEngine.refusalReason(start, action) === null,
+    );
+    if (config.isHidden || tables.length > 0) return createBoardCourse(tables);
     return createBoardCourse([{ type: 'watch', cuts: config.plannedCuts ?? findExample(config) }]);
   },
   describeSettings(config) {
@@ -113,8 +119,6 @@ export const defineBoardSettings = (
   settingActions: {
     types: ['fix', 'client', 'hang-up', 'edit'],
     toConfig: (state) => toConfig(preset, state),
-    // A scenario without a request compares versions of the code, one in each frame.
-    isStep: ({ type }) => type === 'edit' && !preset.plannedCuts,
     explain: ({ subject }, action) =>
       action.type === 'fix' ? explainFix(toggleFix(subject, action.fix), action.fix) : null,
   },

@@ -31,7 +31,7 @@ function defineBoard(
     ...config,
   };
   return defineScenario(boardEngine, {
-    ...defineBoardSettings(preset),
+    ...defineBoardSettings(preset, Object.values(script)),
     config: preset,
     course: createBoardCourse(Object.values(script)),
     isAutomatic,

@@ -1,11 +1,14 @@
+import * as v from 'valibot';
 import { type CourseContext, defineScenario, type ScenarioOf } from '#core/engine.ts';
-import { type Fence, listLostWrites } from '../engine/lock.ts';
+import { FENCES, type Fence, listLostWrites } from '../engine/lock.ts';
 import {
+  FENCE_SENTENCES,
   type LockBoardAction,
   type LockBoardState,
   lockBoardEngine,
   PAUSE_ORDER,
 } from '../engine/lock-board.ts';
+import { convertOrder, createOrderConfig, getNextLine, listLines } from '../engine/lock-orders.ts';
 
 type LockScenario = ScenarioOf<typeof lockBoardEngine>;
 
@@ -23,6 +26,44 @@ const createCourse =
     return prefix === order ? null : toStep(order[prefix.length]!);
   };
 
+/** Returns the position of a worker's next line in the program that has a lock. */
+function getProgress({ lock, prefix }: LockBoardState, worker: number): number {
+  const lines = listLines(createOrderConfig('none'));
+  const next = getNextLine(lock.config, prefix, worker);
+  return next ? lines.indexOf(next) : lines.length;
+}
+
+/** Repeats a scenario's orders, or the reader's, under another check. */
+const defineSettings = (orders: readonly string[]): Partial<LockScenario> => ({
+  configSchema: v.strictObject({ fence: v.picklist(FENCES), hasOwnSettings: v.literal(true) }),
+  describeSettings: ({ fence, hasOwnSettings }) => [
+    `${FENCE_SENTENCES[fence]}${hasOwnSettings ? '' : ' (example)'}`,
+  ],
+  settingActions: {
+    types: ['tiles'],
+    toConfig: ({ lock }) => ({ fence: lock.config.fence, hasOwnSettings: true }),
+  },
+  selectCourse({ fence, hasOwnSettings }) {
+    if (!hasOwnSettings) return null;
+    const script = orders
+      .map((order) => convertOrder(order, createOrderConfig(fence)))
+      .flatMap((order): LockBoardAction[] => [{ type: 'watch', order }, ...[...order].map(toStep)]);
+    // The first order is selected from the start.
+    return createCourse([...script.slice(1), showTiles(fence)]);
+  },
+  translateAction: (action, _, { lock }) =>
+    action.type === 'watch'
+      ? { ...action, order: convertOrder(action.order, lock.config) }
+      : action,
+  hasReached(state, { action, state: earlier }) {
+    if (action?.type === 'watch')
+      return state.prefix === '' && state.order === convertOrder(action.order, state.lock.config);
+    if (action?.type !== 'step') return null;
+    const before = { ...earlier, prefix: earlier.prefix.slice(0, -1) };
+    return getProgress(state, action.worker) > getProgress(before, action.worker);
+  },
+});
+
 const LABELS: LockScenario['labels'] = {
   start: ({ index }) => index === 0,
   read: ({ state }) => state.prefix === '11',
@@ -37,6 +78,7 @@ const CHOICES = [
 
 export const lockScenarios: readonly LockScenario[] = [
   defineScenario(lockBoardEngine, {
+    ...defineSettings([PAUSE_ORDER]),
     id: 'holder-sleeps',
     title: 'A paused lock holder',
     summary:
@@ -57,6 +99,7 @@ export const lockScenarios: readonly LockScenario[] = [
     poster: 'tiles',
   }),
   defineScenario(lockBoardEngine, {
+    ...defineSettings([PAUSE_ORDER, EARLY_WAKER_ORDER]),
     id: 'half-a-fence',
     title: 'Fencing tokens on writes only',
     summary:

@@ -78,6 +78,9 @@ export function exploreAll(exploration: Exploration): ExplorationResult {
   return result;
 }
 
+export const isExplored = ({ exploration, revealedCount }: ExplorationState): boolean =>
+  revealedCount === exploreAll(exploration).tiles.length;
+
 /** Returns a clause that describes the anomalous outcomes. */
 function describeAnomalies(config: Config, outcomes: readonly Outcome[], tally: Tally): string {
   const usesSummary = !config.script || config.rule || tally.wrong.state === 0;
@@ -224,7 +227,8 @@ export const explorationEngine = engine({
       return describeReplayStep(result, replay, event?.kind === 'pressed' ? event.events : []);
     if (revealedCount === result.tiles.length) {
       // If the anomaly persists, the caption would otherwise not change.
-      const persists = event?.kind === 'moved' && result.tiles.some(isAnomalous);
+      const hasChanged = event?.kind === 'moved' || exploration.hasOwnSettings;
+      const persists = hasChanged && result.tiles.some(isAnomalous);
       const settings = persists
         ? `${formatSystemAndLevel(exploration.system, exploration.level)}. `
         : '';

@@ -47,13 +47,21 @@ export interface Exploration extends Settings {
   readonly id: string;
   /** Transactions to run instead of an entry of `CASES`. */
   readonly own?: CustomCase;
+  /** Whether the reader has chosen the level, so that a preset does not go on to others. */
+  readonly hasOwnSettings?: true;
 }
 
-/** Schema of an exploration in a link. */
-export const explorationSchema = v.pipe(
-  v.strictObject({ id: v.literal('own'), own: customCaseSchema, ...settingsEntries }),
-  v.check((exploration) => getValidationError(exploration) === null),
-);
+/** Creates the schema of a custom case in a link. It may keep the ID of an example. */
+export const createExplorationSchema = (...exampleIds: readonly string[]) =>
+  v.pipe(
+    v.strictObject({
+      id: v.picklist(['own', ...exampleIds]),
+      own: customCaseSchema,
+      ...settingsEntries,
+    }),
+    v.check((exploration) => getValidationError(exploration) === null),
+  );
+export const explorationSchema = createExplorationSchema();
 
 /** Returns the message for a custom case that cannot be run; `null` if it is valid. */
 export function getValidationError({ own, system, level }: Exploration): string | null {

@@ -20,8 +20,6 @@ export const FIX_IDS = ['constraint', 'atomic', 'for-update', 'parent-row'] as c
 /** Transactions and settings of the simulator. */
 export interface Setup extends Exploration {
   readonly fix?: (typeof FIX_IDS)[number] | undefined;
-  /** Whether the reader has chosen the level, so that a preset does not go on to others. */
-  readonly hasOwnSettings?: true;
 }
 
 /** Outcomes of all interleavings of a setup. */

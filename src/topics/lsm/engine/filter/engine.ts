@@ -40,7 +40,7 @@ export interface FilterState {
 type FilterEvent = { readonly kind: 'asked' | 'in-vain' | 'looked-up' | 'rebuilt' };
 
 const { row, engine } = createEngineTables<FilterConfig, FilterState, FilterEvent>();
-const bitsPerKey = { bits: v.pipe(nonNegativeInteger, v.maxValue(MAX_BITS_PER_KEY)) };
+export const bitsPerKeySchema = v.pipe(nonNegativeInteger, v.maxValue(MAX_BITS_PER_KEY));
 
 export const getLookupKey = ({ config, lookupIndex }: FilterState): string =>
   config.lookups[lookupIndex]!;
@@ -92,21 +92,24 @@ export const filterEngine = engine({
       }),
     },
     /** Rebuilds all filters with another number of bits per key. */
-    rebuild: row(bitsPerKey, {
-      candidates: () => [0, 5, 10, 16].map((bits) => ({ bits })),
-      refusal: (state, { bits }) =>
-        bits === state.bitsPerKey ? `The filters already have ${bits} bits per key.` : null,
-      label: (_, { bits }) => `Use ${bits} bits per key`,
-      apply: (state, { bits }) => ({
-        state: {
-          ...state,
-          bitsPerKey: bits,
-          filters: buildFilters(state.config, bits),
-          probeResults: [],
-        },
-        events: [{ kind: 'rebuilt' }],
-      }),
-    }),
+    rebuild: row(
+      { bits: bitsPerKeySchema },
+      {
+        candidates: () => [0, 5, 10, 16].map((bits) => ({ bits })),
+        refusal: (state, { bits }) =>
+          bits === state.bitsPerKey ? `The filters already have ${bits} bits per key.` : null,
+        label: (_, { bits }) => `Use ${bits} bits per key`,
+        apply: (state, { bits }) => ({
+          state: {
+            ...state,
+            bitsPerKey: bits,
+            filters: buildFilters(state.config, bits),
+            probeResults: [],
+          },
+          events: [{ kind: 'rebuilt' }],
+        }),
+      },
+    ),
   },
   events: { 'in-vain': { mark: ['False positive', 'danger'] } },
   stepSizes: { table: 'SSTable' },
@@ -127,10 +130,10 @@ function caption(state: FilterState, [event]: readonly FilterEvent[]): string {
   const key = getLookupKey(state);
   const file = probeResults.length;
   const answer = probeResults.at(-1);
+  if (answer === undefined && bitsPerKey === 0)
+    return 'Without Bloom filters, a lookup has to read every SSTable until it finds the key.';
   if (event?.kind === 'rebuilt')
-    return bitsPerKey === 0
-      ? 'Without Bloom filters, a lookup has to read every SSTable until it finds the key.'
-      : `The Bloom filters now have ${bitsPerKey} bits per key, and the lookup of ${key} starts again.`;
+    return `The Bloom filters now have ${bitsPerKey} bits per key, and the lookup of ${key} starts again.`;
   if (answer === undefined)
     return `A lookup of ${key} starts. It tests each SSTable’s Bloom filter before reading that SSTable.`;
   const filter = filters[file - 1]!;

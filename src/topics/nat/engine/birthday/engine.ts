@@ -179,7 +179,7 @@ export const birthdayEngine = engine({
             ? null
             : `Choose 1 to ${CONFIG_LIMITS.probes} guesses.`;
         },
-        label: (_, { sockets, probes }) => `Restart with ${sockets} sockets and ${probes} guesses`,
+        label: (_, { sockets, probes }) => `Use ${sockets} sockets and ${probes} guesses`,
         apply: ({ config, seed }, numbers) => ({
           state: createInitialState(
             { ...config, sockets: numbers.sockets, probes: numbers.probes },

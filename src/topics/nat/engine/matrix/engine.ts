@@ -156,7 +156,7 @@ export const matrixEngine = engine({
         candidates: () => MATRIX_VARIANT_IDS.map((id) => ({ id })),
         refusal: ({ config }, { id }) =>
           id === config.variant ? 'The table already uses this network setup.' : null,
-        label: (_, { id }) => `Restart: ${getMatrixVariant(id).title}`,
+        label: (_, { id }) => `Network setup: ${getMatrixVariant(id).title}`,
         apply: ({ config, seed }, { id }) => ({
           state: createInitialState({ ...config, variant: id }, seed),
           events: [{ kind: 'circumstances', id }],

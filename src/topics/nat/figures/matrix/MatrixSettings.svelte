@@ -15,8 +15,8 @@ const { variant } = $derived(table.config);
 const guessable = $derived(getMatrixVariant(variant).guessingRefusal === null);
 
 function restartWith(id: typeof variant) {
-  controller.act({ type: 'circumstances', id });
-  controller.playToEnd('through');
+  // The reader's predictions were for the earlier setup.
+  controller.configure?.({ ...table.config, variant: id }, { startsNewRun: true, pace: 'through' });
 }
 
 /** Retries cells one at a time, yielding in between, so that navigation can interrupt. */
