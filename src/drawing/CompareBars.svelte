@@ -17,20 +17,29 @@ interface Props {
   max?: number;
   /** Whether each bar is between its name and its value, which needs short names. */
   isCompact?: boolean;
-  /** Whether the values are withheld, because the run has yet to reach them. */
+  /** Whether the run has yet to reach the result, which is then hidden in its reserved space. */
   isPending?: boolean;
 }
 const { title, bars, format, max = 0, isCompact = false, isPending = false }: Props = $props();
 const full = $derived(Math.max(max, ...bars.map(({ value }) => value)) || 1);
 </script>
 
-<div class="compare-bars" class:compact={isCompact} role="group" aria-label={title}>
+<div
+  class="compare-bars"
+  class:compact={isCompact}
+  class:not-yet={isPending}
+  role="group"
+  aria-label={title}
+>
   <strong aria-hidden="true">{title}</strong>
   {#each bars as { name, value, text, isCurrent } (name)}
     <div class:current={isCurrent} aria-current={isCurrent}>
       <span>{name}</span>
       <span>{isPending ? '?' : (text ?? format(value))}</span>
-      <i style:width={toPercent(isPending ? 0 : value / full)}></i>
+      <i
+        class:empty={isPending || value === 0}
+        style:width={toPercent(isPending ? 0 : value / full)}
+      ></i>
     </div>
   {/each}
 </div>
@@ -52,6 +61,9 @@ i {
   border-radius: 2px;
   background: var(--calm);
   print-color-adjust: exact;
+}
+.empty {
+  visibility: hidden;
 }
 .compact > div {
   grid-template-columns: 7.2em 1fr 4.8em;

@@ -147,7 +147,7 @@ describePicture(() => ({
   fill: light-dark(var(--card), var(--paper));
 }
 .closed {
-  fill: light-dark(var(--well), var(--board));
+  fill: var(--tint);
   stroke: light-dark(transparent, var(--rule));
 }
 .choice {

@@ -25,7 +25,7 @@ const identity = (token: string): Colours => ({
 
 export const PAINTS: Readonly<Record<Paint, Colours>> = {
   plain: { fill: 'var(--card)', line: 'var(--ink)', ink: 'var(--ink)' },
-  soft: { fill: 'var(--board)', line: 'var(--edge)', ink: 'var(--soft)' },
+  soft: { fill: 'var(--tint)', line: 'var(--edge)', ink: 'var(--soft)' },
   well: { fill: 'var(--well)', line: 'none', ink: 'var(--ink)' },
   data: { fill: 'var(--calm)', line: 'var(--calm-line)', ink: 'var(--on-calm)' },
   dark: { fill: 'var(--a)', line: 'var(--a-ink)', ink: 'var(--eye)' },
@@ -38,7 +38,7 @@ export const PAINTS: Readonly<Record<Paint, Colours>> = {
   accent: { fill: 'var(--accent-wash)', line: 'var(--accent)', ink: 'var(--accent)' },
   good: { ...tint('fresh', 4), area: 'color-mix(in oklab, var(--green) 30%, var(--well))' },
   bad: tint('danger', 14),
-  sheet: { fill: 'var(--card)', line: 'none', ink: 'var(--ink)' },
+  sheet: { fill: 'var(--card)', line: 'var(--hairline)', ink: 'var(--ink)' },
   done: { fill: 'var(--fresh)', line: 'var(--fresh)', ink: 'var(--eye)' },
   failed: { fill: 'var(--danger)', line: 'var(--danger)', ink: 'var(--eye)' },
   a: identity('a'),

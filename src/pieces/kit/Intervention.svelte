@@ -1,4 +1,6 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { ClockEngine } from './clock.ts';
 
@@ -13,24 +15,20 @@ const hasJustActed = $derived(frame.state.interventions.at(-1) === frame.state.n
 const hint = $derived(hasJustActed ? 'Press Step to see what changes.' : refusal);
 </script>
 
-<button
-  type="button"
-  class="by-hand"
-  disabled={!controller || refusal !== null}
-  onclick={() => controller?.act(ACTION)}
->
-  <span>
-    {scenario.engine.describe(frame.state, ACTION)}
-    {#if hint}<small>{hint}</small>{/if}
-  </span>
-</button>
+<div class="by-hand">
+  <ButtonRow>
+    <Button disabled={!controller || refusal !== null} onclick={() => controller?.act(ACTION)}>
+      <span>
+        {scenario.engine.describe(frame.state, ACTION)}
+        {#if hint}<small>{hint}</small>{/if}
+      </span>
+    </Button>
+  </ButtonRow>
+</div>
 
 <style>
-button {
-  width: 100%;
+div {
   margin: 2px 0;
-  padding: 0 4px;
-  line-height: 1.1;
 }
 small {
   display: block;

@@ -39,6 +39,7 @@ function submit(use: (key: Key) => void) {
     <input
       {id}
       type="text"
+      class="text-field"
       inputmode={format.inputMode}
       autocomplete="off"
       autocapitalize="off"
@@ -51,7 +52,7 @@ function submit(use: (key: Key) => void) {
         key === 'Enter' && !isComposing && submit(buttons[0]![1])}
     />
     {#each buttons as [name, use] (name)}
-      <button type="button" disabled={isDisabled} onclick={() => submit(use)}>{name}</button>
+      <Button disabled={isDisabled} onclick={() => submit(use)}>{name}</Button>
     {/each}
   </div>
 </div>
@@ -75,25 +76,17 @@ span {
   opacity: 0;
 }
 .key-field > div {
+  --control-padding: 8px;
   display: flex;
   gap: 5px;
 }
 input {
   flex: 1;
   width: 0;
-  min-height: var(--control-height);
-  padding: 0 6px;
-  border: 1.5px solid var(--edge);
-  border-radius: 6px;
-  background: var(--paper);
   /* Safari on a phone zooms in on a smaller font. */
   font-size: 16px;
 }
 input[aria-invalid='true'] {
   border-color: var(--danger);
-}
-button {
-  padding: 0 7px;
-  white-space: nowrap;
 }
 </style>

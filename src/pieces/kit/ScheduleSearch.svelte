@@ -4,6 +4,8 @@ const reports = $state<Record<string, string>>({});
 </script>
 
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import { formatInteger } from '#core/format.ts';
 import { exploreAll } from '#core/search/explore.ts';
 import { getStage } from '#player/stage-context.ts';
@@ -31,19 +33,18 @@ async function search() {
 }
 </script>
 
-<button type="button" class="by-hand" disabled={!controller} onclick={search}>
-  Find the shortest failing schedule
-</button>
+<div class="by-hand">
+  <ButtonRow>
+    <Button disabled={!controller} onclick={search}>Find the shortest failing schedule</Button>
+  </ButtonRow>
+</div>
 <p role="status" class:found={reports[key]}>
   {reports[key] ?? 'A schedule is one order of all steps. It fails if it violates an invariant.'}
 </p>
 
 <style>
-button {
-  width: 100%;
+div {
   margin-top: 6px;
-  padding: 0 2px;
-  font-size: 14px;
 }
 p {
   min-height: 2.7em;

@@ -280,9 +280,6 @@ small {
     display: none;
   }
 }
-div > :global(.moves) {
-  margin-top: 0;
-}
 .heading text {
   font-size: var(--stage-small);
   font-weight: 700;

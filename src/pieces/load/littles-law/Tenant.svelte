@@ -53,7 +53,7 @@ describePicture(() => ({
   fill: var(--card);
 }
 .gauge {
-  fill: var(--board);
+  fill: var(--tint);
 }
 text {
   font-size: var(--stage-small);

@@ -1,5 +1,7 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
+import Button from '#drawing/controls/Button.svelte';
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -63,7 +65,9 @@ describePicture(() => ({
     </TwoLayouts>
   {/snippet}
   {#snippet panel()}
-    <button type="button" disabled={!stage.controller} onclick={shuffle}>Shuffle again</button>
+    <ButtonRow>
+      <Button disabled={!stage.controller} onclick={shuffle}>Shuffle again</Button>
+    </ButtonRow>
     <ConfigMenus
       menus={{
         order: [
@@ -97,9 +101,3 @@ describePicture(() => ({
     </Legend>
   {/snippet}
 </Stage>
-
-<style>
-button {
-  width: 100%;
-}
-</style>

@@ -180,7 +180,7 @@ describePicture(() => ({
   font-weight: 700;
 }
 .track {
-  fill: var(--board);
+  fill: var(--tint);
   stroke: var(--accent);
 }
 .filter .name,

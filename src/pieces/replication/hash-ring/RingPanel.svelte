@@ -36,12 +36,14 @@ function setCopies(count: (typeof COPY_COUNTS)[number]): void {
 <div class="choices by-hand">
   <Switch
     label="Virtual nodes"
+    labelPlace="column"
     options={POINT_COUNTS.map((count) => [count, `${count}`] as const)}
     value={pointCount}
     onchange={(count) => controller?.act({ type: 'spread', pointCount: count })}
   />
   <Switch
     label="Copies of a key"
+    labelPlace="column"
     options={COPY_COUNTS.map((count) => [count, `${count}`] as const)}
     value={copies}
     onchange={setCopies}
@@ -54,8 +56,5 @@ function setCopies(count: (typeof COPY_COUNTS)[number]): void {
   display: grid;
   gap: 4px;
   margin-top: 6px;
-}
-.choices > :global(.switch) {
-  justify-content: space-between;
 }
 </style>

@@ -21,6 +21,7 @@ const stage = getStage<typeof quorumEngine>();
 const { frame, frames, scenario } = $derived(stage);
 const { config, stored, confirmed, isCut } = $derived(frame.state);
 const history = $derived(frames.slice(0, frame.index + 1));
+const hasRead = $derived(history.some(({ action }) => action?.type === 'read'));
 const hasFallbacks = $derived(history.some(({ state }) => state.isCut));
 
 const SIZES = [1, 2, 3].map((size) => [size, formatCount(size, 'reply', 'replies')] as const);
@@ -65,7 +66,7 @@ describePicture(() => ({
     {#if scenario.configSchema}
       <p class="by-hand">After a write, press a message to lose it.</p>
       <ConfigMenus menus={{ w: ['Write, W', SIZES], r: ['Read, R', SIZES] }} />
-      <OverlapTable {...config} />
+      <div class:not-yet={!hasRead}><OverlapTable {...config} /></div>
     {/if}
   {/snippet}
   {#snippet legend()}

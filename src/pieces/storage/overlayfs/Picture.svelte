@@ -1,4 +1,5 @@
 <script lang="ts">
+import Menu from '#drawing/controls/Menu.svelte';
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
@@ -59,14 +60,17 @@ describePicture(() => ({
     <SketchButtons listTargets={(layout) => listTargets(frame.state, layout)} />
   {/snippet}
   {#snippet panel()}
-    <label class="by-hand">
-      File
-      <select bind:value={choice} disabled={!stage.controller}>
-        {#each CHOICES as { container, file }, i (i)}
-          <option value={i}>{FILES[file]} in container {container + 1}</option>
-        {/each}
-      </select>
-    </label>
+    <div class="by-hand">
+      <Menu
+        label="File"
+        options={CHOICES.map(
+          ({ container, file }, i) => [i, `${FILES[file]} in container ${container + 1}`] as const,
+        )}
+        value={choice}
+        disabled={!stage.controller}
+        onchange={(index) => (choice = index)}
+      />
+    </div>
     <Moves
       actions={[
         [{ type: 'read', ...access }, 'Read'],
@@ -91,15 +95,9 @@ describePicture(() => ({
 </Stage>
 
 <style>
-label {
-  display: flex;
-  gap: 8px;
-  align-items: center;
+div {
+  display: grid;
   margin-bottom: 6px;
-}
-select {
-  flex: 1;
-  min-width: 0;
 }
 p {
   margin: 6px 0;

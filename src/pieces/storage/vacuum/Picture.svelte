@@ -152,12 +152,7 @@ describePicture(() => {
     {/if}
   {/snippet}
   {#snippet panel()}
-    <div class="by-hand">
-      <Moves
-        actions={config.retention ? RETENTION_ACTIONS[config.retention] : actions}
-        columns={2}
-      />
-    </div>
+    <Moves actions={config.retention ? RETENTION_ACTIONS[config.retention] : actions} />
   {/snippet}
   {#snippet legend()}
     <Legend
@@ -194,22 +189,5 @@ describePicture(() => {
   font-size: var(--stage-small);
   font-weight: 700;
   text-anchor: end;
-}
-div > :global(.moves) {
-  margin-top: 0;
-}
-div :global(button:last-child) {
-  grid-column: span 2;
-}
-/* Below the picture, the buttons take fewer rows. This overrides the inline style of `Moves`. */
-@media (width < 380px) {
-  div > :global(.moves) {
-    grid-template-columns: repeat(3, minmax(0, 1fr)) !important;
-  }
-}
-@media (380px <= width < 960px) {
-  div > :global(.moves) {
-    grid-template-columns: repeat(4, minmax(0, 1fr)) !important;
-  }
 }
 </style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import LifelineDiagram from '#drawing/sequence/LifelineDiagram.svelte';
@@ -42,8 +43,8 @@ function toggleCrash(): void {
     </Legend>
   {/snippet}
   {#snippet action()}
-    <button type="button" class={['button', !hasCrashed && 'main danger']} onclick={toggleCrash}>
+    <Button isMain={!hasCrashed} isHarmful={!hasCrashed} onclick={toggleCrash}>
       {hasCrashed ? 'Undo the crash' : 'Crash the coordinator'}
-    </button>
+    </Button>
   {/snippet}
 </Stage>

@@ -1,6 +1,8 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
 import CompareBars from '#drawing/CompareBars.svelte';
+import Button from '#drawing/controls/Button.svelte';
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import DataCell from '#drawing/DataCell.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
@@ -144,17 +146,16 @@ describePicture(() => ({
     {/each}
   {/snippet}
   {#snippet panel()}
-    <div class="by-hand">
+    <ButtonRow>
       {#each BUTTONS as [action, label] (label)}
-        <button
-          type="button"
+        <Button
           disabled={!controller || scenario.engine.refusalReason(frame.state, action) !== null}
           onclick={() => controller?.act(action)}
         >
           {label}
-        </button>
+        </Button>
       {/each}
-    </div>
+    </ButtonRow>
     <ConfigMenus menus={MENUS} />
     <CompareBars
       title="Cold starts in a test of {formatInteger(LONG_RUN)} requests"
@@ -183,15 +184,6 @@ describePicture(() => ({
 </Stage>
 
 <style>
-div {
-  display: flex;
-  gap: 6px;
-  margin-top: 2px;
-}
-button {
-  flex: auto;
-  padding: 0;
-}
 .server {
   fill: var(--tile);
 }

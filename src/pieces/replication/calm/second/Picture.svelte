@@ -88,6 +88,7 @@ describePicture(() => ({
       <Switch
         label="Query"
         labelPlace="hidden"
+        isStretched
         options={QUERY_OPTIONS}
         value={config.query}
         onchange={(query) => configure({ query })}
@@ -117,15 +118,5 @@ div {
   display: grid;
   gap: 4px;
   margin-top: 6px;
-}
-div > :global(:first-child .options) {
-  display: grid;
-  flex: 1;
-  grid-template-columns: repeat(3, 1fr);
-}
-div > :global(:first-child button) {
-  padding: 0;
-  line-height: 1.15;
-  white-space: pre-line;
 }
 </style>

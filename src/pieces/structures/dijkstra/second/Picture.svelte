@@ -1,4 +1,5 @@
 <script lang="ts">
+import Menu from '#drawing/controls/Menu.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -104,9 +105,14 @@ describePicture(() => ({
       isDisabled={!controller}
       buttons={[['Set weight', (weight) => controller?.act({ type: 'setWeight', edge, weight })]]}
     >
-      <select aria-label="Edge" disabled={!controller} bind:value={edge}>
-        {#each EDGES as name, i (name)}<option value={i}>{formatPath(name)}</option>{/each}
-      </select>
+      <Menu
+        label="Edge"
+        labelPlace="hidden"
+        options={EDGES.map((name, i) => [i, formatPath(name)] as const)}
+        value={edge}
+        disabled={!controller}
+        onchange={(index) => (edge = index)}
+      />
     </KeyField>
   {/snippet}
   {#snippet panel()}
