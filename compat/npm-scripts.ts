@@ -17,6 +17,7 @@ const PURPOSES: Readonly<Record<string, string>> = {
   'node scripts/pack-site.ts': 'packs the built site',
   'node scripts/lighthouse.ts': 'measures pages with Lighthouse',
   'node scripts/measure-dead-space.ts': 'measures the empty space in figures',
+  'node scripts/compare-pictures.ts': 'compares the pictures of two versions',
   'node --expose-gc scripts/bench.ts': 'runs the benchmarks',
   'node scripts/pars.ts': 'computes the pars of games',
   'node compat/record.ts': 'records a release',
