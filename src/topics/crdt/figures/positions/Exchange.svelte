@@ -5,7 +5,7 @@ import type { positionEngine } from '../../engine/positions/engine.ts';
 import { toText } from '../../engine/positions/types.ts';
 import { getAuthorStyle } from '../tree/authors.ts';
 import TreeNode from '../tree/TreeNode.svelte';
-import { createExchangeView } from './exchange-view.ts';
+import { createExchangeView, type Message } from './exchange-view.ts';
 import ReplicaName from './ReplicaName.svelte';
 
 /** Each replica's versions from top to bottom, and the operations that cross between the two. */
@@ -15,6 +15,8 @@ const stage = getStage<typeof positionEngine>();
 const { frame, frames } = $derived(stage);
 const { addressing } = $derived(frame.state.config);
 const { versions, messages } = $derived(createExchangeView(frames, frame.index));
+/** The messages at the end of the run, which have the row at which each will arrive. */
+const delivered = $derived(createExchangeView(frames, frames.length - 1).messages);
 const isWide = $derived(layout === 'wide');
 const isMerged = $derived(frame.index === frames.length - 1);
 const [ada, ben] = $derived(frame.state.texts.map(toText));
@@ -29,6 +31,15 @@ const getX = (author: number, index: number): number =>
 const radius = $derived(isWide ? 15 : 10.5);
 const getY = (row: number): number => [60, 128, 224][row]!;
 const place = (x: number, y: number): string => `translate(${x}%, ${y}px)`;
+
+/** Returns the middle of an operation's label: above its arrow's tail, and later below its head. */
+function getLabelY({ insertion: { from }, sentAt, receivedAt }: Message): number {
+  // A phone has no room for two labels side by side, so Ben's stays above and Ada's makes way.
+  const isBelow = receivedAt !== null && receivedAt > sentAt && (isWide || from === 0);
+  if (isBelow) return getY(receivedAt) + 15;
+  const isStacked = !isWide && from === 0 && frame.state.inFlight.length > 1;
+  return getY(sentAt) - (isStacked ? 40 : 17);
+}
 </script>
 
 {#each versions as list, author (author)}
@@ -103,37 +114,42 @@ const place = (x: number, y: number): string => `translate(${x}%, ${y}px)`;
 {/each}
 
 <text class="small centred" x="50%" y="24">time ↓</text>
-{#each messages as { insertion, sentAt, receivedAt } (insertion.from)}
+{#each messages as message, index (message.insertion.from)}
+  {@const { insertion, sentAt, receivedAt } = message}
   {@const { from, character } = insertion}
   {@const ends = [cardWidth, 100 - cardWidth]}
   {@const side = receivedAt === null ? from : 1 - from}
-  {@const offset = receivedAt === null ? -40 : receivedAt === sentAt ? -16 - 23 * from : 14}
-  {@const y = getY(receivedAt ?? sentAt) + offset + 23 * from}
+  {@const direction = isWide ? 2 * side - 1 : 0}
   <g style={getAuthorStyle(from)}>
-    {#if receivedAt !== null}
-      <g class="path" data-shared-id="{layout} path {character.id} {receivedAt}">
-        <marker id="{uid}-{from}" orient="auto" overflow="visible">
-          <path d="M0 0-5-2.5v5z" />
-        </marker>
-        <line
-          x1="{ends[from]}%"
-          x2="{ends[1 - from]}%"
-          y1={getY(sentAt)}
-          y2={getY(receivedAt)}
-          marker-end="url(#{uid}-{from})"
-        />
-      </g>
-    {/if}
-    <g style:transform={place(isWide ? 44 + 12 * side : 50, y)}>
+    <g
+      class="path"
+      class:in-flight={receivedAt === null}
+      data-shared-id="{layout} path {character.id} {receivedAt}"
+    >
+      <marker id="{uid}-{from}" orient="auto" overflow="visible">
+        <path d="M0 0-5-2.5v5z" />
+      </marker>
+      <line
+        x1="{ends[from]}%"
+        x2="{ends[1 - from]}%"
+        y1={getY(sentAt)}
+        y2={getY(delivered[index]!.receivedAt ?? sentAt)}
+        marker-end="url(#{uid}-{from})"
+      />
+    </g>
+    <g
+      style:transform="{place(50 + 5 * direction, getLabelY(message))} translateX({22 *
+        direction}px)"
+    >
       <g
         class="operation"
         data-shared-id="{layout} operation {character.id}"
         data-from="{layout} {from} {sentAt} {character.id}"
       >
         <rect
-          x={isWide ? -54 : -41}
+          x={isWide ? -47 : -41}
           y="-10"
-          width={isWide ? 108 : 82}
+          width={isWide ? 94 : 82}
           height="20"
           rx={from ? 3 : 10}
         />
@@ -151,7 +167,7 @@ const place = (x: number, y: number): string => `translate(${x}%, ${y}px)`;
     class:wrong={ada !== ben}
     class:right={ada === ben}
     x="50%"
-    y={height - 6}
+    y={height - 11}
     data-shared-id="{layout} sign"
   >
     {ada === ben ? '=' : '≠'}
@@ -163,7 +179,7 @@ const place = (x: number, y: number): string => `translate(${x}%, ${y}px)`;
   fill: var(--card);
 }
 .shared {
-  fill: var(--board);
+  fill: var(--tint);
 }
 .letter,
 .position,
@@ -214,6 +230,9 @@ const place = (x: number, y: number): string => `translate(${x}%, ${y}px)`;
 .path line {
   stroke: var(--own);
   stroke-width: 2;
+}
+.in-flight line {
+  stroke-dasharray: 3 6;
 }
 .operation rect {
   fill: var(--own-wash);
