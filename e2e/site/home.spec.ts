@@ -9,12 +9,12 @@ test.use({ reducedMotion: 'no-preference' });
 const LOSE = 'Lose the data';
 const homeGame = (page: Page) => page.locator('#toy');
 const picture = (page: Page) => homeGame(page).locator('svg.picture');
-const button = (page: Page, name: string) =>
-  homeGame(page).getByRole('button', { name, exact: true });
 /** Waits for lazily loaded scripts, whose timers would otherwise start after the clock has run. */
 async function openWithClock(page: Page): Promise<void> {
   await page.clock.install();
-  await page.goto('/', { waitUntil: 'networkidle' });
+  await page.goto('/#toy', { waitUntil: 'networkidle' });
+  await expect(homeGame(page)).toBeInViewport();
+  await new FigureView(page, 'toy').waitUntilReady();
 }
 
 /** Counts the idle animations within a number of seconds. */
@@ -40,21 +40,35 @@ async function isWhole(element: Locator): Promise<boolean> {
 
 for (const { viewport } of SCREENS) {
   sharedPageTest(
-    `the first screen at ${viewport.width} px has the whole figure`,
+    `the first screen at ${viewport.width} px has the whole figure, which breaks and is fixed`,
     async ({ page }) => {
       await page.setViewportSize(viewport);
       await page.goto('/');
+      const figure = new FigureView(page, 'tea');
       const seen = [
         page.getByRole('heading', { level: 1 }),
-        picture(page),
-        button(page, LOSE),
-        button(page, 'Step'),
+        figure.picture,
+        figure.caption,
+        figure.button('Step'),
       ];
       for (const element of seen) expect(await isWhole(element), String(element)).toBe(true);
       const header = page.locator('.site-head');
       expect(await header.evaluate((e) => e.scrollWidth <= e.clientWidth)).toBe(true);
       for (const name of ['Topics', 'Simulators', 'Slides', 'Games', 'Your case', 'Search'])
         expect(await isWhole(header.getByRole('link', { name })), name).toBe(true);
+
+      await figure.waitUntilReady();
+      const box = await figure.root.boundingBox();
+      const outcome = figure.picture.locator('.outcome').filter({ visible: true });
+      await figure.press('Step');
+      await expect(outcome).toHaveText([/stema/, /steam/, '≠']);
+      await figure.press('Fix it');
+      await expect(figure.root).toHaveAttribute('data-scenario', 'by-id');
+      await figure.root.press('End');
+      await expect(outcome).toHaveText([/steam/, /steam/, '=']);
+      await expect(figure.storyButton).toHaveAttribute('href', /causal-trees-vs-fugue\/$/);
+      expect(await isWhole(figure.storyButton)).toBe(true);
+      expect(await figure.root.boundingBox()).toEqual(box);
     },
   );
 }
@@ -183,11 +197,12 @@ test('with reduced motion the machines stand still', async ({ page }) => {
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('the home page shows the saved value, and no inactive control', async ({ page }) => {
+  test('the home page shows both figures, and no inactive control', async ({ page }) => {
     await page.goto('/');
     await expect(homeGame(page).locator('.words')).toBeVisible();
     await expect(picture(page)).toHaveAccessibleName(/R1 [^.]*blue.*R2 [^.]*blue/);
-    await expect(homeGame(page).getByRole('button')).toHaveCount(0);
+    await expect(new FigureView(page, 'tea').caption).toContainText('steam');
+    await expect(page.locator('.figure').getByRole('button')).toHaveCount(0);
     const topic = page.locator('#articles').getByRole('link', { name: /^Paxos/ });
     await expect(topic).toHaveAttribute('href', /^\/articles\/paxos/);
   });

@@ -8,7 +8,7 @@ import { createLosingAttempt, createRefusedAttempt, type LossSearchResult } from
 import { setAttempts } from './attempts-context.ts';
 import HomeGameStage from './HomeGameStage.svelte';
 
-/** The figure of the home page: it opens where a write is saved, and plays until it is lost. */
+/** The Paxos game: it opens where a write is saved, and plays until it is lost. */
 const loss: LossSearchResult = $props();
 
 const { off, on } = setAttempts(
@@ -46,7 +46,7 @@ const frame = $derived(Math.min(player.index, off.next!.from));
 </Figure>
 
 <style>
-/* The title needs the room, and the article's card follows below. */
+/* The title needs the room, and the article's card is above. */
 @container (max-width: 439px) {
   .read {
     display: none;

@@ -35,7 +35,7 @@ const CONCURRENT_EDITS: readonly PositionStep[] = [
   { deliverTo: [0] },
 ];
 
-const byIndex = defineScenario(positionEngine, {
+export const byIndex = defineScenario(positionEngine, {
   ...createOptions('index', 'tea', CONCURRENT_EDITS),
   id: 'by-index',
   title: 'Merging by index',
@@ -68,7 +68,7 @@ const inTurn = defineScenario(positionEngine, {
   isVariant: true,
 });
 
-const byId = defineScenario(positionEngine, {
+export const byId = defineScenario(positionEngine, {
   ...createOptions('id', 'tea', CONCURRENT_EDITS),
   id: 'by-id',
   title: 'Merging by character ID',
