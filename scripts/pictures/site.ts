@@ -63,6 +63,8 @@ export async function openSite(source: string, cache: string): Promise<Site> {
   const isBuild = existsSync(join(source, 'index.html'));
   const folder = isBuild ? source : buildCommit(resolveCommit(source), cache);
   const server = serveBuilt(folder).unref();
+  // An idle connection would keep the process alive until it times out.
+  server.on('connection', (socket) => socket.unref());
   await new Promise<void>((resolve) => server.listen(0, resolve));
   const url = `http://localhost:${(server.address() as AddressInfo).port}${readBase(folder)}`;
   return { url, folder, scenarios: await listScenarios(url) };
