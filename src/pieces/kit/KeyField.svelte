@@ -1,5 +1,6 @@
 <script lang="ts" generics="Key">
 import type { Snippet } from 'svelte';
+import Button from '#drawing/controls/Button.svelte';
 import type { KeyFormat } from './key-formats.ts';
 
 /**

@@ -185,7 +185,7 @@ a {
     flex-direction: row-reverse;
     grid-column: 1 / -1;
     margin-top: 0;
-    padding: 0 var(--inset) 11px;
+    padding: 4px var(--inset) 7px;
   }
   /* There is room for one button. The tabs also lead to the example. */
   .return:has(~ .action) {
