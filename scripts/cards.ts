@@ -6,6 +6,7 @@ import { topics } from '#catalog/topics.ts';
 import { formatMoves } from '#core/challenge.ts';
 import type { Topic } from '#core/topic.ts';
 import { createSlideTitle } from '#player/share/slide-title.ts';
+import { allArticles } from '#site/content/articles.ts';
 import { DIST, writeScreenshots } from './screenshots.ts';
 
 /**
@@ -50,10 +51,11 @@ const readOpenGraph = (html: string, name: string): string =>
 /** Reads the title and the poster's scenario of an article or a piece from its built page. */
 function readPageCard(name: string, folder: string, id: string): Card {
   const html = readFileSync(join(DIST, folder, id, 'index.html'), 'utf8');
-  const [, topic, scenario] = /data-card="([^/"]+)\/([^"]+)"/.exec(html)!;
+  const [, topic, scenario] = /data-card="([^/"]+)\/([^"]+)"/.exec(html) ?? [];
   return {
     name,
-    path: getPosterPage(topic!, scenario!),
+    // An article without figures has the home page's picture.
+    path: topic ? getPosterPage(topic, scenario!) : 'index.html',
     title: readOpenGraph(html, 'title'),
   };
 }
@@ -76,9 +78,7 @@ function listScenarioCards(topic: Topic): readonly Card[] {
 
 /** Lists the cards of all pages but those of scenarios, in one list for each type of page. */
 function listPageCards(): readonly (readonly Card[])[] {
-  const articles = topics.flatMap(({ article }) =>
-    article ? [readPageCard(article, 'articles', article)] : [],
-  );
+  const articles = allArticles.map(({ card, slug }) => readPageCard(card, 'articles', slug));
   const exercises = topics.flatMap(({ id, exercisePage: page }) =>
     page
       ? [{ name: `exercises/${id}`, path: getPosterPage(id, page.cardScenario), title: page.title }]

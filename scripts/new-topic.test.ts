@@ -123,7 +123,7 @@ describe('a new topic', () => {
     const pointed = [...article.matchAll(/frame="([\w-]+)"/g)].map((m) => m[1]!);
     expect(pointed.length).toBeGreaterThan(1);
     for (const label of pointed) expect(Object.keys(scenario.labels)).toContain(label);
-    expect(article).toContain(`scenario: ${scenario.id} }`);
+    expect(article).toContain(`scenario="${scenario.id}"`);
     expect(Object.keys(scenario.labels)).toContain(scenario.poster);
   });
 });

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { parse } from 'node-html-parser';
-import { pieces } from '#catalog/pieces.ts';
+import { pageTable } from '#site/navigation/testing/load-pages.ts';
 import { articles, galleries, scenarioPages } from '../support/runs.ts';
 
 const readBuiltPage = (path: string) => readFileSync(join('dist', path, 'index.html'), 'utf8');
@@ -74,7 +74,7 @@ test('head, feed and card of each article and piece agree', () => {
       return [new URL(url!).pathname, texts];
     }),
   );
-  const paths = [...articles, ...pieces.map(({ id }) => `/pieces/${id}/`)];
+  const paths = [...pageTable.values()].map(({ href }) => href);
   expect([...items.keys()].sort()).toEqual(paths.toSorted());
   const cards = paths.map((path) => {
     const { title, description, sharedTitle, sharedDescription, card } = readHead(path);

@@ -2,8 +2,9 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
+import { allArticles } from '#site/content/articles.ts';
 import { getBuiltFile } from '../support/built-site.ts';
-import { articles, scenarioPages } from '../support/runs.ts';
+import { scenarioPages } from '../support/runs.ts';
 import { browserlessTest, expect, sharedPageTest as test } from '../support/site.ts';
 
 /** Schema of a rich response, with its optional fields (https://oembed.com, §2.3.4). */
@@ -57,7 +58,9 @@ browserlessTest(
       ...filesUnder('embed', '/index.html').map((path) =>
         path.replace(/^\/embed(.+)\/index.html$/, '/oembed$1.json'),
       ),
-      ...articles.map((path) => path.replace(/^(.+)\/$/, '/oembed$1.json')),
+      ...allArticles
+        .filter(({ poster }) => poster)
+        .map(({ slug }) => `/oembed/articles/${slug}.json`),
     ];
     expect(found.toSorted()).toEqual(wanted.toSorted());
   },

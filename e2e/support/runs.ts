@@ -94,6 +94,7 @@ export function loadDefaultRun(): Promise<ExpectedRun> {
   return loadRun(topic!, topic!.scenarios[0]!);
 }
 
+/** Main articles of the topics, which have to meet the site's standards for length and layout. */
 export const articles = [...new Set(topics.filter(({ article }) => article).map(getTopicPath))];
 /** Gallery pages. One topic represents all. */
 export const galleries = ['/figures/', `/figures/${topics[0]!.id}/`];

@@ -32,7 +32,7 @@ export const OWNERS: readonly Owner[] = [
     ({ id, article }): Owner => ({
       id,
       kind: 'topic',
-      prefixes: [`src/topics/${id}/`, `content/${article}.mdx`, `e2e/topics/${id}/`],
+      prefixes: [`src/topics/${id}/`, `content/${article}.`, `e2e/topics/${id}/`],
     }),
   ),
   ...pieceListings.map(

@@ -5,7 +5,7 @@ import { createIndexFiles, createRecord, type IndexFiles } from '../search-index
 
 /** The search index of the development server. Rendering all pages for it would take minutes. */
 
-const FRONT_MATTER = /^---\r?\n.*?\n---\r?\n/s;
+const FRONT_MATTER = /^\s*--- *\r?\n.*?\n---/s;
 const CODE = /(```.*?```|`[^`\n]+`)/s;
 const TAG = /<\/?[A-Za-z](?:"[^"]*"|\{[^}]*\}|[^>"{])*>/g;
 const STATEMENT = /^(import|export) .*/gm;

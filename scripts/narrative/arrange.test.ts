@@ -78,13 +78,7 @@ test('the cells of a table with three columns get their headings', () => {
 
 test.each([
   ['two pointers in a paragraph', [element('p', point('opening'), point('opening'))], /2 <Point>s/],
-  ['a pointer before its figure', [passage('second'), figure('second')], /“second”/],
-  ['a pointer to an earlier figure', [figure('second'), passage('opening')], /“opening”/],
   ['a pointer in a table', [element('table', element('td', point('opening')))], /paragraph/],
 ])('%s fails the build', (_, blocks, message) => {
   expect(() => arrange(...blocks)).toThrow(message);
-});
-
-test('an article states its problem before the opening figure', () => {
-  expect(() => arrangeNarrative([figure('opening'), element('p', 'problem')])).toThrow(/paragraph/);
 });

@@ -4,6 +4,7 @@ import {
   createComponent,
   createDiv,
   getAttribute,
+  isPointer,
   listNodes,
   setProperties,
   type TreeNode,
@@ -17,27 +18,25 @@ interface Scene {
   readonly last: number;
 }
 
-const isPointer = ({ name }: TreeNode): boolean => name === 'Point' || name === 'Predict';
 const isHeading = ({ tagName }: TreeNode): boolean => tagName === 'h2' || tagName === 'h3';
 
 function listScenes(blocks: readonly TreeNode[]): Scene[] {
   const scenes: Scene[] = [];
   for (const [index, block] of blocks.entries()) {
-    if (block.name === 'Figure') {
-      const id = getAttribute(block, 'id');
-      if (!id) throw new Error(`The figure “${getAttribute(block, 'figure')}” needs an ID.`);
-      scenes.push({ id, figure: index, last: index });
-    }
-    for (const pointer of listNodes(block).filter(isPointer)) {
-      const [id, scene] = [getAttribute(pointer, 'figureId'), scenes.pop()];
-      if (!scene || scene.id !== id)
-        throw new Error(
-          `A <${pointer.name}> points to “${id}”, which is not the figure before it.`,
-        );
-      scenes.push({ ...scene, last: index });
-    }
+    if (block.name === 'Figure')
+      scenes.push({ id: getAttribute(block, 'id')!, figure: index, last: index });
+    else if (listNodes(block).some(isPointer)) scenes.push({ ...scenes.pop()!, last: index });
   }
   return scenes;
+}
+
+/** MDX makes no paragraph of a line that has only a `<Point>`. */
+function wrapPoint(block: TreeNode): TreeNode {
+  if (block.name !== 'Point') return block;
+  const children = block.children!.flatMap((child) =>
+    child.tagName === 'p' ? child.children! : child,
+  );
+  return { type: 'element', tagName: 'p', properties: {}, children: [{ ...block, children }] };
 }
 
 /**
@@ -51,7 +50,7 @@ function findStart(blocks: readonly TreeNode[], { figure }: Scene, previous: Sce
 }
 
 function createBadges(figure: TreeNode): TreeNode[] {
-  const names = ['topic', 'figure', 'scenario'];
+  const names = ['topic', 'figure', 'scenario', 'place'];
   const attributes = figure.attributes!.filter(({ name }) => names.includes(name!));
   const isDeclined = getAttribute(figure, 'hasProofBadge') !== undefined;
   return isDeclined ? [] : [createComponent('FigureProof', attributes)];
@@ -61,19 +60,17 @@ function createBadges(figure: TreeNode): TreeNode[] {
  * Gives an article the structure that its layout needs. Passages and the blocks that introduce a
  * figure get their attributes. Each figure is wrapped in a `.dock` with its text, which ends with
  * the section of its last passage and its proof badge. The contents precede the first heading.
- * Throws if the article breaks a rule of `src/site/article/README.md`.
+ * The nodes have the attributes that `expandArticle` adds.
  */
 export function arrangeNarrative(nodes: readonly TreeNode[]): TreeNode[] {
   // Imports have to stay at the top level.
   const imports = nodes.filter(({ type }) => type === 'mdxjsEsm');
-  const blocks = nodes.filter(({ type }) => type !== 'text' && type !== 'mdxjsEsm');
+  const blocks = nodes.filter(({ type }) => type !== 'text' && type !== 'mdxjsEsm').map(wrapPoint);
   const firstHeading = blocks.findIndex(({ tagName }) => tagName === 'h2');
   if (firstHeading >= 0) blocks.splice(firstHeading, 0, createComponent('Contents'));
+  else if (blocks.some(({ name }) => name === 'Figure'))
+    blocks.unshift(createComponent('PresentBar'));
   const scenes = listScenes(blocks);
-  if (scenes[0]?.id !== 'opening' || blocks[0]?.tagName !== 'p')
-    throw new Error(
-      'An article starts with a paragraph, and its first figure has the ID “opening”.',
-    );
   for (const block of blocks) {
     markPassages(block);
     labelTableCells(block);

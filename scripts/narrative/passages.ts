@@ -1,4 +1,12 @@
-import { getAttribute, getText, listNodes, setProperties, type TreeNode } from './tree.ts';
+import { SourceError } from '#site/content/source-error.ts';
+import {
+  getAttribute,
+  getPlace,
+  getText,
+  listNodes,
+  setProperties,
+  type TreeNode,
+} from './tree.ts';
 
 const quote = (node: TreeNode): string => `“${getText(node).trim().slice(0, 60)}…”`;
 
@@ -11,17 +19,23 @@ export function markPassages(node: TreeNode): void {
   const [point] = points;
   if (!point) return;
   if (node === point || node.name === 'Predict')
-    throw new Error(`The <Point> ${quote(point)} has to be in a paragraph or list item.`);
+    throw new SourceError(
+      getPlace(point),
+      `The <Point> ${quote(point)} has to be in a paragraph or list item.`,
+    );
   if (node.tagName !== 'p' && node.tagName !== 'li') {
     for (const child of node.children ?? []) markPassages(child);
     return;
   }
   if (points.length > 1)
-    throw new Error(`The passage ${quote(node)} has ${points.length} <Point>s. Split it.`);
+    throw new SourceError(
+      getPlace(points[1]!),
+      `The passage ${quote(node)} has ${points.length} <Point>s. Give each its own paragraph.`,
+    );
   setProperties(node, {
     className: ['passage'],
     'data-figure': getAttribute(point, 'figureId'),
     'data-scenario': getAttribute(point, 'scenario'),
-    'data-frame': getAttribute(point, 'frame'),
+    'data-frame': String(getAttribute(point, 'frame')),
   });
 }

@@ -1,5 +1,7 @@
 import type { satteri } from '@astrojs/markdown-satteri';
 import { arrangeNarrative } from './arrange.ts';
+import { ARTICLE_COMPONENTS, PIECE_COMPONENTS, placeComponents } from './components.ts';
+import { expandArticle, expandPiece } from './short-forms.ts';
 import type { TreeNode } from './tree.ts';
 
 type PluginEntry = NonNullable<NonNullable<Parameters<typeof satteri>[0]>['hastPlugins']>[number];
@@ -7,12 +9,31 @@ type PluginEntry = NonNullable<NonNullable<Parameters<typeof satteri>[0]>['hastP
 /** Copies a node of the compiler, whose own nodes are read-only views. */
 const copyTree = (node: unknown): TreeNode => JSON.parse(JSON.stringify(node));
 
-/** Plugin of the MDX compiler that gives each article the structure of `arrangeNarrative`. */
-export const narrativePlugin: PluginEntry = ({ fileURL }) =>
-  /\/content\/[^/]+\.mdx$/.test(fileURL?.pathname ?? '') && {
+const ARTICLE_OR_PIECE = /(?<=\/)(?:content\/[^/]+|src\/pieces\/[^/]+\/([^/]+)\/page)\.mdx$/;
+
+function transformArticle(root: TreeNode, file: string): TreeNode[] {
+  placeComponents(root, file, ARTICLE_COMPONENTS);
+  expandArticle(root);
+  return arrangeNarrative(root.children!);
+}
+
+function transformPiece(root: TreeNode, file: string, piece: string): TreeNode[] {
+  placeComponents(root, file, PIECE_COMPONENTS);
+  expandPiece(root, piece);
+  return root.children!;
+}
+
+/** Plugin of the MDX compiler that completes short tags, and gives each article its structure. */
+export const narrativePlugin: PluginEntry = ({ fileURL }) => {
+  const [file, piece] = ARTICLE_OR_PIECE.exec(fileURL?.pathname ?? '') ?? [];
+  if (!file) return false;
+  return {
     name: 'narrative',
+    options: { position: true },
     before(root, context) {
-      const children = arrangeNarrative(copyTree(root).children!);
+      const tree = copyTree(root);
+      const children = piece ? transformPiece(tree, file, piece) : transformArticle(tree, file);
       context.replaceNode(root, { type: 'root', children } as never);
     },
   };
+};

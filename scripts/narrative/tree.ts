@@ -1,3 +1,5 @@
+import type { Place } from '#site/content/source-error.ts';
+
 /** Node of an article's syntax tree (hast), with the fields that the build reads. */
 export interface TreeNode {
   readonly type: string;
@@ -6,10 +8,17 @@ export interface TreeNode {
   properties?: Record<string, unknown>;
   /** Name of a component, or of an element that is written as JSX. */
   readonly name?: string;
-  readonly attributes?: readonly { readonly name?: string; readonly value?: unknown }[];
+  attributes?: readonly { readonly name?: string; readonly value?: unknown }[];
   readonly value?: string;
   children?: TreeNode[];
+  readonly position?: { readonly start: { readonly line: number } };
+  /** File and line, once `placeComponents` has run. */
+  place?: Place;
 }
+
+export const getPlace = ({ place }: TreeNode): Place => place ?? '';
+
+export const isPointer = ({ name }: TreeNode): boolean => name === 'Point' || name === 'Predict';
 
 /** Lists a node and its descendants, in the order of the document. */
 export const listNodes = (node: TreeNode): TreeNode[] => [
@@ -25,6 +34,14 @@ export const getText = (node: TreeNode): string =>
 /** Returns the value of a component's attribute. */
 export const getAttribute = (node: TreeNode, name: string): string | undefined =>
   node.attributes?.find((attribute) => attribute.name === name)?.value as string | undefined;
+
+/** Adds the attributes that a component does not have yet. */
+export function setDefaults(node: TreeNode, values: Record<string, string | undefined>): void {
+  const added = Object.entries(values)
+    .filter(([name, value]) => value !== undefined && getAttribute(node, name) === undefined)
+    .map(([name, value]) => ({ type: 'mdxJsxAttribute', name, value }));
+  node.attributes = [...(node.attributes ?? []), ...added];
+}
 
 export function setProperties(node: TreeNode, properties: Record<string, unknown>): void {
   node.properties = { ...node.properties, ...properties };

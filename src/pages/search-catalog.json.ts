@@ -4,10 +4,10 @@ import { getListings } from '#site/search/listings.ts';
 import { toolPages } from '#site/search/tool-pages.ts';
 import { UNCOVERED_TERMS } from '#site/search/uncovered-terms.ts';
 
-export async function GET(): Promise<Response> {
-  const glossary = await buildGlossary();
+export function GET(): Response {
+  const glossary = buildGlossary();
   return Response.json({
-    pages: [...(await getListings()), ...toolPages],
+    pages: [...getListings(), ...toolPages],
     definitions: glossary.flatMap(({ definitions }) => definitions),
     uncovered: UNCOVERED_TERMS,
   } satisfies Catalog);

@@ -11,7 +11,7 @@ Define the **subject** here, in about two sentences. Name each *party* that the 
 
 ## The main point
 
-Explain the figure here, in a few paragraphs. A sentence can point to a frame by its label: <Point topic="pieces" scenario="__id__" figureId="piece" frame="first">A beeps first</Point>.
+Explain the figure here, in a few paragraphs. A sentence can point to a frame by its label: <Point frame="first">A beeps first</Point>.
 
 ## In practice
 

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { GetStaticPaths } from 'astro';
 import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
+import { allArticles } from '#site/content/articles.ts';
 
 /**
  * The home page's card in the place of each article's, piece's, scenario's and game's, so that every picture
@@ -9,13 +10,16 @@ import { topics } from '#catalog/topics.ts';
  * this one, which is kept in 16 colours.
  */
 export const getStaticPaths = (() => {
-  const cards = topics.flatMap(({ id, article, scenarios, challenges = [], exercisePage }) => [
-    ...(article ? [article] : []),
+  const cards = topics.flatMap(({ id, scenarios, challenges = [], exercisePage }) => [
     ...(exercisePage ? [`exercises/${id}`] : []),
     ...scenarios.map((scenario) => `${id}/${scenario.id}`),
     ...challenges.map((challenge) => `play/${id}/${challenge.id}`),
   ]);
-  return [...cards, ...pieces.map(({ id }) => `piece/${id}`)].map((card) => ({ params: { card } }));
+  const ofPages = [
+    ...allArticles.map(({ card }) => card),
+    ...pieces.map(({ id }) => `piece/${id}`),
+  ];
+  return [...cards, ...ofPages].map((card) => ({ params: { card } }));
 }) satisfies GetStaticPaths;
 
 const HOME = readFileSync('public/cards/home.png');

@@ -5,53 +5,26 @@ import LocalOnlyNotice from '#player/LocalOnlyNotice.svelte';
 import QrCode from '#player/QrCode.svelte';
 import { isLocalOnly, openRoom, type Room, type TalkUpdate } from '#player/room.ts';
 import { followTranslation } from '#player/translation.ts';
+import { listSlides, type TalkSlide } from './talk-slides.ts';
 
-/** Slide of a presented article: a frame, with the sentence and paragraph that point to it. */
-interface TalkSlide {
-  /** URL of the frame's embed page. */
-  readonly page: URL;
-  readonly sentence: string;
-  readonly paragraph: string;
-}
 interface Props {
-  /** Links that point to frames, in document order. */
-  links: Iterable<HTMLAnchorElement>;
   onclose: () => void;
 }
-const { links, onclose }: Props = $props();
+const { onclose }: Props = $props();
 
-const segmenter = new Intl.Segmenter('en', { granularity: 'sentence' });
-
-/** Returns the sentence that contains a link. */
-function findSentence(link: Element, paragraph: Element): string {
-  const before = document.createRange();
-  before.setStart(paragraph, 0);
-  before.setEndBefore(link);
-  const found = segmenter.segment(paragraph.textContent!).containing(before.toString().length);
-  return found?.segment.trim() ?? link.textContent!;
-}
-const slides: readonly TalkSlide[] = Array.from(
-  untrack(() => links),
-  (link) => {
-    const paragraph = link.closest('p, li')!;
-    const page = new URL(link.href);
-    return { page, sentence: findSentence(link, paragraph), paragraph: paragraph.textContent! };
-  },
-);
-
+const slides = listSlides();
 let index = $state(0);
 const slide = $derived(slides[index]!);
 /** Returns the embed path without the frame. Slides with the same path share one iframe. */
 const getRunPath = ({ page }: TalkSlide) => withoutBase(page.pathname)!.split('/', 4).join('/');
 const run = $derived(getRunPath(slide));
-const getFrameLabel = ({ page }: TalkSlide) => withoutBase(page.pathname)!.split('/')[4]!;
 
 /** Whether the QR code is shown. It links to the room if the host has rooms, else to the frame. */
 let showsQrCode = $state(false);
 let room = $state.raw<Room>();
 const qrUrl = $derived(room?.getUrl(`/follow/#${room.name}`) ?? slide.page.href);
 const broadcastSlide = () =>
-  room?.send({ run, label: getFrameLabel(slide), sentence: slide.sentence } satisfies TalkUpdate);
+  room?.send({ run, label: slide.frame, sentence: slide.sentence } satisfies TalkUpdate);
 
 async function toggleQrCode() {
   if (!showsQrCode) room ??= await openRoom();
@@ -64,7 +37,7 @@ let iframe: HTMLIFrameElement | undefined = $state();
 let notesWindow: Window | null = null;
 
 function goToFrame() {
-  iframe?.contentWindow?.postMessage({ lockstep: 1, type: 'goto', f: getFrameLabel(slide) }, '*');
+  iframe?.contentWindow?.postMessage({ lockstep: 1, type: 'goto', f: slide.frame }, '*');
 }
 
 /** A figure that is still loading misses messages, so it gets the current frame once it is ready. */

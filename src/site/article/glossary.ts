@@ -1,6 +1,7 @@
-import { getCollection } from 'astro:content';
 import { slug } from 'github-slugger';
 import { pieces } from '#catalog/pieces.ts';
+import { allArticles } from '../content/articles.ts';
+import { maskExamples } from '../content/outline.ts';
 import { getPieceText } from './piece-texts.ts';
 
 /** Definition that an article or piece gives with `Term.astro`, with the page's short title. */
@@ -28,10 +29,9 @@ function toHeadword(term: string, body: string): string {
 }
 
 /** Lists the path, title and MDX source of every article and piece. */
-async function listSources() {
-  const articles = await getCollection('articles');
+function listSources() {
   return [
-    ...articles.map(({ id, data, body = '' }) => ({
+    ...allArticles.map(({ slug: id, data, body }) => ({
       path: `/articles/${id}/`,
       title: data.title,
       body,
@@ -44,10 +44,10 @@ async function listSources() {
   ];
 }
 
-export async function buildGlossary(): Promise<readonly GlossaryEntry[]> {
-  const definitions = (await listSources())
+export function buildGlossary(): readonly GlossaryEntry[] {
+  const definitions = listSources()
     .flatMap(({ path, title, body }) =>
-      [...body.matchAll(TERM)].map(([, definition, term]) => ({
+      [...maskExamples(body).matchAll(TERM)].map(([, definition, term]) => ({
         term: toHeadword(term!, body),
         definition: definition!,
         href: `${path}#term-${slug(term!)}`,

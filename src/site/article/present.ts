@@ -1,8 +1,7 @@
 /** Shows the sentences of an article that point into its figures, each with its frame, as a talk. */
-const presentButton = document.querySelector<HTMLButtonElement>('.present')!;
-const links = document.querySelectorAll<HTMLAnchorElement>('.article a.points');
-presentButton.hidden = links.length === 0;
-presentButton.addEventListener('click', async () => {
+const presentButton = document.querySelector<HTMLButtonElement>('.present');
+if (presentButton) presentButton.hidden = !document.querySelector('.dock');
+presentButton?.addEventListener('click', async () => {
   const [{ mount, unmount }, { default: Talk }] = await Promise.all([
     import('svelte'),
     import('./Talk.svelte'),
@@ -11,5 +10,5 @@ presentButton.addEventListener('click', async () => {
     unmount(talk);
     presentButton.focus();
   };
-  const talk = mount(Talk, { target: document.body, props: { links, onclose } });
+  const talk = mount(Talk, { target: document.body, props: { onclose } });
 });

@@ -17,7 +17,8 @@ function record(id: string): void {
 
 /** A piece is read with its one figure, an article once its ending is reached after any. */
 function recordEnd(): void {
-  if (played.size > 0 && (isEndingVisible || played.has('piece'))) record(END);
+  const hasPlayed = played.size > 0 || !document.querySelector('[data-mount]');
+  if (hasPlayed && (isEndingVisible || played.has('piece'))) record(END);
 }
 
 function recordFigure(id: string): void {

@@ -1,8 +1,7 @@
-import { getCollection } from 'astro:content';
 import { type ListedSubject, subjects } from '#catalog/listings.ts';
 import { formatCount } from '#core/format.ts';
-import { createPageTable, type Page } from './pages.ts';
-import { getTopicRank } from './topic-order.ts';
+import { allArticles } from '../content/articles.ts';
+import { createPageTable, OTHER_SUBJECT, type Page } from './pages.ts';
 import { listTourStops, listTourUnits, type TourUnit } from './tour.ts';
 
 /** Subject that has at least one page. */
@@ -11,13 +10,12 @@ export interface SubjectPages extends ListedSubject {
   readonly pages: readonly Page[];
 }
 
-const entries = (await getCollection('articles')).sort(
-  ({ data: a }, { data: b }) => getTopicRank(a.topic) - getTopicRank(b.topic) || a.order - b.order,
-);
-const table = createPageTable(entries);
+const table = createPageTable(allArticles);
 
 export const pages: readonly Page[] = [...table.values()];
 export const articles: readonly Page[] = pages.filter(({ piece }) => !piece);
+/** The main article of each topic, whose ID is the topic's. */
+export const topicArticles: readonly Page[] = articles.filter(({ article }) => article!.mainOf);
 
 export function getPage(id: string): Page {
   const page = table.get(id);
@@ -25,7 +23,7 @@ export function getPage(id: string): Page {
   return page;
 }
 
-export const listedSubjects: readonly SubjectPages[] = subjects
+export const listedSubjects: readonly SubjectPages[] = [...subjects, OTHER_SUBJECT]
   .map((subject) => ({ ...subject, pages: pages.filter((page) => page.subject === subject.id) }))
   .filter((subject) => subject.pages.length > 0);
 

@@ -1,17 +1,13 @@
 import { expect, test } from 'vitest';
 import { subjects } from '#catalog/listings.ts';
 import { topics } from '#catalog/topics.ts';
-import { parseOutline } from './outline.ts';
+import { parseOutline } from '../content/outline.ts';
 import { listRelatedPages } from './related-pages.ts';
 import { pageTable } from './testing/load-pages.ts';
 import { listTourStops } from './tour.ts';
 
 const pages = [...pageTable.values()];
-const articles = pages.filter(({ piece }) => !piece);
-
-test('every article has a known subject', () => {
-  for (const { subject } of articles) expect(subjects.map(({ id }) => id)).toContain(subject);
-});
+const tourStops = listTourStops(pageTable);
 
 test('the course leaves out a part whose page does not exist', () => {
   const listIds = (table: typeof pageTable) => listTourStops(table).map(({ id }) => id);
@@ -21,9 +17,9 @@ test('the course leaves out a part whose page does not exist', () => {
 });
 
 test.each(pages)(
-  '$id ends with another page, and an article also with a lesson and a game',
+  '$id ends with another page, and an article of the course also with a lesson and a game',
   (page) => {
-    if (!page.piece) {
+    if (!page.piece && tourStops.includes(page)) {
       expect(page.lesson).toMatch(/\.$/);
       const { challenges } = topics.find(({ id }) => id === page.id)!;
       expect(challenges!.map(({ id }) => id)).toContain(page.game);
@@ -63,16 +59,17 @@ test('related pieces are in different subjects, and link to each other', () => {
   }
 });
 
-test('endings reach every page from the article on fsync', () => {
+test('endings reach every piece and every page of the course from the article on fsync', () => {
   const reached = new Set(['plug']);
   for (const id of reached) reached.add(pageTable.get(id)!.next);
-  expect([...reached].sort()).toEqual([...pageTable.keys()].sort());
+  const expected = pages.filter((page) => page.piece || tourStops.includes(page));
+  expect(expected.map(({ id }) => id).filter((id) => !reached.has(id))).toEqual([]);
 });
 
 test('the outline has figure IDs, and pieces by section', () => {
   const body = `Text.\n\n## One\n\n<Figure figure="Board" scenario="a" id="opening" figureId="no" />\n\n<Piece id="p" />\n\n## Two\n\n<Figure figure="Board" scenario="b" id="b" />`;
   expect(parseOutline(body)).toMatchObject({
-    figures: ['opening', 'b'],
+    figures: [{ id: 'opening' }, { id: 'b' }],
     pieces: { One: ['p'], Two: [] },
     minutes: 1,
   });

@@ -1,20 +1,24 @@
-import { getCollection } from 'astro:content';
 import { slug } from 'github-slugger';
 import { pieces } from '#catalog/pieces.ts';
+import { allArticles } from '../content/articles.ts';
 import type { CatalogPage } from './catalog.ts';
 
 /** Article or piece, as the search and the feed list it. */
 export interface Listing extends CatalogPage {
-  readonly published: Date;
+  readonly published: Date | undefined;
 }
 
-const splitPhrases = (list: string): string[] => list.split(',').map((phrase) => phrase.trim());
+const splitPhrases = (list: string): string[] =>
+  list
+    .split(',')
+    .map((phrase) => phrase.trim())
+    .filter(Boolean);
 
-export async function getListings(): Promise<readonly Listing[]> {
-  const articles = (await getCollection('articles')).sort((a, b) => a.data.order - b.data.order);
+export function getListings(): readonly Listing[] {
+  const articles = allArticles.toSorted((a, b) => a.data.order - b.data.order);
   return [
     ...articles.map(
-      ({ id, data }): Listing => ({
+      ({ slug: id, data }): Listing => ({
         kind: 'article',
         url: `/articles/${id}/`,
         title: data.searchTitle ?? data.title,

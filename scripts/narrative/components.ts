@@ -1,0 +1,57 @@
+import { checkName, SourceError } from '#site/content/source-error.ts';
+import { getPlace, listNodes, setDefaults, setProperties, type TreeNode } from './tree.ts';
+
+/** Valid attributes, by the name of a component that a text can use without an import. */
+type Components = Readonly<Record<string, readonly string[]>>;
+
+const STORY = [
+  'frame',
+  'from',
+  'prompt',
+  'buttonLabel',
+  'title',
+  'still',
+  'show',
+  'formerScenarios',
+];
+const LAYOUT = ['keeps', 'controls', 'heights', 'hidesSolution', 'hasProofBadge'];
+const TARGET = ['scenario', 'topic', 'figureId'];
+const SHARED: Components = { Point: ['frame', 'show', ...TARGET], Term: ['definition'] };
+
+export const ARTICLE_COMPONENTS: Components = {
+  Figure: ['topic', 'scenario', 'figure', 'id', ...STORY, ...LAYOUT],
+  ...SHARED,
+  Predict: ['question', 'figureName', ...TARGET],
+  Piece: ['id'],
+  Brief: ['you', 'goal', 'moves', 'flaw'],
+};
+export const PIECE_COMPONENTS: Components = { Figure: STORY, SecondFigure: STORY, ...SHARED };
+
+/** Attributes that are read before any JavaScript of the text runs. */
+const LITERALS = ['id', 'figure', ...TARGET];
+
+function checkAttributes(node: TreeNode, valid: readonly string[]): void {
+  for (const { name = '{...}', value } of node.attributes ?? []) {
+    checkName(getPlace(node), `attribute of <${node.name}>`, name, valid);
+    if (LITERALS.includes(name) && typeof value !== 'string')
+      throw new SourceError(getPlace(node), `Write the value in quotes, as in ${name}="name".`);
+  }
+}
+
+/** Checks the names of components and attributes. Components and links get their place, for errors. */
+export function placeComponents(root: TreeNode, file: string, components: Components): void {
+  const nodes = listNodes(root);
+  const imported = nodes.flatMap(({ type, value }) =>
+    type === 'mdxjsEsm' ? value!.split(/\W+/) : [],
+  );
+  for (const node of nodes) {
+    node.place = `${file}:${node.position?.start.line ?? 1}`;
+    if (node.tagName === 'a') setProperties(node, { place: node.place });
+    const [name] = /^[A-Z]\w*/.exec(node.name ?? '') ?? [];
+    if (!name || name === 'Fragment') continue;
+    if (imported.includes(name) && !(name in components)) continue;
+    checkName(node.place, 'component', name, Object.keys(components));
+    checkAttributes(node, components[name]!);
+    setDefaults(node, { place: node.place });
+  }
+}

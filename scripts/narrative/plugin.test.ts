@@ -1,0 +1,147 @@
+import { globSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { satteri } from '@astrojs/markdown-satteri';
+import { expect, test } from 'vitest';
+import { allArticles } from '#site/content/articles.ts';
+import {
+  checkFrames,
+  checkLabel,
+  type PointerNames,
+  resolveFigure,
+  resolvePointer,
+} from '#site/content/figure-names.ts';
+import { parseOutline } from '#site/content/outline.ts';
+import { parseArticles } from '#site/content/parse-articles.ts';
+import { createPageTable } from '#site/navigation/pages.ts';
+import { describeScenarios } from '../scenarios.ts';
+import { narrativePlugin } from './plugin.ts';
+import { listNodes, type TreeNode } from './tree.ts';
+
+/** Runs Astro's MDX compiler, and returns the nodes that the plugin leaves. */
+async function compile(body: string, file = 'content/notes.mdx'): Promise<TreeNode[]> {
+  let nodes: TreeNode[] = [];
+  const before = (root: unknown): void => {
+    nodes = listNodes(JSON.parse(JSON.stringify(root)));
+  };
+  const processor = satteri({ hastPlugins: [narrativePlugin, { name: 'capture', before }] });
+  const renderer = await processor.createMdxRenderer!(
+    { syntaxHighlight: false },
+    { optimize: false, srcDir: pathToFileURL('src/'), sourcemap: false },
+  );
+  await renderer.process(body, resolve(file), {});
+  return nodes;
+}
+
+/** Looks up the names as the components do, and lists what each figure and pointer shows. */
+async function listTargets(body: string, file?: string): Promise<string[]> {
+  const targets: string[] = [];
+  for (const { name, attributes = [] } of await compile(body, file)) {
+    const props: PointerNames & { id: string; frame: string } = Object.fromEntries(
+      attributes.map(({ name, value }) => [name, value]),
+    );
+    if (name === 'Figure' && !file) {
+      const { topic, scenario } = resolveFigure(props);
+      await checkFrames(scenario, props);
+      targets.push(`#${props.id} ${topic}/${scenario.id}`);
+    } else if (name === 'Point') {
+      const { topic, scenario } = resolvePointer(props);
+      await checkLabel(props.place, scenario, props.frame);
+      targets.push(`#${props.figureId} ${topic}/${scenario.id}/${props.frame}`);
+    }
+  }
+  return targets;
+}
+
+const STORE = '<Figure topic="lsm" scenario="store" />\n\n';
+
+test('the example in CONTRIBUTING.md is a listed article whose figures and frames exist', async () => {
+  const examples = readFileSync('CONTRIBUTING.md', 'utf8').match(/(?<=```mdx\r?\n).*?(?=```)/gs)!;
+  const [article] = parseArticles({ 'example.mdx': examples.join('\n') });
+  expect(await listTargets(article!.body)).toEqual([
+    '#opening lsm/store',
+    '#opening lsm/store/flushed',
+    '#figure-one-ballot paxos/one-ballot',
+    '#figure-one-ballot paxos/one-ballot/chosen',
+    '#figure-two-phase-commit-done pieces/two-phase-commit-done',
+    '#figure-two-phase-commit-done pieces/two-phase-commit-done/prepared',
+  ]);
+  const table = createPageTable([...allArticles, article!]);
+  expect(table.get(article!.pageId)).toMatchObject({
+    href: '/articles/example/',
+    subject: 'storage',
+  });
+});
+
+test('the long forms mean the same as the short ones', async () => {
+  const long = `<Figure topic="lsm" figure="Store" scenario="store" id="opening" />
+
+It is <Point topic="lsm" scenario="store" figureId="opening" frame="full">full</Point>.`;
+  expect(await listTargets(long)).toEqual(
+    await listTargets(`${STORE}<Point frame="full">Full.</Point>`),
+  );
+});
+
+test('the outline and the page give repeated scenarios the same distinct IDs, and skip examples', async () => {
+  const body = `\`\`\`\n${STORE}\`\`\`\n\n{/* ${STORE.trim()} */}\n\n${STORE.repeat(3)}`;
+  const ids = ['opening', 'figure-store', 'figure-store-2'];
+  expect(await listTargets(body)).toEqual(ids.map((id) => `#${id} lsm/store`));
+  expect(parseOutline(body).figures.map(({ id }) => id)).toEqual(ids);
+});
+
+test('an article needs neither a figure nor a heading', async () => {
+  expect(await listTargets('')).toEqual([]);
+  expect((await compile(STORE)).map(({ name }) => name)).toContain('PresentBar');
+});
+
+test('a pointer in a piece means the first scenario of its figure', async () => {
+  const file = 'src/pieces/transactions/saga/page.mdx';
+  const [target] = await listTargets('It <Point frame="shipped">ships</Point>.', file);
+  expect(target).toMatch(/^#piece pieces\/saga[\w-]*\/shipped$/);
+});
+
+test('every pointer of a piece names a frame of its figure', async () => {
+  for (const file of globSync('src/pieces/*/*/page.mdx')) {
+    // Astro blanks the front matter in the same way, which keeps the line numbers.
+    const body = readFileSync(file, 'utf8').replace(/^---.*?\n---/s, (head) =>
+      head.replaceAll(/./g, ''),
+    );
+    expect(await listTargets(body, file), file).toHaveLength(body.split('<Point').length - 1);
+  }
+});
+
+test('the tags that `npm run scenarios` prints can be pasted into an article', async () => {
+  const lines = await describeScenarios('two-phase-commit', 'two-phase-commit-done');
+  const tags = lines.join('\n').match(/^<.*/gm)!;
+  expect(await listTargets(tags.join('\n\n'))).toContain(
+    '#opening pieces/two-phase-commit-done/prepared',
+  );
+});
+
+test.each([
+  ['<Figure topic="lms" scenario="x" />', /lms.*lsm, paxos/],
+  ['<Figure topic="saga" scenario="saga" />', /topic="pieces"/],
+  ['<Figure topic="lsm" />', /missing.*store/],
+  ['<Figure topic="lsm" scenario="stor" />', /stor”.*store/],
+  ['<Figure topic="pieces" scenario="two-phase" />', /two-phase-commit-done/],
+  ['<Figure topic="lsm" scenario="store" figure="Board" />', /Board.*Store/],
+  ['<Figure topic="lsm" scenario="store" from="ful" />', /ful”.*full/],
+  ['<Figure topic="lsm" scenario="store" frame="9999" />', /9999.*0 to/],
+  ['<Figure topic="lsm" senario="store" />', /senario.*scenario/],
+  ['<Figur />', /Figur”.*Figure/],
+  [`See ${STORE}`, /blank lines/],
+  ['A <Point frame="ful">b</Point>', /ful”.*full/],
+  ['A <Point>b</Point>', /missing.*full/],
+  ['A <Point scenario="race" frame="end">b</Point>', /race.*reads/],
+  ['A <Point figureId="later" frame="end">b</Point>', /later.*opening/],
+])('%s is reported with its file, its line and what is valid', async (line, message) => {
+  const result = listTargets(STORE + line);
+  await expect(result).rejects.toThrow(/^content\/notes\.mdx:3: /);
+  await expect(result).rejects.toThrow(message);
+});
+
+test('a pointer before the first figure is reported', async () => {
+  await expect(compile(`A <Point frame="full">b</Point>\n\n${STORE}`)).rejects.toThrow(
+    /mdx:1: .*<Figure>/,
+  );
+});
