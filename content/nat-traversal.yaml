@@ -1,0 +1,140 @@
+terms:
+  "Address translation and STUN": mapping, public address
+  "Filtering: which inbound packets are accepted": stateful firewall, keepalive
+  "Hole punching through two NATs": signalling, probes
+  "Symmetric NATs": endpoint-independent mapping
+  "Relays: TURN": allocation, relayed address, permission
+  "ICE: testing every candidate pair": candidates, checks, WebRTC
+  "In practice: fixing a failed connection": coturn, static port, port forwarding
+  "Going further": NAT types, port guessing, CGNAT, UPnP, IPv6, DERP
+
+decisions:
+  - topic: NAT types
+    system: RFC 3489 defined four types. RFC 4787 replaced them with separate behaviours, of which mapping and filtering matter most here.
+    ours: Each behaviour is a separate setting, and the older types and Linux are presets. Results come from simulating packets and tables, never from the type’s name.
+  - topic: Timers
+    system: RFC 4787 requires a timeout of at least two minutes. Linux keeps an idle UDP flow for 30 seconds, or 120 once traffic has flowed both ways for a while.
+    ours: 30 seconds, or 120 after the first reply. Inbound packets refresh an entry only on Linux.
+  - topic: Linux
+    system: Preserves the source port if the resulting tuple is unused, reuses a port that the same socket already has, and otherwise picks a random port.
+    ours: The same rules. We tested 49 pairs against the kernel, with real sockets in network namespaces and with each side sending first.
+  - topic: Signalling
+    system: Any channel that both hosts can reach, such as an application server or a relay.
+    ours: A message that takes 80 ms and is never lost.
+  - topic: TCP
+    system: TCP has sequence numbers and windows, and a host answers an unexpected segment with a reset.
+    ours: TCP packets differ from UDP packets only in how they are filtered. No host sends a reset.
+  - topic: TURN
+    system: A server requires credentials, so it answers the first Allocate request with error 401. Clients refresh their allocations and permissions, and usually send data over channels, which have a shorter header.
+    ours: No credentials and no channels. In the TURN figure nothing is refreshed, so a permission ends after 5 minutes and an allocation after 10.
+  - topic: Peer relays
+    system: Hosts discover the relay and allocate a session through DERP, and each host authenticates in a handshake.
+    ours: Both hosts already know the relay’s address, and one packet from each sets up the session.
+  - topic: Latency
+    system: Latency varies with the path and the load.
+    ours: A fixed 2 ms in a local network and 40 ms across the internet, so that the two are easy to distinguish.
+
+sources:
+  - title: "RFC 4787: Network Address Translation (NAT) Behavioral Requirements for Unicast UDP"
+    by: F. Audet, C. Jennings, 2007
+    url: https://www.rfc-editor.org/rfc/rfc4787
+    note: Defines mapping, filtering, timeouts and hairpinning, and the required behaviour for each.
+  - title: "RFC 8489: Session Traversal Utilities for NAT (STUN)"
+    by: M. Petit-Huguenin and others, 2020
+    url: https://www.rfc-editor.org/rfc/rfc8489
+    note: The message format and the retransmission rules. Our example messages come from RFC 5769.
+  - title: "RFC 3489: the older STUN"
+    by: J. Rosenberg and others, 2003
+    url: https://www.rfc-editor.org/rfc/rfc3489
+    note: The older test, and the names “cone” and “symmetric”.
+  - title: Static port
+    by: pfSense documentation
+    url: https://github.com/pfsense/docs/blob/master/source/nat/static-port.rst
+    note: Explains that pfSense rewrites the source port of outbound packets, and how to disable that.
+  - title: STUN and NAT
+    by: Coder documentation
+    url: https://github.com/coder/coder/blob/main/docs/admin/networking/stun.md
+    note: Lists networks that have hard NATs, including Amazon’s NAT gateway.
+  - title: "RFC 5780: NAT Behavior Discovery Using STUN"
+    by: D. MacDonald, B. Lowekamp, 2010
+    url: https://www.rfc-editor.org/rfc/rfc5780
+    note: The five NAT behaviour tests, and why their results can change over time.
+  - title: "RFC 8445: Interactive Connectivity Establishment (ICE)"
+    by: A. Keranen, C. Holmberg, J. Rosenberg, 2018
+    url: https://www.rfc-editor.org/rfc/rfc8445
+    note: Candidates, priorities, checks, roles.
+  - title: "RFC 8656: Traversal Using Relays around NAT (TURN)"
+    by: T. Reddy and others, 2020
+    url: https://www.rfc-editor.org/rfc/rfc8656
+    note: Relay allocations, and the permissions that decide which peers may send to them.
+  - title: turnserver.conf
+    by: the coturn project
+    url: https://github.com/coturn/coturn/blob/master/examples/etc/turnserver.conf
+    note: The settings of the TURN server that we compared the simulation with.
+  - title: "RFC 6887: Port Control Protocol (PCP)"
+    by: D. Wing and others, 2013
+    url: https://www.rfc-editor.org/rfc/rfc6887
+    note: How a host requests a port mapping. RFC 6886 describes its predecessor, NAT-PMP.
+  - title: "RFC 6888: Common Requirements for Carrier-Grade NATs"
+    by: S. Perreault and others, 2013
+    url: https://www.rfc-editor.org/rfc/rfc6888
+    note: Requirements for a provider’s NAT that many customers share.
+  - title: "RFC 6146 and RFC 6877: NAT64 and 464XLAT"
+    by: M. Bagnulo and others, 2011; M. Mawatari and others, 2013
+    url: https://www.rfc-editor.org/rfc/rfc6877
+    note: How IPv4 programs work on a phone that has only IPv6.
+  - title: nf_nat_core.c
+    by: the Linux kernel
+    url: https://github.com/torvalds/linux/blob/master/net/netfilter/nf_nat_core.c
+    note: How Linux chooses a port.
+  - title: How NAT traversal works
+    by: David Anderson, Tailscale, 2020
+    url: https://tailscale.com/blog/how-nat-traversal-works
+    note: A thorough introduction, and our source for port guessing and the SRX300’s session limit.
+  - title: How Tailscale works
+    by: Avery Pennarun, Tailscale, 2020
+    url: https://tailscale.com/blog/how-tailscale-works
+    note: Hub-and-spoke and mesh networks, key distribution and relays.
+  - title: DERP servers
+    by: Tailscale’s manual, January 2026
+    url: https://tailscale.com/docs/reference/derp-servers
+    note: Tailscale prefers a direct path, then a peer relay, then DERP.
+  - title: "NAT traversal improvements, part 1"
+    by: Tailscale
+    url: https://tailscale.com/blog/nat-traversal-improvements-pt-1
+    note: The share of Tailscale’s connections that are direct.
+  - title: "Challenging Tribal Knowledge: Large Scale Measurement Campaign on Decentralized NAT Traversal"
+    by: D. Trautwein, C. Ihle, M. Schubotz, B. Gipp, 2025
+    url: https://arxiv.org/abs/2510.27500
+    note: In 4.4 million attempts, about 70% of hole punches succeeded, over both TCP and QUIC.
+
+formerIds:
+  firewalls-why-does-the-answer-come-in: filtering-which-inbound-packets-are-accepted
+  stun-whose-address-do-i-give: address-translation-and-stun
+  symmetric-nats-the-same-answer-another-fate: symmetric-nats
+  which-nat-do-you-have: nat-types-which-pairs-connect
+  nat-types-who-reaches-whom: nat-types-which-pairs-connect
+  it-does-not-connect-what-would-fix-it: in-practice-fixing-a-failed-connection
+  carrier-grade-nat-more-than-one: carrier-grade-nat-and-port-mapping
+  guessing-ports-a-birthday: port-guessing
+  relays-turn-derp-and-peer-relays: relays-turn
+  relays-turn-and-derp: relays-turn
+  ice-try-everything-at-once: ice-testing-every-candidate-pair
+  if-you-build-it: in-practice-fixing-a-failed-connection
+  what-is-built-on-it: in-practice-fixing-a-failed-connection
+  why-does-the-answer-come-in: filtering-which-inbound-packets-are-accepted
+  whose-address-do-i-give: address-translation-and-stun
+  the-same-answer-another-fate: symmetric-nats
+  who-reaches-whom: nat-types-which-pairs-connect
+  what-linux-does: nat-types-which-pairs-connect
+  a-birthday: port-guessing
+  more-than-one-nat: carrier-grade-nat-and-port-mapping
+  try-everything-at-once: ice-testing-every-candidate-pair
+  walls: punch
+  bytes: address-translation-and-stun
+  real: punch
+  ask: nat-types-which-pairs-connect
+  guess: port-guessing
+  term-quic: in-practice-fixing-a-failed-connection
+  term-wireguard: derp-and-peer-relays
+  term-disco: derp-and-peer-relays
