@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
+import { allArticles } from '#site/content/articles.ts';
 import { type SearchIndex, search } from '#site/search/results.ts';
 
 /** Sentences, with the page that has to come first. */
@@ -18,12 +19,33 @@ const SENTENCES = {
 };
 
 /** Opens the built index in Node, where hundreds of queries need no page. */
-async function openIndex(baseURL: string): Promise<SearchIndex> {
+async function openWholeIndex(baseURL: string): Promise<SearchIndex> {
   const pagefind = await import(resolve('dist/pagefind/pagefind.js'));
   await pagefind.options({ basePath: new URL('/pagefind/', baseURL).href, baseUrl: '/' });
   const read = (file: string) => JSON.parse(readFileSync(join('dist', file), 'utf8'));
   return { catalog: read('search-catalog.json'), pagefind, texts: read('pagefind/texts.json') };
 }
+
+/** Leaves out all articles but the topics' main ones, since a new one may rightly rank first. */
+async function openIndex(baseURL: string): Promise<SearchIndex> {
+  const index = await openWholeIndex(baseURL);
+  const others = allArticles
+    .filter(({ mainOf }) => !mainOf)
+    .map(({ slug }) => `/articles/${slug}/`);
+  const isKept = (href: string): boolean => !others.some((path) => href.startsWith(path));
+  const pages = index.catalog.pages.filter(({ url }) => isKept(url));
+  const definitions = index.catalog.definitions.filter(({ href }) => isKept(href));
+  return { ...index, catalog: { ...index.catalog, pages, definitions } };
+}
+
+test('every article is in the catalogue of the search and in its full text', async ({
+  baseURL,
+}) => {
+  const { catalog, texts } = await openWholeIndex(baseURL!);
+  const paths = allArticles.map(({ slug }) => `/articles/${slug}/`);
+  for (const pages of [catalog.pages, Object.values(texts)])
+    expect(pages.map(({ url }) => url)).toEqual(expect.arrayContaining(paths));
+});
 
 test('each search word finds its page, behind no page that lacks it', async ({ baseURL }) => {
   const index = await openIndex(baseURL!);

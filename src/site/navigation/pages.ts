@@ -82,7 +82,7 @@ function describeArticle(article: Article, all: readonly Article[]): Page {
   const others = all.filter((other) => other !== article);
   const origin = findOrigin(article, others);
   const subject = data.subject ?? origin?.subject ?? OTHER_SUBJECT.id;
-  const pages = [...others.map(summarize), ...pieceListings];
+  const pages = [...others.filter((other) => other.data.subject).map(summarize), ...pieceListings];
   const next =
     findNext(article, others) ??
     origin ??
