@@ -116,7 +116,7 @@ module.exports = {
     },
     {
       name: 'd3-is-mathematics',
-      comment: 'Svelte alone owns the DOM.',
+      comment: 'Svelte draws the pictures, so D3 must not change the DOM.',
       severity: 'error',
       from: { path: '^src/' },
       to: {

@@ -31,6 +31,8 @@ const phone = matchMedia('screen and (width < 600px) and (height >= 600px)');
 const LINE_BELOW_FIGURE = 0.35;
 /** Least distance from a docked figure to the line. One notch of a wheel must not hide a passage. */
 const MIN_BELOW_FIGURE_PX = 100;
+/** Height of the reading line before a short text is scrolled. */
+const FIRST_LINE_PX = 200;
 
 function getReadingLine(cover: number): number {
   if (cover === 0) return READING_LINE * window.innerHeight;
@@ -91,12 +93,18 @@ function getCover(scene: Scene): number {
   return scene.mount.offsetHeight - (caption.clientHeight - padding);
 }
 
+/** In a short text, later marks would already be above the line at the top of a tall window. */
+function getLineLimit({ dock }: Scene): number {
+  const mayBeShort = twoColumns.matches && dock.closest('.padded') !== null;
+  return mayBeShort ? FIRST_LINE_PX + window.scrollY / 2 : Number.POSITIVE_INFINITY;
+}
+
 function hasPassed({ element, scene, isPassage }: Mark): boolean {
   // A dock has no box beside the text, where its figure appears with the introduction.
   const place = twoColumns.matches && element === scene.dock ? scene.start : element;
   if (!place.checkVisibility()) return false;
   const cover = isPassage ? getCover(scene) : 0;
-  return place.getBoundingClientRect().top <= getReadingLine(cover);
+  return place.getBoundingClientRect().top <= Math.min(getReadingLine(cover), getLineLimit(scene));
 }
 
 /** Scrolls a passage to the reading line. */
