@@ -39,31 +39,37 @@ function take({ detail }: MouseEvent, slot: number): void {
   {#if showsValency}<span class="wide">lead to</span>{/if}
   <span class="narrow">∅: a step without a message</span>
 </header>
-<div class="events" class:dense={isDense} data-arrows="" {@attach act && attachArrowKeys(1)}>
-  {#each getShown() as { name, effect, tag, valency, hasEffect, next, action }, i (i)}
-    {@const result = showsValency && next ? formatValency(valency) : ''}
-    <button
-      type="button"
-      class="has-content"
-      class:idle={!hasEffect || !next}
-      style={getValencyStyle(showsValency ? valency : null)}
-      data-name="event-{i}"
-      title={effect}
-      disabled={!act}
-      onpointerdown={() => (pointed = action)}
-      onclick={(event) => take(event, i)}
-    >
-      <b class="event">{name}</b>
-      <span class="effect">{effect}</span>
-      <span class="result">
-        {#if result}<ValencyIcon {valency} /><b class:visually-hidden={hasRounds}>{result}</b>{/if}
-        <span class="tag">{result ? `${hasRounds ? '' : '· '}${tag}` : effect}</span>
-      </span>
-    </button>
-  {/each}
+<div class="choices">
+  <div class="events" class:dense={isDense} data-arrows="" {@attach act && attachArrowKeys(1)}>
+    {#each getShown() as { name, effect, tag, valency, hasEffect, next, action }, i (i)}
+      {@const result = showsValency && next ? formatValency(valency) : ''}
+      <button
+        type="button"
+        class="has-content"
+        class:idle={!hasEffect || !next}
+        style={getValencyStyle(showsValency ? valency : null)}
+        data-name="event-{i}"
+        title={effect}
+        disabled={!act}
+        onpointerdown={() => (pointed = action)}
+        onclick={(event) => take(event, i)}
+      >
+        <b class="event">{name}</b>
+        <span class="effect">{effect}</span>
+        <span class="result">
+          {#if result}<ValencyIcon {valency} /><b class:visually-hidden={hasRounds}>
+              {result}
+            </b>{/if}
+          <span class="tag">{result ? `${hasRounds ? '' : '· '}${tag}` : effect}</span>
+        </span>
+      </button>
+    {/each}
+  </div>
+  <p class="wide">
+    (p, m): process p receives message m. With ∅, p takes a step without a message.
+  </p>
+  <div class="crashes"><CrashButtons {state} {act} /></div>
 </div>
-<p class="wide">(p, m): process p receives message m. With ∅, p takes a step without a message.</p>
-<CrashButtons {state} {act} />
 
 <style>
 header,
@@ -78,8 +84,8 @@ header {
 }
 header span,
 p {
-  font-size: 12px;
-  line-height: 1.2;
+  font-size: 13px;
+  line-height: 1.15;
   color: var(--soft);
 }
 .narrow,
@@ -190,6 +196,33 @@ p {
   .result {
     grid-area: 2 / 1;
     flex-direction: row;
+  }
+}
+/* Above an article's text there is one row. A part of the third button shows that it scrolls. */
+@media screen and (max-width: 600px) {
+  :global([data-js] .teaching) {
+    .choices {
+      position: relative;
+      display: flex;
+      gap: 3px;
+      overflow: auto hidden;
+      scrollbar-width: thin;
+    }
+    .events {
+      flex: none;
+      grid-auto-columns: minmax(42cqw, max-content);
+      grid-auto-flow: column;
+      grid-template-columns: none;
+      min-width: calc(84cqw + 3px);
+      height: auto;
+      margin: 0;
+      overflow: visible;
+    }
+    .crashes {
+      display: grid;
+      flex: 0 0 228px;
+      align-items: center;
+    }
   }
 }
 </style>
