@@ -2,6 +2,8 @@
 import type { AnyScenario } from '#core/engine.ts';
 import { formatInteger } from '#core/format.ts';
 import type { ExploreProgress, ExploreResult } from '#core/search/explore.ts';
+import Button from '#drawing/controls/Button.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
 import { Job } from '#player/job.svelte.ts';
 import { type BreakableRule, RULE_EXPERIMENTS } from '../engine/sim/breakable.ts';
 import type { SimAction } from '../engine/sim/types.ts';
@@ -44,26 +46,19 @@ function describeResult(result: ExploreResult<SimAction>, isRuleDisabled: boolea
 </script>
 
 <div class="figure-controls" role="group" aria-label="Break a rule">
-  <label>
-    Switch off a rule
-    <select bind:value={rule} disabled={job.busy}>
-      {#each rules as [id, { title }] (id)}<option value={id}>{title}</option>{/each}
-    </select>
-  </label>
+  <Menu
+    label="Switch off a rule"
+    options={rules.map(([id, { title }]) => [id, title] as const)}
+    value={rule}
+    disabled={job.busy}
+    onchange={(id) => (rule = id)}
+  />
   {#if job.busy}
     <span role="status">{formatInteger(job.progress?.distinct ?? 0)} states …</span>
-    <button type="button" onclick={() => job.cancel()}>Cancel</button>
+    <Button onclick={() => job.cancel()}>Cancel</Button>
   {:else}
-    <button type="button" class="main" onclick={() => search(true)}>
-      Find the shortest failure
-    </button>
-    <button type="button" onclick={() => search(false)}>Search with the rule kept</button>
+    <Button onclick={() => search(true)}>Find the shortest failure</Button>
+    <Button onclick={() => search(false)}>Search with the rule kept</Button>
   {/if}
   {#if verdict ?? job.error}<p role="status">{verdict ?? job.error?.message}</p>{/if}
 </div>
-
-<style>
-label {
-  color: var(--soft);
-}
-</style>

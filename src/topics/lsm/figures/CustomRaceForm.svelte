@@ -1,6 +1,8 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
 import type { TaskOptions } from '#core/slices.ts';
+import Button from '#drawing/controls/Button.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
 import type { Answer } from '#paste/reading.ts';
 import { Job } from '#player/job.svelte.ts';
 import type { StageController } from '#player/stage.ts';
@@ -77,9 +79,13 @@ const start = (stores: readonly StoreName[]) =>
 </script>
 
 {#snippet choice(knob: SettingName, label: string)}
-  <select aria-label={label} bind:value={selection[knob]}>
-    {#each SETTING_OPTIONS[knob] as { label }, i (label)}<option value={i}>{label}</option>{/each}
-  </select>
+  <Menu
+    {label}
+    labelPlace="hidden"
+    options={SETTING_OPTIONS[knob].map(({ label }, i) => [i, label] as const)}
+    value={selection[knob]}
+    onchange={(index) => (selection[knob] = index)}
+  />
 {/snippet}
 
 <form
@@ -91,16 +97,14 @@ const start = (stores: readonly StoreName[]) =>
   <strong>Which one for you?</strong>
   {#if csv}
     <span>Your {formatInteger(csv.operations.ops.length)} operations,</span>
-    <button
-      type="button"
-      class="button"
+    <Button
       onclick={() => {
         csv = null;
         problem = '';
       }}
     >
       Forget them
-    </button>
+    </Button>
   {:else}
     <span>Records of</span>{@render choice('record', 'Records of')}
     <span>written</span>{@render choice('order', 'Order of the keys')}
@@ -114,12 +118,10 @@ const start = (stores: readonly StoreName[]) =>
     <span role="status">
       {job.progress ? `${STORE_TITLES[job.progress]} is done …` : 'They run …'}
     </span>
-    <button type="button" class="button" onclick={() => job.cancel()}>Cancel</button>
+    <Button onclick={() => job.cancel()}>Cancel</Button>
   {:else}
-    <button type="submit" class="button main">Let all eight run</button>
-    <button type="button" class="button" onclick={() => start(STORE_GROUPS.today)}>
-      Try Incremental and Unified
-    </button>
+    <Button type="submit">Let all eight run</Button>
+    <Button onclick={() => start(STORE_GROUPS.today)}>Try Incremental and Unified</Button>
     <label class="button">
       <input
         type="file"
@@ -132,7 +134,7 @@ const start = (stores: readonly StoreName[]) =>
   {/if}
   {#if parseJob.busy}
     <span role="status">Reading… {Math.round((parseJob.progress ?? 0) * 100)} %</span>
-    <button type="button" class="button" onclick={() => parseJob.cancel()}>Cancel</button>
+    <Button onclick={() => parseJob.cancel()}>Cancel</Button>
   {/if}
   {#if problem}<span role="alert">{problem}</span>{/if}
   {#if parseJob.error}<span role="alert">{parseJob.error.message}</span>{/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import Slider from '#drawing/controls/Slider.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
@@ -133,13 +134,9 @@ describePicture(() => ({
         False positive rate: <b>{formatPercent(falsePositiveRate)}</b>, measured with 10,000 absent
         keys.
       </p>
-      {#if comparisonText}<p role="status">{comparisonText}</p>{:else}<button
-          type="button"
-          class="button"
-          onclick={compare}
-        >
+      {#if comparisonText}<p role="status">{comparisonText}</p>{:else}<Button onclick={compare}>
           Compare other filters
-        </button>{/if}
+        </Button>{/if}
     </div>
   {/snippet}
   {#snippet legend()}

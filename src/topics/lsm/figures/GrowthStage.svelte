@@ -1,6 +1,7 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
 import Block from '#drawing/Block.svelte';
+import Button from '#drawing/controls/Button.svelte';
 import Slider from '#drawing/controls/Slider.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
@@ -234,8 +235,7 @@ describePicture(() => ({
       format={(records) => `${formatInteger(records)} records`}
       onchange={(records) => rerun(records, memtable)}
     />
-    <button
-      type="button"
+    <Button
       onclick={() =>
         rerun(
           growthState.growth.records,
@@ -243,15 +243,14 @@ describePicture(() => ({
         )}
     >
       Use a memtable of {memtable === SMALL_MEMTABLE_MB ? LARGE_MEMTABLE_MB : SMALL_MEMTABLE_MB} MB
-    </button>
-    <button
-      type="button"
+    </Button>
+    <Button
       disabled={growthState.round === 0 ||
         growthState.round === growthState.lastFullCompactionRound}
       onclick={() => controller?.act({ type: 'merge-all' })}
     >
       Run a manual compaction
-    </button>
+    </Button>
   </div>
 {/snippet}
 

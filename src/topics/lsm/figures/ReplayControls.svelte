@@ -2,6 +2,8 @@
 import { formatInteger } from '#core/format.ts';
 import { Cancelled } from '#core/slices.ts';
 import { type Connection } from '#core/worker-service.ts';
+import Button from '#drawing/controls/Button.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
 import Panel from '#drawing/Panel.svelte';
 import { Job } from '#player/job.svelte.ts';
 import type { FigureControlsProps } from '#player/stage.ts';
@@ -141,15 +143,15 @@ function ondrop(event: DragEvent) {
 >
   <div class="row">
     {#if stores.length > 1}
-      <select
-        aria-label="{formatInteger(stores.length)} stores are in this folder"
+      <Menu
+        label="{formatInteger(stores.length)} stores are in this folder"
+        labelPlace="hidden"
+        options={stores.map(
+          ({ name, bytes }, i) => [i, `${name}, ${formatDecimalBytes(bytes)}`] as const,
+        )}
         value={storeIndex}
-        onchange={(e) => openStores(async () => stores, Number(e.currentTarget.value))}
-      >
-        {#each stores as { name, bytes }, i (name)}<option value={i}>
-            {name}, {formatDecimalBytes(bytes)}
-          </option>{/each}
-      </select>
+        onchange={(index) => openStores(async () => stores, index)}
+      />
     {:else if summary}
       <code>{stores[0]?.name || summary.source}</code>
     {/if}
@@ -171,7 +173,7 @@ function ondrop(event: DragEvent) {
     <div class="row">
       <progress max="1" value={progress.fraction} aria-label={progress.label}></progress>
       <span>{progress.label} …</span>
-      <button type="button" onclick={() => job.cancel()}>Cancel</button>
+      <Button onclick={() => job.cancel()}>Cancel</Button>
     </div>
   {/if}
   {#if job.error}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import Button from '#drawing/controls/Button.svelte';
 import { describeHistory } from '../paste/store-report.ts';
 import { WINDOW_EDITS } from '../scenarios/replay.ts';
 import type { StoreSummary } from '../workers/replay-service.ts';
@@ -23,13 +24,12 @@ const disagreement = $derived(
 <div class="past">
   <p>{describeHistory(store)}</p>
   {#if store.edits > WINDOW_EDITS}
-    <button type="button" disabled={first === 0} onclick={() => show(first - WINDOW_EDITS)}>
-      Earlier edits
-    </button>
+    <Button disabled={first === 0} onclick={() => show(first - WINDOW_EDITS)}>Earlier edits</Button>
     <label>
       Edits from
       <input
         type="number"
+        class="text-field"
         min="1"
         max={store.edits}
         value={first + 1}
@@ -37,11 +37,9 @@ const disagreement = $derived(
       />
       to {formatInteger(Math.min(store.edits, end))}
     </label>
-    <button type="button" disabled={end >= store.edits} onclick={() => show(end)}>
-      Later edits
-    </button>
+    <Button disabled={end >= store.edits} onclick={() => show(end)}>Later edits</Button>
     {#if disagreement !== undefined}
-      <button type="button" onclick={() => show(disagreement - 1)}>Next disagreement</button>
+      <Button onclick={() => show(disagreement - 1)}>Next disagreement</Button>
     {/if}
   {/if}
 </div>
@@ -60,6 +58,5 @@ p {
 }
 input {
   width: 9ch;
-  min-height: 40px;
 }
 </style>

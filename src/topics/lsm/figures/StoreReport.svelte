@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import type { CompactionForecast } from '../engine/real/forecast.ts';
 import { formatDecimalBytes } from '../engine/sizes.ts';
 import {
@@ -30,7 +31,7 @@ const smallGain = $derived(contents && describeSmallGain(forecast, contents));
 <div class="answer">
   <section>
     {#if onscan && !contents && progress === null}
-      <button type="button" onclick={onscan}>Why is it so large?</button>
+      <Button onclick={onscan}>Why is it so large?</Button>
       <p>
         To answer that, this page reads {formatDecimalBytes(forecast.bytes)}, and sends nothing
         anywhere.
@@ -41,7 +42,7 @@ const smallGain = $derived(contents && describeSmallGain(forecast, contents));
         <p>{explainSize(forecast, contents)}</p>
       {:else}
         <progress max="1" value={progress} aria-label="Counting what is in it"></progress>
-        <button type="button" onclick={oncancel}>Cancel</button>
+        <Button onclick={oncancel}>Cancel</Button>
       {/if}
     {/if}
   </section>
@@ -70,9 +71,7 @@ const smallGain = $derived(contents && describeSmallGain(forecast, contents));
               </td>
               <td>{cost}</td>
               <td>
-                {#if shown}<button type="button" class="button as-text" onclick={onplay}>
-                    Show me
-                  </button>{/if}
+                {#if shown}<Button class="as-text" onclick={onplay}>Show me</Button>{/if}
               </td>
             </tr>
           {/each}

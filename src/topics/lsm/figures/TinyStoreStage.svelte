@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../engine/sim/engine.ts';
 import type { SimAction } from '../engine/sim/types.ts';
@@ -38,15 +39,13 @@ const isLegal = (action: SimAction) => stage.scenario.engine.refusalReason(state
   {#snippet panel()}
     <div class="moves">
       {#each offeredMoves as [name, label, action] (name)}
-        <button
-          type="button"
-          class="button"
+        <Button
           data-name={name}
           disabled={!stage.controller || !isLegal(action)}
           onclick={() => stage.controller?.act(action)}
         >
           {label}
-        </button>
+        </Button>
       {/each}
     </div>
   {/snippet}

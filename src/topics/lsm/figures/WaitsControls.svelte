@@ -1,6 +1,7 @@
 <script lang="ts">
 import { withCustomConfig } from '#core/engine.ts';
 import { runInSlices } from '#core/slices.ts';
+import Menu from '#drawing/controls/Menu.svelte';
 import PasteField from '#paste/PasteField.svelte';
 import type { Answer } from '#paste/reading.ts';
 import { Job } from '#player/job.svelte.ts';
@@ -14,10 +15,12 @@ const job = new Job();
 const DISK_SLOWDOWNS = [1, 4, 20, 60];
 /** Whether the picture shows the reader's own store. */
 let showsPastedLog = false;
+let slowdown = $state<number>();
 
 const loadGrammar = async () => (await import('../paste/grammar.ts')).reading;
 
 async function slowDown(times: number) {
+  slowdown = times;
   const { simulateSlowDisk } = await import('../engine/stalls/slow-disk.ts');
   job.start(
     (_, __, signal) => runInSlices(simulateSlowDisk(times), { isCancelled: () => signal.aborted }),
@@ -48,15 +51,16 @@ function show(answer: Answer | null) {
     onanswer={show}
   />
   <div class="row">
-    <label>
-      Or simulate a disk
-      <select onchange={(event) => slowDown(Number(event.currentTarget.value))}>
-        <option selected disabled>…</option>
-        {#each DISK_SLOWDOWNS as times (times)}<option value={times}>
-            {times === 1 ? 'as fast as the sample’s' : `${times} times slower`}
-          </option>{/each}
-      </select>
-    </label>
+    <Menu
+      label="Or simulate a disk"
+      placeholder="…"
+      options={DISK_SLOWDOWNS.map(
+        (times) =>
+          [times, times === 1 ? 'as fast as the sample’s' : `${times} times slower`] as const,
+      )}
+      value={slowdown}
+      onchange={slowDown}
+    />
   </div>
 </div>
 

@@ -6,6 +6,7 @@ const savedTexts = new WeakMap<OpenScenario, string>();
 </script>
 
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import { onMount } from 'svelte';
 import { Cancelled } from '#core/slices.ts';
 import { Job } from '#player/job.svelte.ts';
@@ -67,7 +68,7 @@ onMount(() => {
   {:else if job.busy && showsProgress}
     <p role="status">
       All of them run… {Math.round((job.progress ?? 0) * 100)} %
-      <button type="button" class="button" onclick={() => job.cancel()}>Cancel</button>
+      <Button onclick={() => job.cancel()}>Cancel</Button>
     </p>
   {:else if job.error && !(job.error instanceof Cancelled)}
     <p class="failure" role="alert">They could not be run to their end: {job.error.message}</p>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../../engine/sim/engine.ts';
 import { RANDOM_WRITE_COUNT } from '../../engine/sim/manual.ts';
@@ -47,7 +48,9 @@ const selectText = (event: FocusEvent): void => (event.currentTarget as HTMLInpu
 </script>
 
 {#snippet button(kind: Command['kind'], label: string)}
-  <button type="button" class={kind} disabled={isCrashed} onclick={() => run(kind)}>{label}</button>
+  <Button class={kind} isHarmful={kind === 'crash'} disabled={isCrashed} onclick={() => run(kind)}>
+    {label}
+  </Button>
 {/snippet}
 
 <form aria-label="Commands" onsubmit={submit} oninput={() => (error = null)}>
@@ -64,26 +67,17 @@ const selectText = (event: FocusEvent): void => (event.currentTarget as HTMLInpu
         onfocus={selectText}
       />
     </label>
-    <button class:put={!isCrashed} type="submit" disabled={isCrashed}>Put</button>
+    <Button type="submit" disabled={isCrashed}>Put</Button>
     {@render button('get', 'Get')}
     {@render button('delete', 'Delete')}
   </div>
   <div class="others" class:open={hasMore && !isCrashed}>
     {#if isCrashed}
-      <button type="button" class="put" onclick={() => controller?.act({ type: 'recover' })}>
-        Recover
-      </button>
+      <Button isMain onclick={() => controller?.act({ type: 'recover' })}>Recover</Button>
     {:else}
       {@render button('random-writes', `${RANDOM_WRITE_COUNT} random writes`)}
     {/if}
-    <button
-      type="button"
-      class="toggle"
-      aria-pressed={hasMore}
-      onclick={() => (hasMore = !hasMore)}
-    >
-      More…
-    </button>
+    <Button isPressed={hasMore} onclick={() => (hasMore = !hasMore)}>More…</Button>
     {#if hasMore}
       <div class="rare">
         {@render button('flush', 'Flush')}
@@ -119,10 +113,12 @@ div {
   gap: 5px;
 }
 form {
+  --control-padding: 7px;
   flex-direction: column;
 }
-div > * {
+div > :global(*) {
   flex: 1 1 auto;
+  min-width: 44px;
 }
 .others {
   flex-wrap: wrap;
@@ -141,23 +137,18 @@ div > * {
   .open :global(.random-writes) {
     display: none;
   }
-  .toggle {
+  .others > :global([aria-pressed]) {
     order: 1;
   }
-}
-button {
-  min-width: 44px;
-  padding: 0 7px;
-  white-space: nowrap;
 }
 label {
   display: flex;
   align-items: center;
   gap: 5px;
   padding-left: 8px;
-  border: 1.5px solid var(--edge);
+  border: 1px solid var(--field-line);
   border-radius: 6px;
-  background: var(--paper);
+  background: var(--card);
   color: var(--soft);
   cursor: text;
 }
@@ -170,7 +161,7 @@ label:focus-within {
 input {
   flex: 1;
   width: 0;
-  min-height: calc(var(--control-height) - 3px);
+  min-height: calc(var(--control-height) - 2px);
   padding: 0;
   border: 0;
   outline: 0;
@@ -186,17 +177,10 @@ input {
 .key {
   color: var(--accent);
 }
-.crash:enabled {
-  color: var(--danger-ink);
-}
-.put {
-  border-color: var(--accent);
-  background: var(--accent);
-  color: var(--on-accent);
-}
 p {
   margin: -2px 0 0;
-  font-size: 12px;
+  font-size: 13px;
+  line-height: 16px;
   color: var(--soft);
 }
 [role='alert'] {

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Menu from '#drawing/controls/Menu.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../../engine/sim/engine.ts';
 import {
@@ -19,30 +20,31 @@ const change = (changes: Partial<StoreSettings>): void =>
 </script>
 
 {#if scenario.configSchema}
-  <div role="group" aria-label="Settings">
-    <label>
-      Memtable size
-      <select
-        bind:value={
-          () => settings.memtableEntries, (memtableEntries) => change({ memtableEntries })
-        }
-      >
-        {#each choices.memtableEntries as size (size)}<option value={size}>{size}</option>{/each}
-      </select>
-    </label>
-    <label>
-      Level ratio
-      <select bind:value={() => settings.ratio, (ratio) => change({ ratio })}>
-        {#each choices.ratio as ratio (ratio)}<option value={ratio}>{ratio}</option>{/each}
-      </select>
-    </label>
-    <label>
-      Bloom filters
-      <select bind:value={() => settings.hasFilters, (hasFilters) => change({ hasFilters })}>
-        <option value={true}>On</option>
-        <option value={false}>Off</option>
-      </select>
-    </label>
+  <div class="tiny-controls" role="group" aria-label="Settings">
+    <Menu
+      label="Memtable size"
+      labelPlace="above"
+      options={choices.memtableEntries.map((size) => [size, `${size}`] as const)}
+      value={settings.memtableEntries}
+      onchange={(memtableEntries) => change({ memtableEntries })}
+    />
+    <Menu
+      label="Level ratio"
+      labelPlace="above"
+      options={choices.ratio.map((ratio) => [ratio, `${ratio}`] as const)}
+      value={settings.ratio}
+      onchange={(ratio) => change({ ratio })}
+    />
+    <Menu
+      label="Bloom filters"
+      labelPlace="above"
+      options={[
+        [true, 'On'],
+        [false, 'Off'],
+      ]}
+      value={settings.hasFilters}
+      onchange={(hasFilters) => change({ hasFilters })}
+    />
   </div>
 {:else}
   <p>This run has fixed settings. To change them, choose the preset “An empty store”.</p>
@@ -53,19 +55,8 @@ div {
   display: grid;
   grid-template-columns: repeat(3, auto);
   gap: 6px;
-}
-label {
-  display: grid;
   font-size: 13px;
   color: var(--soft);
   white-space: nowrap;
-}
-select {
-  font-size: 14px;
-}
-@media (pointer: fine) {
-  select {
-    min-height: 30px;
-  }
 }
 </style>

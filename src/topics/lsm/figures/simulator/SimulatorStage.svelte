@@ -1,5 +1,6 @@
 <script lang="ts">
 import { MediaQuery } from 'svelte/reactivity';
+import Button from '#drawing/controls/Button.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../../engine/sim/engine.ts';
 import { formatKey } from '../../engine/sim/phrases.ts';
@@ -51,7 +52,7 @@ function play(): void {
 
 {#snippet settings()}<div class="more" class:open={hasMore}><SettingsForm /></div>{/snippet}
 
-{#snippet resume()}<button type="button" class="button" onclick={play}>Continue</button>{/snippet}
+{#snippet resume()}<Button onclick={play}>Continue</Button>{/snippet}
 
 {#if config.hasLetterKeys}
   <KeyAxisStage isOperated {maxHeight} selectedKey={parseKey(config, key)} {keyAction} {...parts} />

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import { hold } from '#player/motion/hold.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../../engine/sim/engine.ts';
@@ -54,7 +55,7 @@ const isWorking = hold(() => idleIndex > frame.index);
 </script>
 
 <table>
-  <thead class="switch">
+  <thead class="switch tiny-controls">
     <tr>
       <td>
         {#if isWorking()}
@@ -66,14 +67,13 @@ const isWorking = hold(() => idleIndex > frame.index);
       {#each columns as { name, isShown, config } (name)}
         <th scope="col">
           {#if columns.length > 1}
-            <button
-              type="button"
-              class="toggle has-content"
-              aria-pressed={isShown}
+            <Button
+              class="has-content"
+              isPressed={isShown}
               onclick={() => isShown || controller?.configure?.(config)}
             >
-              <span class="button-text">{name}</span>
-            </button>
+              <span>{name}</span>
+            </Button>
           {:else}{name}{/if}
         </th>
       {/each}
@@ -122,20 +122,20 @@ p {
 p,
 thead td,
 tbody .note {
-  font-size: 12px;
-  line-height: 1.2;
+  font-size: 13px;
+  line-height: 1.1;
   text-align: left;
   color: var(--soft);
 }
 thead th {
+  --control-padding: 0px;
   width: 76px;
   padding: 0 0 3px 4px;
   font-size: 14px;
   text-align: center;
 }
-button {
+th > :global(.button) {
   width: 100%;
-  padding: 0;
 }
 tbody th {
   font-weight: 400;
