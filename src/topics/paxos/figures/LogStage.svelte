@@ -1,5 +1,6 @@
 <script lang="ts">
 import { attachArrowKeys } from '#drawing/arrow-keys.ts';
+import Button from '#drawing/controls/Button.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Hat from '#drawing/Hat.svelte';
 import Legend from '#drawing/Legend.svelte';
@@ -230,13 +231,9 @@ describePicture(() => describeLog(view));
         <h3>Pending commands</h3>
         <p>{view.pendingCommands.length === 0 ? 'none' : view.pendingCommands.join(', ')}</p>
         {#if controller && logState.submittedCount < logState.config.commands.length}
-          <button
-            type="button"
-            data-name="submit"
-            onclick={() => controller.act({ type: 'submit' })}
-          >
+          <Button data-name="submit" onclick={() => controller.act({ type: 'submit' })}>
             Send {logState.config.commands[logState.submittedCount]}
-          </button>
+          </Button>
         {/if}
       </section>
       <p class="soft">{view.promisesSummary}</p>
@@ -303,13 +300,14 @@ describePicture(() => describeLog(view));
 }
 .cell {
   fill: light-dark(var(--card), var(--paper));
+  stroke: var(--hairline);
 }
 .cell.chosen {
   stroke: var(--ink);
   stroke-width: 2;
 }
 .cell.gap {
-  fill: light-dark(var(--well), var(--board));
+  fill: var(--tint);
   stroke: var(--danger);
   stroke-width: 2;
   stroke-dasharray: 5 4;

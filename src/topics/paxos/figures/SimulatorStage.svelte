@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { findOldestDelivery } from '../engine/game/course.ts';
 import type { gameEngine } from '../engine/game/engine.ts';
@@ -30,20 +31,12 @@ const tools = $derived<readonly Tool[]>([
 </GameBoard>
 {#if controller}
   <CardTools {tools} bind:tool>
-    <button
-      type="button"
-      class="button"
+    <Button
       data-name="deliver-all"
       disabled={!findOldestDelivery(frame.state)}
       onclick={() => controller.actInTurn(listAllDeliveries(frame.state))}
     >
       Deliver all
-    </button>
+    </Button>
   </CardTools>
 {/if}
-
-<style>
-button {
-  margin-left: auto;
-}
-</style>

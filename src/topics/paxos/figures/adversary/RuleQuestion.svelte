@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import type { StageController } from '#player/stage.ts';
 import type { adversaryEngine } from '../../engine/adversary/engine.ts';
 import { CANDIDATE_RULES, type CandidateRule } from '../../engine/adversary/types.ts';
@@ -25,17 +26,14 @@ const isSolved = $derived(guesses.some((rule) => rule === brokenRule));
   <legend>Which rule was off?</legend>
   {#each CANDIDATE_RULES as rule (rule)}
     {@const wasGuessed = guesses.includes(rule)}
-    <button
-      type="button"
-      class="button"
+    <Button
       data-name="guess-{rule}"
-      class:wrong={wasGuessed && rule !== brokenRule}
-      class:right={wasGuessed && rule === brokenRule}
+      isPressed={(wasGuessed && rule === brokenRule) || undefined}
       disabled={wasGuessed}
       onclick={() => controller?.act({ type: 'guess', rule })}
     >
-      {RULE_LABELS[rule]}
-    </button>
+      <span class:wrong={wasGuessed && rule !== brokenRule}>{RULE_LABELS[rule]}</span>
+    </Button>
   {/each}
 </fieldset>
 
@@ -59,7 +57,7 @@ legend {
   font-weight: 700;
   line-height: 19px;
 }
-button {
+fieldset > :global(.button) {
   flex: 1;
   min-height: 0;
   padding: 2px 8px;
@@ -68,11 +66,7 @@ button {
   line-height: 1.2;
 }
 .wrong {
-  color: var(--soft);
   text-decoration: line-through;
-}
-.right {
-  border: 3px solid var(--accent);
 }
 @container (width < 560px) {
   fieldset {

@@ -137,7 +137,7 @@ button {
   font-size: 15px;
 }
 .dark {
-  background: var(--board);
+  background: var(--tint);
 }
 .changed {
   background: light-dark(var(--active), var(--active-wash));

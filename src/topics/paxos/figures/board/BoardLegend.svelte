@@ -87,7 +87,7 @@ circle {
   stroke-width: 2;
 }
 .idle {
-  fill: color-mix(in oklab, var(--board), var(--card) 40%);
+  fill: color-mix(in oklab, var(--tint), var(--card) 40%);
   stroke-width: 1.5;
 }
 .broken {

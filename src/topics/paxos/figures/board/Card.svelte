@@ -109,7 +109,7 @@ const canPress = $derived(control !== undefined && card.tone !== 'rejected');
 }
 [data-tone='idle'],
 [data-tone='held'] {
-  --face: color-mix(in oklab, var(--board), var(--card) 40%);
+  --face: color-mix(in oklab, var(--tint), var(--card) 40%);
   --line: var(--edge);
   box-shadow: none;
   color: var(--soft);

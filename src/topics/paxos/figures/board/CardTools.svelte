@@ -11,6 +11,7 @@ export type Tool = keyof typeof LABELS;
 </script>
 
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import type { Snippet } from 'svelte';
 
 /** Selects what the next press on a card does. */
@@ -23,18 +24,12 @@ interface Props {
 let { tools, tool = $bindable(), children }: Props = $props();
 </script>
 
-<div class="tools by-hand" role="group" aria-label="What a press on a card does">
+<div class="tools by-hand small-controls" role="group" aria-label="What a press on a card does">
   <span aria-hidden="true">Press a card to</span>
   {#each tools as each (each)}
-    <button
-      type="button"
-      class="button toggle"
-      data-name="tool-{each}"
-      aria-pressed={tool === each}
-      onclick={() => (tool = each)}
-    >
+    <Button data-name="tool-{each}" isPressed={tool === each} onclick={() => (tool = each)}>
       {LABELS[each]}
-    </button>
+    </Button>
   {/each}
   {@render children?.()}
 </div>
@@ -44,24 +39,23 @@ let { tools, tool = $bindable(), children }: Props = $props();
   display: flex;
   align-items: center;
   gap: 4px;
-  margin-top: 6px;
   font-size: 14px;
+  margin-top: 6px;
+
+  @media (pointer: fine) {
+    margin-top: 4px;
+  }
 }
 span {
   margin-right: 4px;
   white-space: nowrap;
 }
-.tools > :global(.button) {
-  min-height: 30px;
-  padding: 0 10px;
-
-  @media (pointer: coarse) {
-    min-height: 44px;
-  }
+.tools > :global(.button:not([aria-pressed])) {
+  margin-left: auto;
 }
 /* A mouse previews a card by pointing at it. */
 @media (hover: hover) {
-  [data-name='tool-preview'] {
+  .tools > :global([data-name='tool-preview']) {
     display: none;
   }
 }

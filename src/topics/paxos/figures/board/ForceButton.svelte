@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { gameEngine } from '../../engine/game/engine.ts';
 import type { GameAction } from '../../engine/game/types.ts';
@@ -29,28 +30,19 @@ async function force(action: GameAction): Promise<void> {
 </script>
 
 {#if forceAction}
-  <button type="button" class="button" data-name="anyway" onclick={() => force(forceAction)}>
-    Do it anyway
-  </button>
+  <div class="small-controls">
+    <Button isHarmful data-name="anyway" onclick={() => force(forceAction)}>Do it anyway</Button>
+  </div>
 {:else if search?.at === frame}
   <p data-name="search">{search.text}</p>
 {/if}
 
 <style>
-button,
+div,
 p {
   place-self: start;
   margin: 0;
   font-size: 14px;
-}
-.button {
-  min-height: 34px;
-  border-color: var(--danger);
-  color: var(--danger-ink);
-
-  @media (pointer: coarse) {
-    min-height: 44px;
-  }
 }
 p {
   padding: 8px;

@@ -108,7 +108,7 @@ const hasNewSlot = $derived(
   flex: 0 0 var(--small-mat);
 }
 .down {
-  background: color-mix(in oklab, var(--card), var(--board));
+  background: color-mix(in oklab, var(--card), var(--tint));
 }
 .small.ready {
   border-color: var(--accent);

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Menu from '#drawing/controls/Menu.svelte';
 import { memberName } from '../../engine/game/names.ts';
 import type { GameState } from '../../engine/game/types.ts';
 import { describeKnowledge } from './local-view.ts';
@@ -8,13 +9,16 @@ let { state, observer = $bindable() }: { state: GameState; observer: number | nu
 </script>
 
 <div class="observer">
-  <label>
-    Show what is known to
-    <select bind:value={observer} data-view>
-      <option value={null}>you</option>
-      {#each state.spec.maxBal, member}<option value={member}>{memberName(member)}</option>{/each}
-    </select>
-  </label>
+  <Menu
+    label="Show what is known to"
+    options={[
+      [null, 'you'],
+      ...state.spec.maxBal.map((_, member) => [member, memberName(member)] as const),
+    ]}
+    value={observer}
+    data-view
+    onchange={(member: number | null) => (observer = member)}
+  />
   <p data-name="knowledge">{describeKnowledge(state, observer)}</p>
 </div>
 
@@ -24,12 +28,6 @@ let { state, observer = $bindable() }: { state: GameState; observer: number | nu
   flex-wrap: wrap;
   align-items: center;
   gap: 0 20px;
-}
-label {
-  display: flex;
-  align-items: center;
-  gap: 8px;
-  font-weight: 700;
 }
 p {
   flex: 1 1 240px;

@@ -82,7 +82,7 @@ button {
   height: 100%;
   border: 1px dashed var(--edge);
   border-radius: 5px;
-  background: var(--board);
+  background: var(--tint);
 }
 button {
   --piece: 24px;

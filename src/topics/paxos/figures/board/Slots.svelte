@@ -85,7 +85,7 @@ p {
   min-height: 26px;
   border: 1px dashed var(--edge);
   border-radius: 5px;
-  background: var(--board);
+  background: var(--tint);
 }
 .slot {
   gap: 1px 4px;

@@ -1,5 +1,7 @@
 <script lang="ts">
 import type { TimedCheck, TimedProgress } from '#core/search/search-service.ts';
+import Button from '#drawing/controls/Button.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
 import { Job } from '#player/job.svelte.ts';
 import SearchControls from '#player/SearchControls.svelte';
 import type { FigureControlsProps } from '#player/stage.ts';
@@ -104,59 +106,51 @@ function check(limit: { maxBytes?: number } = {}) {
 }
 </script>
 
-<SearchControls {job} {result} {verdict} onsearch={() => check()}>
-  <label class="size">
-    Acceptors <select
-      value={acceptors}
+{#snippet sizeMenu(label: string, max: number, value: number, onchange: (size: number) => void)}
+  <div class="size">
+    <Menu
+      {label}
+      labelPlace="above"
+      options={oneTo(max).map((n) => [n, `${n}`] as const)}
+      {value}
+      placeholder="custom"
       disabled={job.busy}
-      onchange={(e) => setMembers(Number(e.currentTarget.value))}
-    >
-      {#each oneTo(7) as n (n)}<option value={n}>{n}</option>{/each}
-    </select>
-  </label>
-  <label class="size">
-    Values <select bind:value={values} disabled={job.busy}>
-      {#each oneTo(3) as n (n)}<option value={n}>{n}</option>{/each}
-    </select>
-  </label>
-  <label class="size">
-    Ballots <select bind:value={ballots} disabled={job.busy}>
-      {#each oneTo(5) as n (n)}<option value={n}>{n}</option>{/each}
-    </select>
-  </label>
-  <label class="size">
-    Phase 1 quorum <select bind:value={quorum1} disabled={job.busy}>
-      {#each oneTo(acceptors) as n (n)}<option value={n}>{n}</option>{/each}
-      {#if quorum1 === CUSTOM_QUORUMS}<option value={CUSTOM_QUORUMS}>custom</option>{/if}
-    </select>
-  </label>
-  <label class="size">
-    Phase 2 quorum <select bind:value={quorum2} disabled={job.busy}>
-      {#each oneTo(acceptors) as n (n)}<option value={n}>{n}</option>{/each}
-      {#if quorum2 === CUSTOM_QUORUMS}<option value={CUSTOM_QUORUMS}>custom</option>{/if}
-    </select>
-  </label>
-  <label class="rule">
-    Rule to switch off <select
+      {onchange}
+    />
+  </div>
+{/snippet}
+
+<SearchControls {job} {result} {verdict} onsearch={() => check()}>
+  {@render sizeMenu('Acceptors', 7, acceptors, setMembers)}
+  {@render sizeMenu('Values', 3, values, (n) => (values = n))}
+  {@render sizeMenu('Ballots', 5, ballots, (n) => (ballots = n))}
+  {@render sizeMenu('Phase 1 quorum', acceptors, quorum1, (n) => (quorum1 = n))}
+  {@render sizeMenu('Phase 2 quorum', acceptors, quorum2, (n) => (quorum2 = n))}
+  <div class="rule">
+    <Menu
+      label="Rule to switch off"
+      labelPlace="above"
+      options={[
+        ['none', 'None'],
+        ...Object.entries(RULE_TEXTS).map(([id, { name }]) => [id, name] as const),
+      ]}
       value={rule}
       disabled={job.busy}
-      onchange={(e) => setRule(e.currentTarget.value as BrokenRule | 'none')}
-    >
-      <option value="none">None</option>
-      {#each Object.entries(RULE_TEXTS) as [id, { name }] (id)}<option value={id}>
-          {name}
-        </option>{/each}
-    </select>
-  </label>
+      onchange={(id) => setRule(id as BrokenRule | 'none')}
+    />
+  </div>
   {#snippet extraButtons()}
-    {#if isChanged}<button type="button" onclick={setUp}>Run this model</button>{/if}
-    {#if isTooLarge}<button type="button" onclick={() => check({ maxBytes: PARTIAL_SEARCH_BYTES })}>
+    {#if isChanged}<Button onclick={setUp}>Run this model</Button>{/if}
+    {#if isTooLarge}<Button onclick={() => check({ maxBytes: PARTIAL_SEARCH_BYTES })}>
         Search until memory is full
-      </button>{/if}
+      </Button>{/if}
   {/snippet}
 </SearchControls>
 
 <style>
+.size {
+  min-width: 44px;
+}
 /* Above the text of a phone, the rule and the button share one row. All controls has the sizes. */
 @container (width < 600px) {
   :global(.teaching) {

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import type { StageController } from '#player/stage.ts';
 import type { gameEngine } from '../../engine/game/engine.ts';
 import { formatMembers, memberName } from '../../engine/game/names.ts';
@@ -23,17 +24,16 @@ function change(kind: 'quorums1' | 'quorums2', index: number, member: number) {
 {#snippet set(quorum: Quorum, kind: 'quorums1' | 'quorums2', index: number)}
   {#each members as member (member)}
     {@const inside = ((quorum >> member) & 1) === 1}
-    <button
-      type="button"
+    <Button
       class="has-content"
       data-name="{kind}-{index}-{member}"
-      aria-pressed={inside}
+      isPressed={inside}
       disabled={!controller}
       aria-label="{memberName(member)}, in a phase {kind === 'quorums1' ? 1 : 2} quorum"
       onclick={() => change(kind, index, member)}
     >
       <span>{memberName(member)}</span>
-    </button>
+    </Button>
   {/each}
 {/snippet}
 
@@ -80,6 +80,7 @@ function change(kind: 'quorums1' | 'quorums2', index: number, member: number) {
   overflow-x: auto;
 }
 table {
+  --control-padding: 6px;
   width: auto;
 }
 th[scope='col'] {
@@ -89,20 +90,7 @@ th[scope='col'] {
 td {
   text-align: center;
 }
-button {
-  padding: 0 6px;
-  border-color: transparent;
-  background: none;
-  color: var(--soft);
-  opacity: 0.55;
-}
-button[aria-pressed='true'] {
-  border-color: var(--edge);
-  background: var(--card);
-  color: var(--ink);
-  opacity: 1;
-}
-th[scope='col'] button {
+th[scope='col'] > :global(.button) {
   display: block;
   margin: 2px auto;
 }

@@ -2,6 +2,7 @@
 import { onMount } from 'svelte';
 import { formatInteger } from '#core/format.ts';
 import type { TimedCheck, TimedProgress } from '#core/search/search-service.ts';
+import Button from '#drawing/controls/Button.svelte';
 import { Job } from '#player/job.svelte.ts';
 import type { SpecAction } from '../../engine/spec/types.ts';
 import type { Level } from '../../games/levels.ts';
@@ -39,6 +40,6 @@ onMount(() =>
     </p>
   {/if}
   {#snippet button()}
-    <button type="button" class="button" onclick={onclose}>Back to the board</button>
+    <Button onclick={onclose}>Back to the board</Button>
   {/snippet}
 </ResultCard>

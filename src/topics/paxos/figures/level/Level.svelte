@@ -1,5 +1,6 @@
 <script lang="ts">
 import { type Component, type Snippet, untrack } from 'svelte';
+import Button from '#drawing/controls/Button.svelte';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import { loadBestResults } from '#player/game/best.ts';
 import type { AnyStageController } from '#player/stage.ts';
@@ -60,7 +61,7 @@ $effect(() => {
 
   {#snippet bar()}<LevelBar {game} ongiveup={() => (givenUpAt = stage.frame)} />{/snippet}
   {#snippet action()}
-    <button type="button" class="button" onclick={game.restart}>Play this level</button>
+    <Button onclick={game.restart}>Play this level</Button>
   {/snippet}
   {#snippet cover()}
     {#if givenUpAt === stage.frame}

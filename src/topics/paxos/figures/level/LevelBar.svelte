@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import Icon from '#player/Icon.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { isWinnable } from '../../games/levels.ts';
@@ -11,25 +12,20 @@ const stage = getStage();
 
 <div class="level-bar transport">
   {#if game.isReplay}
-    <button type="button" class="button" onclick={game.leaveReplay}>
+    <Button onclick={game.leaveReplay}>
       <Icon name="back" />Back to your win
-    </button>
+    </Button>
   {:else}
-    <button
-      type="button"
-      class="button"
-      aria-disabled={stage.frame.index <= game.level.start}
-      onclick={game.undo}
-    >
+    <Button aria-disabled={stage.frame.index <= game.level.start} onclick={game.undo}>
       <Icon name="back" />Undo
-    </button>
+    </Button>
   {/if}
-  <button type="button" class="button restart" onclick={game.restart}>Restart</button>
+  <Button class="restart" onclick={game.restart}>Restart</Button>
   {#if !isWinnable(game.level)}
-    <button type="button" class="button" onclick={ongiveup}>Give up</button>
+    <Button onclick={ongiveup}>Give up</Button>
   {:else if !game.isWon && !game.isReplay}
-    <button type="button" class="button" onclick={game.showHint}>Hint</button>
-    <button type="button" class="button" onclick={game.showSolution}>Show me</button>
+    <Button onclick={game.showHint}>Hint</Button>
+    <Button onclick={game.showSolution}>Show me</Button>
   {/if}
 </div>
 
@@ -40,18 +36,17 @@ const stage = getStage();
   gap: 7px;
   padding-inline: var(--inset);
 }
-button {
+.level-bar > :global(.button) {
   display: flex;
   align-items: center;
   gap: 4px;
-  padding-inline: 12px;
 }
-.restart {
+.level-bar > :global(.restart) {
   margin-right: auto;
 }
 @container (width < 380px) {
-  button {
-    padding-inline: 5px;
+  .level-bar {
+    --control-padding: 5px;
   }
 }
 </style>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
+import Button from '#drawing/controls/Button.svelte';
 import { getLevelAnchor, getLevelNumber, LEVELS, type Level } from '../../games/levels.ts';
 
 /** The end of a level, which covers the tracks and leads to the next level. */
@@ -21,7 +22,7 @@ const next = $derived(LEVELS[number]);
     {@render children()}
     <div class="buttons">
       {@render button?.()}
-      <button type="button" class="button main why" data-reads-on>Read why</button>
+      <Button isMain class="why" data-reads-on>Read why</Button>
       <a class="button" href={next ? getLevelAnchor(next) : '#in-practice-multi-paxos'}>
         {next ? `Level ${number + 1}` : 'Multi-Paxos'} ›
       </a>
@@ -68,12 +69,12 @@ const next = $derived(LEVELS[number]);
     white-space: normal;
   }
 }
-.why.why {
+.buttons > :global(.why) {
   flex: 0 1 auto;
   padding-inline: 12px;
 }
 /* An expanded figure covers the text. */
-:global(.expanded) :is(.why, a) {
+:global(.expanded) .buttons > :global(:is(.why, a)) {
   display: none;
 }
 a {

@@ -46,7 +46,7 @@ li {
   border: 1px dashed var(--edge);
   border-radius: 6px;
   color: var(--soft);
-  font-size: 12px;
+  font-size: 13px;
   line-height: 1.1;
   text-align: center;
 }

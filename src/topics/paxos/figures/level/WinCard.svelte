@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatMoves } from '#core/challenge.ts';
+import Button from '#drawing/controls/Button.svelte';
 import type { LevelGame } from './level-game.svelte.ts';
 import ResultCard from './ResultCard.svelte';
 
@@ -12,9 +13,7 @@ const score = $derived(
 </script>
 
 {#snippet replay()}
-  <button type="button" class="button" onclick={game.replayWithRule}>
-    Replay my moves with this rule
-  </button>
+  <Button onclick={game.replayWithRule}>Replay my moves with this rule</Button>
 {/snippet}
 
 <ResultCard

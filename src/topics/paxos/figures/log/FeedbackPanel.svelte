@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import Value from '#drawing/Value.svelte';
 import type { StageController } from '#player/stage.ts';
 import type { logEngine } from '../../engine/log/engine.ts';
@@ -33,15 +34,12 @@ const {
   {#if controller && feedback.options.length > 0}
     <p class="picks">
       {#each feedback.options as option (option.name)}
-        <button
-          type="button"
-          data-name={option.name}
-          class:may={option.isLegal}
-          onclick={() => controller.act(option.action)}
-        >
+        <Button data-name={option.name} onclick={() => controller.act(option.action)}>
           {#if option.valueIcon !== undefined}{@render value(option.valueIcon, option.isLegal)}{/if}
-          {option.label}<span class="visually-hidden">. {option.ariaLabel}</span>
-        </button>
+          <span class:legal={option.isLegal}>{option.label}</span><span class="visually-hidden">
+            . {option.ariaLabel}
+          </span>
+        </Button>
       {/each}
     </p>
   {/if}
@@ -81,13 +79,14 @@ ul:not(.numbered) li {
   gap: 6px;
   margin: 8px 0 0;
 }
-button {
+.picks > :global(.button) {
+  white-space: normal;
   display: inline-flex;
   align-items: center;
   gap: 5px;
 }
-.may {
-  border-color: var(--accent);
+.legal {
   color: var(--accent);
+  font-weight: 700;
 }
 </style>

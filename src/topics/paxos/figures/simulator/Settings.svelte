@@ -1,5 +1,6 @@
 <script lang="ts">
 import { range } from 'd3-array';
+import Menu from '#drawing/controls/Menu.svelte';
 import type { StageController } from '#player/stage.ts';
 import RulesButton from '#player/views/RulesButton.svelte';
 import type { gameEngine } from '../../engine/game/engine.ts';
@@ -48,18 +49,16 @@ const change = (update: SettingChange): void =>
   });
 </script>
 
-<div class="menus">
+<div class="menus tiny-controls">
   {#each menus as { setting, label, size, sizes } (setting)}
-    <label>
+    <Menu
       {label}
-      <select
-        data-name={setting}
-        value={size}
-        onchange={(event) => change({ setting, size: Number(event.currentTarget.value) })}
-      >
-        {#each sizes as each (each)}<option value={each}>{each}</option>{/each}
-      </select>
-    </label>
+      labelPlace="above"
+      data-name={setting}
+      options={sizes.map((each) => [each, `${each}`] as const)}
+      value={size}
+      onchange={(size) => change({ setting, size })}
+    />
   {/each}
 </div>
 <p class:disjoint={!intersects}>{quorumText}</p>
@@ -68,26 +67,11 @@ const change = (update: SettingChange): void =>
 
 <style>
 .menus {
-  --control-height: 24px;
-  display: flex;
-  justify-content: space-between;
-  gap: 6px;
-
-  @media (pointer: coarse) {
-    --control-height: 44px;
-  }
-}
-label {
   display: grid;
-  flex: auto;
-  gap: 1px;
-  font-size: 12.5px;
+  grid-template-columns: repeat(3, auto);
+  gap: 6px;
+  font-size: 13px;
   white-space: nowrap;
-}
-select {
-  padding: 0 4px;
-  font-size: 14px;
-  font-weight: 700;
 }
 p {
   font-size: 13px;
