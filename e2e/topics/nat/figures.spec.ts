@@ -111,7 +111,7 @@ test.describe('the network', () => {
     const figure = await openSimulatorRules(page, 'hard-and-easy');
     const side = figure.root.getByRole('group', { name: /B’s NAT/ });
     await side.getByRole('combobox', { name: 'Filtering' }).selectOption('address-dependent');
-    await expect(locateNatMenu(figure, 'B')).toHaveValue('custom');
+    await expect(locateNatMenu(figure, 'B').locator(':checked')).toHaveText(/Custom/);
     await figure.root.getByRole('slider', { name: /^Frame/ }).press('End');
     await expect(figure.caption).toContainText('peer-reflexive');
   });

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import { gatherBrowserCandidates } from './custom-network/browser-candidates.ts';
 
 /** Form that gathers the browser's ICE candidates on submit, and reports them as lines of text. */
@@ -42,9 +43,9 @@ async function gatherCandidates() {
       aria-label="STUN servers"
       placeholder="stun:one.example:3478 stun:two.example:3478"
     />
-    <button type="submit" disabled={busy || servers.trim() === ''}>
+    <Button type="submit" disabled={busy || servers.trim() === ''}>
       {busy ? 'Testing …' : 'Run test'}
-    </button>
+    </Button>
   </form>
   {#if failure}<p class="failure" role="alert">{failure}</p>{/if}
 </details>
@@ -71,12 +72,5 @@ input {
   flex: 1;
   min-width: 0;
   max-width: 420px;
-  min-height: 40px;
-  padding: 0 12px;
-  border: 1px solid var(--edge);
-  border-radius: 8px;
-  background: var(--card);
-  color: var(--ink);
-  font: inherit;
 }
 </style>

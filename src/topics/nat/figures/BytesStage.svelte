@@ -134,6 +134,7 @@ describePicture(() => ({
     Your STUN message, in hexadecimal
     <input
       type="text"
+      class="text-field"
       placeholder="01 01 00 3c 21 12 a4 42 …"
       onchange={(event) => openHexMessage(event.currentTarget.value)}
     />
@@ -196,12 +197,6 @@ td {
 }
 input {
   width: min(100%, 420px);
-  min-height: 40px;
-  padding: 0 12px;
-  border: 1px solid var(--edge);
-  border-radius: 8px;
-  background: var(--card);
-  color: var(--ink);
   font: 14px var(--mono);
 }
 </style>

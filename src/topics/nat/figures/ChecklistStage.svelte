@@ -1,4 +1,6 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -7,7 +9,7 @@ import type { checklistEngine } from '../engine/checklist/engine.ts';
 import { CONFIG_CHANGES, hasRoleConflict } from '../engine/checklist/settings.ts';
 import type { IcePairConfig } from '../engine/ice/pair.ts';
 import type { IceCandidate } from '../engine/ice/types.ts';
-import { DEVICE_KINDS, type DeviceKindId } from '../engine/kinds.ts';
+import { DEVICE_KINDS } from '../engine/kinds.ts';
 import { formatEndpoint } from '../engine/net/address.ts';
 import type { PeerId } from '../engine/pair.ts';
 import Checklists from './ice/Checklists.svelte';
@@ -93,14 +95,9 @@ describePicture(() => ({
   <div class="by-hand">
     <div class="row">
       {@render kindMenu('a')}
-      <button
-        type="button"
-        class="toggle"
-        aria-pressed={showsChecklists}
-        onclick={() => (showsChecklists = !showsChecklists)}
-      >
+      <Button isPressed={showsChecklists} onclick={() => (showsChecklists = !showsChecklists)}>
         Checklists
-      </button>
+      </Button>
       <p aria-live="polite">
         {#if picked}{@render candidate(picked.local)} → {@render candidate(picked.remote)}
         {:else}Select a path to see its addresses.{/if}
@@ -113,44 +110,35 @@ describePicture(() => ({
 {/snippet}
 
 {#snippet kindMenu(side: PeerId)}
-  <label>
-    {side.toUpperCase()}’s NAT
-    <select
-      value={config[side]}
-      onchange={({ currentTarget: { value } }) =>
-        configure(CONFIG_CHANGES.kind(config, { side, kind: value as DeviceKindId }))}
-    >
-      {#each DEVICE_KINDS as { id, title } (id)}<option value={id}>{title}</option>{/each}
-    </select>
-  </label>
+  <Menu
+    label="{side.toUpperCase()}’s NAT"
+    options={DEVICE_KINDS.map(({ id, title }) => [id, title] as const)}
+    value={config[side]}
+    onchange={(kind) => configure(CONFIG_CHANGES.kind(config, { side, kind }))}
+  />
 {/snippet}
 
 {#snippet settings()}
   <div class="row">
     {@render kindMenu('b')}
-    <button
-      type="button"
-      class="toggle"
-      aria-pressed={hasRoleConflict(config)}
+    <Button
+      isPressed={hasRoleConflict(config)}
       onclick={() =>
         configure(CONFIG_CHANGES.roles(config, { conflict: !hasRoleConflict(config) }))}
     >
       Both controlling
-    </button>
-    <button
-      type="button"
-      class="toggle"
-      aria-pressed={config.turn}
+    </Button>
+    <Button
+      isPressed={config.turn}
       onclick={() => configure(CONFIG_CHANGES.turn(config, { on: !config.turn }))}
     >
       TURN server
-    </button>
+    </Button>
   </div>
 {/snippet}
 
 <style>
-.row,
-label {
+.row {
   display: flex;
   flex-wrap: wrap;
   align-items: center;
@@ -166,22 +154,15 @@ code {
   padding: 0;
   background: none;
   color: var(--ink);
-  font-size: 12px;
+  font-size: inherit;
   letter-spacing: -0.06em;
 }
 .placed[aria-pressed='true'] {
   box-shadow: inset 0 0 0 2px var(--accent);
 }
 @container (max-width: 559px) {
-  label {
-    flex: 1 1 0;
-    flex-wrap: nowrap;
-    min-width: 0;
-    white-space: nowrap;
-  }
-  select {
-    flex: 1;
-    min-width: 0;
+  .row > :global(label) {
+    flex: 1 1 150px;
   }
   p {
     flex-basis: 100%;

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Menu from '#drawing/controls/Menu.svelte';
 import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import { discoverClassic } from '../engine/discovery/classic.ts';
@@ -68,16 +69,15 @@ provideFacts(() =>
         </tbody>
       </table>
       <div>
-        <label class="by-hand">
-          The router is
-          <select
+        <div class="by-hand">
+          <Menu
+            label="The router is"
+            options={DEVICE_KINDS.map(({ id, title }) => [id, title] as const)}
             value={config.kind}
             disabled={!controller}
-            onchange={(event) => choose(event.currentTarget.value as DeviceKindId)}
-          >
-            {#each DEVICE_KINDS as { id, title } (id)}<option value={id}>{title}</option>{/each}
-          </select>
-        </label>
+            onchange={choose}
+          />
+        </div>
         <table class="findings">
           <tbody>
             {#each findings as [name, finding] (name)}
@@ -134,6 +134,9 @@ provideFacts(() =>
   color: var(--danger-ink);
 }
 @container (max-width: 559px) {
+  .tests {
+    order: 1;
+  }
   .tests tr > :last-child {
     display: none;
   }

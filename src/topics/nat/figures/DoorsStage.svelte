@@ -1,4 +1,6 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { carryPacket, type DoorsAction, type doorsEngine, SIDES } from '../engine/doors/engine.ts';
 import { suggestAction } from '../scenarios/door.ts';
@@ -41,16 +43,16 @@ const suggestedAction = $derived(
     </div>
     {#if controller}
       <div class="moves by-hand">
-        {#each MOVES as move (JSON.stringify(move))}
-          <button
-            type="button"
-            class="button"
-            class:main={suggestedAction === JSON.stringify(move)}
-            onclick={() => controller.act(move)}
-          >
-            {scenario.engine.describe(frame.state, move)}
-          </button>
-        {/each}
+        <ButtonRow>
+          {#each MOVES as move (JSON.stringify(move))}
+            <Button
+              isMain={suggestedAction === JSON.stringify(move)}
+              onclick={() => controller.act(move)}
+            >
+              {scenario.engine.describe(frame.state, move)}
+            </Button>
+          {/each}
+        </ButtonRow>
       </div>
     {/if}
   {/snippet}
@@ -61,12 +63,6 @@ const suggestedAction = $derived(
   margin: -4px -8px;
 }
 .moves {
-  display: flex;
-  gap: 6px;
   margin: 8px 0 2px;
-}
-.button {
-  flex: 1;
-  padding: 0 6px;
 }
 </style>

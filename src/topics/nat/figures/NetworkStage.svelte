@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
+import Button from '#drawing/controls/Button.svelte';
 import Toggle from '#drawing/controls/Toggle.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { needsRemedy } from '../engine/connect.ts';
@@ -128,9 +129,7 @@ const onpress = (action: TraversalAction): void => press(controller!, stage, act
 {/snippet}
 
 {#snippet action()}
-  <button type="button" class="button main" onclick={() => remedies.start(current)}>
-    Find a fix
-  </button>
+  <Button isMain onclick={() => remedies.start(current)}>Find a fix</Button>
 {/snippet}
 
 <style>

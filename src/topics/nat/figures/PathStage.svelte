@@ -1,6 +1,8 @@
 <script lang="ts">
 import { scaleLinear } from 'd3-scale';
 import Axis from '#drawing/Axis.svelte';
+import Button from '#drawing/controls/Button.svelte';
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -105,6 +107,24 @@ describePicture(() => ({
     <Axis scale={x} y={CHART.bottom} format={(milliseconds) => `${milliseconds / 1000} s`} />
   {/snippet}
   {#snippet panel()}
+    {#if controller}
+      <div class="presses">
+        <ButtonRow columns={2}>
+          {#each SIDES as side (side)}
+            {@const allowed = isUdpAllowed(here, side)}
+            <Button
+              isPressed={!allowed}
+              onclick={() => {
+                controller.act({ type: 'udp', side, allowed: !allowed });
+                controller.playToEnd('through');
+              }}
+            >
+              {allowed ? 'Block UDP at' : 'Allow UDP at'}
+              {side.toUpperCase()}
+            </Button>
+          {/each}
+        </ButtonRow>
+      </div>{/if}
     <table>
       <thead>
         <tr>
@@ -121,24 +141,6 @@ describePicture(() => ({
         {/each}
       </tbody>
     </table>
-    {#if controller}
-      <p class="presses by-hand">
-        {#each SIDES as side (side)}
-          {@const allowed = isUdpAllowed(here, side)}
-          <button
-            type="button"
-            aria-pressed={!allowed}
-            onclick={() => {
-              controller.act({ type: 'udp', side, allowed: !allowed });
-              controller.playToEnd('through');
-            }}
-          >
-            {allowed ? 'Block UDP at' : 'Allow UDP at'}
-            {side.toUpperCase()}
-          </button>
-        {/each}
-      </p>
-    {/if}
   {/snippet}
   {#snippet legend()}
     <Legend>
@@ -156,12 +158,7 @@ describePicture(() => ({
 
 <style>
 .presses {
-  display: flex;
-  gap: 8px;
-}
-button {
-  flex: 1;
-  padding: 0 4px;
+  margin-block: 4px;
 }
 .dot {
   stroke: var(--ink);

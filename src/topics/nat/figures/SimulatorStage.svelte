@@ -55,10 +55,10 @@ function reveal(rules: HTMLElement): void {
 </div>
 <div class="key"><NetworkLegend /></div>
 
-{#snippet panel()}<div class="dense"><Controls {frame} {onpress} /></div>{/snippet}
+{#snippet panel()}<div class="small-controls"><Controls {frame} {onpress} /></div>{/snippet}
 
 {#snippet settings()}
-  <div class="dense">
+  <div class="small-controls">
     <NatTypes config={initial.config} sides={PEER_IDS} {onchange} />
     <p>A change repeats your run. {cast.turn ? '' : 'TURN is a preset.'}</p>
     <details bind:open={showsRules}>
@@ -90,11 +90,6 @@ summary {
   line-height: 24px;
   color: var(--accent);
   cursor: pointer;
-}
-@media (pointer: fine) {
-  .dense {
-    --control-height: 34px;
-  }
 }
 @media (pointer: coarse) {
   summary {

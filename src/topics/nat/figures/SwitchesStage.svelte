@@ -1,16 +1,12 @@
 <script lang="ts">
+import Menu from '#drawing/controls/Menu.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import { isSettled } from '../engine/connect.ts';
 import { createNetState } from '../engine/net/start.ts';
 import { advance } from '../engine/net/step.ts';
 import { buildPairTopology } from '../engine/pair.ts';
-import {
-  getSetting,
-  SETTING_LABELS,
-  type SwitchesAction,
-  type switchesEngine,
-} from '../engine/switches/engine.ts';
+import { getSetting, SETTING_LABELS, type switchesEngine } from '../engine/switches/engine.ts';
 import { getFullCast } from './network/cast.ts';
 import type { NetFrame } from './network/history.ts';
 import NetworkLegend from './network/NetworkLegend.svelte';
@@ -43,16 +39,6 @@ const cast = $derived({
   showsIdleRelay: false,
 });
 
-function set(
-  side: SwitchesAction['side'],
-  axis: SwitchesAction['axis'],
-  select: HTMLSelectElement,
-) {
-  controller?.act({ type: 'set', side, axis, to: select.value as SwitchesAction['to'] });
-  // Resets the control if the action was refused.
-  select.value = getSetting(now, side, axis);
-}
-
 describePicture(() => ({
   'Direct connection': isConnected ? 'yes' : 'no',
 }));
@@ -66,14 +52,14 @@ describePicture(() => ({
         <fieldset disabled={!controller}>
           <legend>{side.toUpperCase()}’s router</legend>
           {#each AXES as axis (axis)}
-            <select
+            <Menu
+              label="{side.toUpperCase()}’s router"
+              labelPlace="hidden"
               data-name="{side}-{axis}"
-              aria-label="{side.toUpperCase()}’s router"
+              options={VALUES.map((to) => [to, SETTING_LABELS[axis][to]] as const)}
               value={getSetting(now, side, axis)}
-              onchange={(event) => set(side, axis, event.currentTarget)}
-            >
-              {#each VALUES as to (to)}<option value={to}>{SETTING_LABELS[axis][to]}</option>{/each}
-            </select>
+              onchange={(to) => controller?.act({ type: 'set', side, axis, to })}
+            />
           {/each}
         </fieldset>
       {/each}
@@ -88,16 +74,14 @@ describePicture(() => ({
   gap: 10px;
 }
 fieldset {
+  display: grid;
+  gap: 6px;
+  min-width: 0;
   margin: 0;
-  padding: 0;
+  padding: 6px 0 0;
   border: 0;
 }
 legend {
   font-weight: 700;
-}
-select {
-  width: 100%;
-  min-height: 44px;
-  margin-top: 6px;
 }
 </style>

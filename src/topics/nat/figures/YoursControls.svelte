@@ -1,5 +1,6 @@
 <script lang="ts">
 import { isSameValue } from '#core/timeline.ts';
+import Menu from '#drawing/controls/Menu.svelte';
 import PasteField from '#paste/PasteField.svelte';
 import type { Answer } from '#paste/reading.ts';
 import type { FigureControlsProps } from '#player/stage.ts';
@@ -13,7 +14,7 @@ import AskBrowser from './AskBrowser.svelte';
 const { frame, controller }: FigureControlsProps<typeof traversalEngine> = $props();
 const { config } = $derived(frame!.state);
 const SIDES = ['a', 'b'] as const;
-const GROUPS = [...new Set(HOST_LOCATIONS.map(({ group }) => group))];
+const LOCATIONS = HOST_LOCATIONS.map(({ id, label, group }) => [id, label, group] as const);
 
 let paste: PasteField;
 /** Latest configuration that came from pasted text; `manualConfig` keeps the reader's own meanwhile. */
@@ -53,25 +54,13 @@ function onanswer(answer: Answer | null) {
 
 <div class="figure-controls" role="group" aria-label="Host locations">
   {#each SIDES as side (side)}
-    {@const place = findHostLocation(config, side)}
-    <label>
-      {side.toUpperCase()} is
-      <select
-        value={place?.id ?? ''}
-        onchange={(event) => setLocation(side, event.currentTarget.value)}
-      >
-        {#if !place}<option value="" disabled>in a custom network</option>{/if}
-        {#each GROUPS as group (group)}
-          <optgroup label={group}>
-            {#each HOST_LOCATIONS.filter((place) => place.group === group) as { id, label } (id)}<option
-                value={id}
-              >
-                {label}
-              </option>{/each}
-          </optgroup>
-        {/each}
-      </select>
-    </label>
+    <Menu
+      label="{side.toUpperCase()} is"
+      options={LOCATIONS}
+      value={findHostLocation(config, side)?.id}
+      placeholder="in a custom network"
+      onchange={(id) => setLocation(side, id)}
+    />
   {/each}
   <PasteField
     bind:this={paste}
@@ -85,8 +74,8 @@ function onanswer(answer: Answer | null) {
 </div>
 
 <style>
-select {
-  max-width: 260px;
+.figure-controls > :global(.labelled-menu) {
+  max-width: 290px;
 }
 @container (max-width: 559px) {
   .figure-controls {
@@ -96,14 +85,9 @@ select {
   .figure-controls :global(.hint) {
     display: none;
   }
-  label {
+  .figure-controls > :global(.labelled-menu) {
     flex: 1 1 100%;
-    min-width: 0;
-  }
-  select {
-    min-width: 0;
-    max-width: none;
-    flex: 1;
+    max-width: 100%;
   }
 }
 /* Beside an article's text there is room for the menus only. All controls has the rest. */
@@ -111,9 +95,8 @@ select {
   display: none;
 }
 @container (max-width: 559px) {
-  :global(.teaching) label {
+  :global(.teaching) .figure-controls > :global(.labelled-menu) {
     flex-basis: 40%;
-    white-space: nowrap;
   }
 }
 </style>

@@ -1,4 +1,6 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import Switch from '#drawing/controls/Switch.svelte';
 import type { DeviceSetting } from '../../engine/custom-network/settings.ts';
 import type { PairConfig } from '../../engine/pair.ts';
 
@@ -12,26 +14,19 @@ interface Props {
 const { name, settings, change, remove }: Props = $props();
 </script>
 
-<section aria-label={name}>
+<section class="small-controls" aria-label={name}>
   <header>
     <h3>{name}</h3>
-    <button type="button" onclick={remove}>Remove device</button>
+    <Button isHarmful onclick={remove}>Remove device</Button>
   </header>
   {#each settings as { title, choices } (title)}
-    <div class="setting" role="group" aria-label={title}>
-      <span>{title}</span>
-      <span class="choices">
-        {#each choices as { label, isSelected, config } (label)}
-          <button
-            type="button"
-            aria-pressed={isSelected}
-            onclick={() => isSelected || change(config)}
-          >
-            {label}
-          </button>
-        {/each}
-      </span>
-    </div>
+    <Switch
+      label={title}
+      labelPlace="column"
+      options={choices.map((choice) => [choice, choice.label] as const)}
+      value={choices.find(({ isSelected }) => isSelected)}
+      onchange={(choice) => choice?.isSelected === false && change(choice.config)}
+    />
   {:else}
     <p>
       The bridge is a NAT: it gives the container a private address, and drops unsolicited inbound
@@ -51,39 +46,10 @@ section {
   background: var(--card);
   box-shadow: 0 0 0 2px var(--accent);
 }
-header,
-.setting {
+header {
   display: flex;
   align-items: center;
   justify-content: space-between;
   gap: 4px 12px;
-}
-.choices {
-  display: flex;
-  border-radius: 6px;
-  background: var(--well);
-}
-.choices button {
-  min-height: 36px;
-  border: 0;
-  background: none;
-  font-weight: 600;
-}
-.choices [aria-pressed='true'] {
-  background: var(--tile);
-  color: var(--eye);
-}
-@media (pointer: coarse) {
-  .choices button {
-    min-height: 44px;
-  }
-}
-@container (max-width: 559px) {
-  .setting {
-    flex-wrap: wrap;
-  }
-  .choices button {
-    padding: 0 10px;
-  }
 }
 </style>

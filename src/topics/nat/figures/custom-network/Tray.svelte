@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import type { DeviceOption } from '../../engine/custom-network/device-chain.ts';
 
 /** Palette of devices to add by click or drag. `held` is the one picked up, and `hold` sets it. */
@@ -41,19 +42,18 @@ function startDrag(event: PointerEvent, piece: DeviceOption) {
 <div class="tray by-hand" role="group" aria-label="Add a device between A and B">
   <span>{held ? 'Where?' : 'Add'}</span>
   {#each options as { piece, fits } (piece.id)}
-    <button
-      type="button"
-      class:dragged={dragOffset && held === piece}
-      aria-pressed={held === piece}
+    <Button
+      class={{ dragged: dragOffset && held === piece }}
+      isPressed={held === piece}
       disabled={!fits}
-      style:translate={dragOffset && held === piece
-        ? `${dragOffset.x}px ${dragOffset.y}px`
+      style={dragOffset && held === piece
+        ? `translate: ${dragOffset.x}px ${dragOffset.y}px`
         : undefined}
       onpointerdown={(event) => startDrag(event, piece)}
       onclick={(event) => hold(held === piece ? null : piece, event.detail === 0)}
     >
       {piece.title}
-    </button>
+    </Button>
   {/each}
 </div>
 
@@ -69,16 +69,7 @@ function startDrag(event: PointerEvent, piece: DeviceOption) {
 span {
   min-width: 3.6em;
 }
-button {
-  box-shadow: 0 3px 0 var(--edge);
-}
-button:disabled {
-  box-shadow: none;
-}
-[aria-pressed='true'] {
-  outline: 2px solid var(--accent);
-}
-.dragged {
+.tray > :global(.dragged) {
   z-index: 3;
   pointer-events: none;
   cursor: grabbing;

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import { type ChecklistFrame, createChecklistViews } from './checklists.ts';
 
 /** Both hosts' checklists, the best pair first. A check in flight has a button that drops it. */
@@ -9,7 +10,7 @@ interface Props {
 const { frame, ondrop }: Props = $props();
 </script>
 
-<div class="lists">
+<div class="lists tiny-controls">
   {#each createChecklistViews(frame) as { side, role, rows, emptyText } (side)}
     <table>
       <caption>
@@ -24,14 +25,14 @@ const { frame, ondrop }: Props = $props();
             <td>{stateLabel}</td>
             <td>
               {#if ondrop && packet !== null}
-                <button
-                  type="button"
+                <Button
+                  isHarmful
                   data-name="check-{packet}"
                   aria-label="Drop {side.toUpperCase()}’s check of {local} → {remote}"
                   onclick={() => ondrop(packet)}
                 >
                   Drop
-                </button>
+                </Button>
               {/if}
             </td>
           </tr>
@@ -43,21 +44,16 @@ const { frame, ondrop }: Props = $props();
 
 <style>
 .lists {
-  --control-height: 24px;
   display: grid;
   grid-template-columns: repeat(auto-fit, minmax(min(100%, 330px), 1fr));
   align-items: start;
   gap: 6px 20px;
-
-  @media (pointer: coarse) {
-    --control-height: 44px;
-  }
 }
 caption {
   text-align: left;
 }
 tr > * {
-  height: calc(var(--control-height) + 2px);
+  height: calc(var(--control-height) + 1px);
   padding-block: 0;
   border-top: 1px solid var(--rule);
   color: inherit;
@@ -68,12 +64,8 @@ td:last-child {
   width: 48px;
   padding: 0;
 }
-button {
-  padding: 0 6px;
-  font-size: 13px;
-}
 .ports {
-  font: 12px var(--mono);
+  font: 13px var(--mono);
   letter-spacing: -0.05em;
 }
 .In-Progress {

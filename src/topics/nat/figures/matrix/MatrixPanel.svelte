@@ -1,5 +1,7 @@
 <script lang="ts">
 import { withBase } from '#core/base-path.ts';
+import Button from '#drawing/controls/Button.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
 import type { StageController } from '#player/stage.ts';
 import { type DeviceKindId, getDeviceKind } from '../../engine/kinds.ts';
 import { describeCell } from '../../engine/matrix/captions.ts';
@@ -45,30 +47,27 @@ async function openPackets(cell: MatrixCell) {
 
 <div class="row by-hand" role="group" aria-label="One cell">
   {#each ['a', 'b'] as const as side (side)}
-    <label class="kind">
-      {side.toUpperCase()}
-      <select
-        value={picked?.[side] ?? ''}
-        onchange={(e) => choose(side, e.currentTarget.value as DeviceKindId)}
-      >
-        {#if !picked}<option value="">NAT type …</option>{/if}
-        {#each kinds as kind (kind)}<option value={kind}>{getDeviceKind(kind).title}</option>{/each}
-      </select>
-    </label>
+    <Menu
+      label={side.toUpperCase()}
+      options={kinds.map((kind) => [kind, getDeviceKind(kind).title] as const)}
+      value={picked?.[side]}
+      placeholder="NAT type …"
+      onchange={(kind) => choose(side, kind)}
+    />
   {/each}
   {#if picked && !chosen}
     <p class="guesses">
       What do you expect?
       {#each PREDICTIONS as guess (guess)}
-        <button type="button" onclick={() => controller.act({ type: 'cell', ...picked, guess })}>
+        <Button onclick={() => controller.act({ type: 'cell', ...picked, guess })}>
           {guess}
-        </button>
+        </Button>
       {/each}
     </p>
   {:else if chosen}
-    <button type="button" onclick={() => openPackets(chosen)}>
+    <Button onclick={() => openPackets(chosen)}>
       {chosen.outcome.path === 'birthday' ? 'Show port guessing' : 'Show its packets'}
-    </button>
+    </Button>
     {#if !caption.includes(describeCell(chosen))}<p>{describeCell(chosen)}</p>{/if}
   {:else}
     <p>Select a cell to inspect it. A always sends first.</p>
@@ -77,8 +76,7 @@ async function openPackets(cell: MatrixCell) {
 
 <style>
 .row,
-.guesses,
-label {
+.guesses {
   display: flex;
   flex-wrap: wrap;
   align-items: center;
@@ -91,13 +89,7 @@ p {
   flex: 1 1 100%;
   margin: 0;
 }
-.kind {
+.row > :global(label) {
   flex: 1 1 130px;
-  flex-wrap: nowrap;
-  min-width: 0;
-}
-.kind select {
-  flex: 1 1 0;
-  min-width: 0;
 }
 </style>

@@ -1,4 +1,6 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
 import type { StageController } from '#player/stage.ts';
 import type { matrixEngine } from '../../engine/matrix/engine.ts';
 import { findNextCellToGuess, isFull, type MatrixState } from '../../engine/matrix/types.ts';
@@ -33,26 +35,21 @@ async function guessPorts() {
 </script>
 
 <div class="row" role="group" aria-label="Network setup">
-  <label>
-    Network setup
-    <select value={variant} onchange={(e) => restartWith(e.currentTarget.value as typeof variant)}>
-      {#each MATRIX_VARIANTS as { id, title } (id)}<option value={id}>{title}</option>{/each}
-    </select>
-  </label>
+  <Menu
+    label="Network setup"
+    options={MATRIX_VARIANTS.map(({ id, title }) => [id, title] as const)}
+    value={variant}
+    onchange={restartWith}
+  />
   {#if guessable}
-    <button
-      type="button"
-      disabled={!isFull(table) || findNextCellToGuess(table) === null}
-      onclick={guessPorts}
-    >
+    <Button disabled={!isFull(table) || findNextCellToGuess(table) === null} onclick={guessPorts}>
       Guess ports too
-    </button>
+    </Button>
   {/if}
 </div>
 
 <style>
-.row,
-label {
+.row {
   display: flex;
   flex-wrap: wrap;
   align-items: center;

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Switch from '#drawing/controls/Switch.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
 import type { RemedyReport, RemedyResult } from '../../engine/remedies/evaluate.ts';
@@ -73,14 +74,16 @@ const formatConnectTime = ({ outcome }: RemedyResult): string =>
 
 <div class="fixes">
   {#if last}
-    <p class="choices" role="group" aria-label="Simulated configuration">
-      <button type="button" aria-pressed={!selected} onclick={() => onselect(null)}>
-        Unchanged
-      </button>
-      <button type="button" aria-pressed={selected !== null} onclick={() => onselect(last)}>
-        With the fix
-      </button>
-    </p>
+    <Switch
+      label="Simulated configuration"
+      labelPlace="hidden"
+      options={[
+        [false, 'Unchanged'],
+        [true, 'With the fix'],
+      ]}
+      value={selected !== null}
+      onchange={(isFixed) => onselect(isFixed ? last : null)}
+    />
   {/if}
   {#if advice.works.length > 0}
     <h3>
@@ -120,22 +123,6 @@ ul {
 li {
   border-top: 1px solid var(--rule);
 }
-.choices {
-  display: inline-flex;
-  margin: 0;
-  border-radius: 6px;
-  background: var(--well);
-}
-.choices button {
-  min-height: 44px;
-  border: 0;
-  background: none;
-  font-weight: 600;
-}
-.choices [aria-pressed='true'] {
-  background: var(--tile);
-  color: var(--eye);
-}
 .has-content {
   display: grid;
   grid-template-columns: auto 1fr auto;
@@ -153,7 +140,7 @@ li {
   cursor: pointer;
 }
 .has-content[aria-pressed='true'] {
-  background: var(--card);
+  background: var(--accent-wash);
   box-shadow: 0 0 0 2px var(--accent);
 }
 b {

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Menu from '#drawing/controls/Menu.svelte';
 import { DEVICE_KINDS, type DeviceKindId } from '../../engine/kinds.ts';
 import type { PeerId } from '../../engine/pair.ts';
 import { describeOverrides } from '../../engine/traversal/axes.ts';
@@ -13,7 +14,9 @@ interface Props {
 }
 const { config, sides, onchange }: Props = $props();
 
-const CUSTOM = 'custom';
+const OPTIONS = DEVICE_KINDS.map(
+  ({ id, title }) => [id, id === 'none' ? 'No NAT' : title] as const,
+);
 const SUMMARIES: Readonly<Record<DeviceKindId, string>> = {
   none: 'A public address, without a filter',
   firewall: 'No translation; filters by address and port',
@@ -32,20 +35,14 @@ const SUMMARIES: Readonly<Record<DeviceKindId, string>> = {
   {#each sides as side (side)}
     {@const isCustom = describeOverrides(config, side).length > 0}
     <div>
-      <label>
-        {side.toUpperCase()}’s NAT
-        <select
-          data-name="type-{side}"
-          value={isCustom ? CUSTOM : config[side]}
-          onchange={({ currentTarget: { value } }) =>
-            onchange(CONFIG_CHANGES.kind(config, { side, kind: value as DeviceKindId }))}
-        >
-          {#if isCustom}<option value={CUSTOM} disabled>Custom rules</option>{/if}
-          {#each DEVICE_KINDS as { id, title } (id)}<option value={id}>
-              {id === 'none' ? 'No NAT' : title}
-            </option>{/each}
-        </select>
-      </label>
+      <Menu
+        label="{side.toUpperCase()}’s NAT"
+        data-name="type-{side}"
+        options={OPTIONS}
+        value={isCustom ? null : config[side]}
+        placeholder="Custom rules"
+        onchange={(kind) => onchange(CONFIG_CHANGES.kind(config, { side, kind }))}
+      />
       <p>{isCustom ? 'Mapping and filtering are set separately' : SUMMARIES[config[side]]}</p>
     </div>
   {/each}
@@ -57,11 +54,10 @@ const SUMMARIES: Readonly<Record<DeviceKindId, string>> = {
   grid-template-columns: repeat(auto-fit, minmax(min(100%, 270px), 1fr));
   gap: 3px 28px;
 }
-label {
+.types > div {
   display: grid;
-  grid-template-columns: 56px minmax(0, 1fr);
-  align-items: center;
-  gap: 6px;
+  grid-template-columns: minmax(0, 1fr);
+  align-content: start;
   font-weight: 700;
 }
 /* The text of an article names B's NAT, and All controls has the rest. */
@@ -71,6 +67,7 @@ label {
 p {
   margin: 0;
   font-size: 13px;
+  font-weight: 400;
   color: var(--soft);
 }
 </style>

@@ -123,11 +123,11 @@ span {
   display: grid;
   place-items: center;
   height: 36px;
-  border: 1px solid var(--edge);
+  border: 1.5px solid var(--hairline);
   border-radius: 6px;
   background: var(--card);
   font-size: 14px;
-  font-weight: 650;
+  font-weight: 550;
   line-height: 1;
 }
 div button.placed:hover {

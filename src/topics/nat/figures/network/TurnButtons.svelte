@@ -1,4 +1,6 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import { getConnection } from '../../engine/traversal/connection.ts';
 import type { TraversalAction } from '../../engine/traversal/engine.ts';
 import { findAllocation, TURN_MESSAGES } from '../../engine/traversal/turn.ts';
@@ -18,11 +20,13 @@ const isConnected = $derived(getConnection(state) === 'relayed');
 </script>
 
 <div class="by-hand">
-  {#each TURN_MESSAGES as message, i (i)}
-    <button type="button" onclick={() => onpress({ type: 'send', ...message })}>
-      {LABELS[i]}{#if isDone(message)}<span aria-hidden="true">✓</span>{/if}
-    </button>
-  {/each}
+  <ButtonRow columns={4}>
+    {#each TURN_MESSAGES as message, i (i)}
+      <Button onclick={() => onpress({ type: 'send', ...message })}>
+        {LABELS[i]}{#if isDone(message)}<span aria-hidden="true">✓</span>{/if}
+      </Button>
+    {/each}
+  </ButtonRow>
   <p>
     Connection: <b class:relayed={isConnected} data-connection={isConnected ? 'relayed' : 'none'}>
       {isConnected ? 'through TURN' : 'none yet'}
@@ -33,15 +37,12 @@ const isConnected = $derived(getConnection(state) === 'relayed');
 <style>
 div {
   display: grid;
-  grid-template-columns: repeat(4, minmax(0, 1fr)) 13em;
+  grid-template-columns: minmax(0, 1fr) 13em;
   align-items: center;
   gap: 2px 6px;
 }
-button {
+div :global(.button) {
   position: relative;
-  padding: 0 2px;
-  line-height: 1.1;
-  white-space: normal;
 }
 span {
   position: absolute;
@@ -58,16 +59,11 @@ span,
 }
 @container (max-width: 559px) {
   div {
-    grid-template-columns: repeat(4, minmax(0, 1fr));
+    grid-template-columns: minmax(0, 1fr);
     margin: 0 -6px;
-    column-gap: 4px;
-    font-size: 13px;
-  }
-  button {
     font-size: 13px;
   }
   p {
-    grid-column: 1 / -1;
     text-align: left;
   }
 }

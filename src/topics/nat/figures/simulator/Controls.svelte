@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import { hold } from '#player/motion/hold.svelte.ts';
 import { formatEndpoint } from '../../engine/net/address.ts';
 import { PEER_IDS } from '../../engine/pair.ts';
@@ -33,33 +34,33 @@ const connection = $derived(getConnection(getHeldState()));
     <div class="row send" role="group" aria-label="{name} sends">
       <b>{name} sends</b>
       {#each listSendControls(config, host) as { label, action } (label)}
-        <button type="button" onclick={() => onpress(action)}>
+        <Button onclick={() => onpress(action)}>
           <small aria-hidden="true">{name}</small>{label}
-        </button>
+        </Button>
       {/each}
     </div>
   {/each}
-  <div class="row packet" role="group" aria-label="Packet in flight">
+  <div class="row" role="group" aria-label="Packet in flight">
     <b>
       Packet{#if packet === null}<span>none now</span>{/if}
     </b>
     {#each listPacketActions(packet ?? '') as { label, action } (label)}
-      <button
-        type="button"
+      <Button
+        isHarmful={action.type === 'drop'}
         disabled={packet === null}
         title={packet === null ? 'No packet is in flight' : undefined}
         onclick={() => onpress(action)}
       >
         {label}
-      </button>
+      </Button>
     {/each}
   </div>
   <div class="row wait" role="group" aria-label="Wait">
     <b>Wait</b>
     {#each WAIT_CONTROLS as { label, action } (label)}
-      <button type="button" onclick={() => onpress(action)}>
+      <Button onclick={() => onpress(action)}>
         <small aria-hidden="true">Wait</small>{label}
-      </button>
+      </Button>
     {/each}
   </div>
 </div>
@@ -99,6 +100,7 @@ const connection = $derived(getConnection(getHeldState()));
   margin-bottom: 6px;
 }
 .row {
+  --control-padding: 4px;
   display: flex;
   align-items: center;
   gap: 4px;
@@ -111,20 +113,12 @@ b {
 }
 b span {
   display: block;
-  font-size: 12px;
+  font-size: 13px;
   font-weight: 400;
   color: var(--soft);
 }
-button {
+.row > :global(.button) {
   flex: auto;
-  padding: 0 4px;
-  white-space: nowrap;
-}
-button:disabled {
-  border-color: var(--rule);
-}
-.packet button:first-of-type:enabled {
-  color: var(--danger-ink);
 }
 small {
   display: none;
@@ -168,16 +162,14 @@ dd {
     display: none;
   }
   .row {
+    --control-padding: 2px;
     gap: 3px;
-  }
-  button {
-    padding: 0 2px;
     font-size: 13px;
     line-height: 1.15;
   }
   small {
     display: block;
-    font-size: 12px;
+    font-size: 13px;
     font-weight: 400;
   }
   dl {

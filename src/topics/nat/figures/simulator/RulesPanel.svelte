@@ -1,4 +1,5 @@
 <script lang="ts">
+import Menu from '#drawing/controls/Menu.svelte';
 import Slider from '#drawing/controls/Slider.svelte';
 import { getDeviceBehavior, PEER_IDS } from '../../engine/pair.ts';
 import { describeLead, getLeadMs } from '../../engine/traversal/action-rules.ts';
@@ -29,18 +30,13 @@ const nearest = $derived(
     <fieldset>
       <legend>Rules of {side.toUpperCase()}’s NAT</legend>
       {#each listEditableAxes(config, side) as axis (axis)}
-        <label>
-          <span>{AXES[axis].title}</span>
-          <select
-            value={rules?.[axis]}
-            onchange={({ currentTarget: { value } }) =>
-              onchange(withAxis(config, { side, axis, value }))}
-          >
-            {#each Object.entries(AXES[axis].values) as [value, label] (value)}
-              <option {value}>{label}</option>
-            {/each}
-          </select>
-        </label>
+        <Menu
+          label={AXES[axis].title}
+          labelPlace="column"
+          options={Object.entries<string>(AXES[axis].values)}
+          value={rules?.[axis]}
+          onchange={(value) => onchange(withAxis(config, { side, axis, value }))}
+        />
       {/each}
     </fieldset>
   {/each}
@@ -71,22 +67,15 @@ const nearest = $derived(
 }
 fieldset {
   display: grid;
-  gap: 6px;
+  gap: 2px;
   min-width: 0;
   margin: 0;
   padding: 0;
   border: 0;
 }
 legend {
-  padding: 0 0 6px;
+  padding: 0 0 2px;
   font-weight: 650;
-}
-label {
-  display: grid;
-  grid-template-columns: 76px minmax(0, 1fr);
-  align-items: center;
-  gap: 10px;
-  color: var(--soft);
 }
 .lead :global(label) {
   flex-wrap: wrap;
