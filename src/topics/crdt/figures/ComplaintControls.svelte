@@ -1,5 +1,7 @@
 <script lang="ts">
 import { withCustomConfig } from '#core/engine.ts';
+import Button from '#drawing/controls/Button.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
 import type { FigureControlsProps } from '#player/stage.ts';
 import { CARDS } from '../engine/complaints/cards.ts';
 import type { DiffGranularity } from '../engine/complaints/edits.ts';
@@ -29,35 +31,25 @@ async function compareBy(typed: DiffGranularity) {
 
 <div class="figure-controls" role="group" aria-label="Reported merges">
   {#if !customCase}
-    <button
-      type="button"
-      class="button"
-      class:main={current.phase === 'verdict'}
+    <Button
+      isMain={current.phase === 'verdict'}
       onclick={() => open(complaintScenarios[(cardIndex + 1) % CARDS.length]!)}
     >
       Next report
-    </button>
+    </Button>
     <span class="hint">{cardIndex + 1} of {CARDS.length}</span>
-    <button type="button" class="button" onclick={() => open(customComplaint)}>
-      Enter your own case
-    </button>
+    <Button onclick={() => open(customComplaint)}>Enter your own case</Button>
   {:else if current.phase === 'wishes'}
-    <button type="button" class="button" onclick={() => open(complaintScenarios[0]!)}>
-      Show reported merges
-    </button>
+    <Button onclick={() => open(complaintScenarios[0]!)}>Show reported merges</Button>
   {:else}
-    <select
-      aria-label="How the edits are derived"
+    <Menu
+      label="How the edits are derived"
+      labelPlace="hidden"
+      options={Object.entries(GRANULARITY_LABELS)}
       value={customCase.typed}
-      onchange={({ currentTarget }) => compareBy(currentTarget.value as DiffGranularity)}
-    >
-      {#each Object.entries(GRANULARITY_LABELS) as [value, label] (value)}<option {value}>
-          {label}
-        </option>{/each}
-    </select>
-    <button type="button" class="button" onclick={() => controller?.goToFrame(0)}>
-      Edit the texts
-    </button>
+      onchange={(typed) => compareBy(typed as DiffGranularity)}
+    />
+    <Button onclick={() => controller?.goToFrame(0)}>Edit the texts</Button>
   {/if}
 </div>
 
@@ -67,17 +59,12 @@ async function compareBy(typed: DiffGranularity) {
 }
 @container (max-width: 559px) {
   .figure-controls {
-    padding-block: 0 10px;
+    --control-padding: 8px;
+    padding-block: 5px;
     flex-wrap: nowrap;
   }
-  button {
-    flex: 1;
-    padding-inline: 4px;
-  }
-  select {
-    flex: 2;
-    min-width: 0;
-    padding-inline: 4px;
+  .figure-controls > :global(*) {
+    flex: auto;
   }
   .hint {
     display: none;

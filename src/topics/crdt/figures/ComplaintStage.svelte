@@ -1,5 +1,6 @@
 <script lang="ts">
 import { withCustomConfig } from '#core/engine.ts';
+import Button from '#drawing/controls/Button.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -101,14 +102,9 @@ describePicture(() => ({
         <ul aria-label="Expected merged text">
           {#each card.guessOptions as guess (guess)}
             <li>
-              <button
-                type="button"
-                class="button"
-                data-name="guess"
-                onclick={() => submitGuess(guess)}
-              >
-                {toSingleLine(guess)}
-              </button>
+              <Button data-name="guess" onclick={() => submitGuess(guess)}>
+                <span>{toSingleLine(guess)}</span>
+              </Button>
             </li>
           {/each}
         </ul>
@@ -154,7 +150,7 @@ li {
   display: grid;
   margin: 0;
 }
-li button {
+li span {
   font: 700 19px var(--mono);
   white-space: pre;
 }
@@ -187,7 +183,7 @@ li button {
     gap: 3px;
     height: 138px;
   }
-  li button {
+  li span {
     font-size: 17px;
   }
 }

@@ -2,6 +2,7 @@
 import { formatInteger } from '#core/format.ts';
 import type { ExploreProgress } from '#core/search/explore.ts';
 import { runInSlices } from '#core/slices.ts';
+import Button from '#drawing/controls/Button.svelte';
 import { Job } from '#player/job.svelte.ts';
 import type { FigureControlsProps } from '#player/stage.ts';
 import { RULE_NAMES } from '../engine/deleting/captions.ts';
@@ -58,9 +59,9 @@ function openCounterexample({ guarantee, actions }: SearchSummary) {
 <div class="figure-controls" role="group" aria-label="Search small histories">
   {#if job.busy}
     <span role="status">{formatInteger(job.progress?.distinct ?? 0)} states …</span>
-    <button type="button" onclick={() => job.cancel()}>Cancel</button>
+    <Button onclick={() => job.cancel()}>Cancel</Button>
   {:else}
-    <button type="button" class="main" onclick={search}>Find the shortest failure</button>
+    <Button onclick={search}>Find the shortest failure</Button>
     <span class="hint">for the rule: {RULE_NAMES[rule].toLowerCase()}</span>
   {/if}
   {#if summaries.length > 0}
@@ -68,9 +69,9 @@ function openCounterexample({ guarantee, actions }: SearchSummary) {
       {#each summaries as result (result.guarantee)}
         <li class:bad={result.actions}>
           <span>{result.description}</span>
-          {#if result.actions}<button type="button" onclick={() => openCounterexample(result)}>
+          {#if result.actions}<Button onclick={() => openCounterexample(result)}>
               Show the run
-            </button>{/if}
+            </Button>{/if}
         </li>
       {/each}
     </ul>

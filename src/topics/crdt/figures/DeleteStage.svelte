@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import MoveButtons from '#drawing/controls/MoveButtons.svelte';
 import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
@@ -57,28 +58,30 @@ provideFacts(() =>
 />
 
 {#snippet panel()}
-  <h3>Rule: {RULE_NAMES[current.rule].toLowerCase()}</h3>
-  <ul aria-label="Guarantees">
-    {#each listGuarantees(current) as { label, holds } (label)}
-      <li class:violated={!holds} data-current={!holds || undefined}>
-        {label} <b>{holds ? '✓ holds' : '✗ violated'}</b>
-      </li>
+  <div class="parts">
+    <h3>Rule: {RULE_NAMES[current.rule].toLowerCase()}</h3>
+    <ul aria-label="Guarantees">
+      {#each listGuarantees(current) as { label, holds } (label)}
+        <li class:violated={!holds} data-current={!holds || undefined}>
+          {label} <b>{holds ? '✓ holds' : '✗ violated'}</b>
+        </li>
+      {/each}
+    </ul>
+    {#each current.config.authors as name, replica (name)}
+      <div class="replica" role="group" aria-label={name}>
+        <p>
+          <AuthorName {name} author={replica} />
+          <span>in flight to {name}: <b>{describeInFlight(current, replica)}</b></span>
+        </p>
+        <MoveButtons
+          moves={listMoves(current, replica, picked)}
+          columns={3}
+          act={controller && act}
+        />
+      </div>
     {/each}
-  </ul>
-  {#each current.config.authors as name, replica (name)}
-    <div class="replica" role="group" aria-label={name}>
-      <p>
-        <AuthorName {name} author={replica} />
-        <span>in flight to {name}: <b>{describeInFlight(current, replica)}</b></span>
-      </p>
-      <MoveButtons
-        moves={listMoves(current, replica, picked)}
-        columns={3}
-        act={controller && act}
-      />
-    </div>
-  {/each}
-  <p class="hint">Select a character in a tree to edit there.</p>
+    <p class="hint">Select a character in a tree to edit there.</p>
+  </div>
 {/snippet}
 
 {#snippet legend()}<TreeLegend marks={['current', 'compared', 'tombstone']} />{/snippet}
@@ -86,15 +89,13 @@ provideFacts(() =>
 {#snippet settings()}
   <div class="rules" role="group" aria-label="Deletion rule">
     {#each Object.entries(RULE_NAMES) as [rule, name] (rule)}
-      <button
-        type="button"
-        class="toggle"
+      <Button
         data-name="rule-{rule}"
-        aria-pressed={rule === current.rule}
+        isPressed={rule === current.rule}
         onclick={() => rule !== current.rule && act({ type: 'rule', rule: rule as DeleteRule })}
       >
         {name}
-      </button>
+      </Button>
     {/each}
   </div>
 {/snippet}
@@ -127,9 +128,6 @@ li b {
   padding-top: 5px;
   border-top: 1px solid var(--rule);
 }
-.replica > :global(.moves) {
-  margin-top: 4px;
-}
 .hint {
   margin-bottom: 0;
   color: var(--soft);
@@ -138,5 +136,25 @@ li b {
   display: flex;
   flex-wrap: wrap;
   gap: 6px;
+}
+/* Below the bar of a phone, the actions come first. */
+@media (width < 600px) {
+  :global(.figure:not(.teaching)) {
+    .parts {
+      display: grid;
+    }
+    h3,
+    ul {
+      order: 1;
+    }
+    h3 {
+      margin-top: 8px;
+    }
+    ul + .replica {
+      margin: 0;
+      padding: 0;
+      border: 0;
+    }
+  }
 }
 </style>

@@ -121,6 +121,7 @@ button {
   min-height: var(--row, 28px);
   padding: 0;
   border: 0;
+  background: none;
   color: var(--accent);
   font: inherit;
   text-decoration: underline;

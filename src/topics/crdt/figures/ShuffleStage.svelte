@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import Letter from '#drawing/Letter.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -119,15 +120,11 @@ function getPlace(index: number, isNarrow: boolean): { x: string; width: string;
       ></button>
     {/each}
   </div>
-  <button
-    type="button"
-    class="button merge"
-    class:main={canMerge}
-    data-name="merge"
-    onclick={() => controller?.act({ type: 'merge' })}
-  >
-    Merge the replicas
-  </button>
+  <p class="merge">
+    <Button isMain={canMerge} data-name="merge" onclick={() => controller?.act({ type: 'merge' })}>
+      Merge the replicas
+    </Button>
+  </p>
 {/snippet}
 
 <style>
@@ -150,7 +147,8 @@ function getPlace(index: number, isNarrow: boolean): { x: string; width: string;
   position: absolute;
   inset: auto 0 2px;
   width: 200px;
-  margin-inline: auto;
+  display: grid;
+  margin: 0 auto;
 }
 @container (min-width: 760px) {
   .narrow {

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { onMount } from 'svelte';
+import Button from '#drawing/controls/Button.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { sessionEngine } from '../engine/session/engine.ts';
 import { formatAlgorithm } from '../engine/session/step-captions.ts';
@@ -118,9 +119,11 @@ onMount(() => {
 {/snippet}
 
 {#snippet action()}
-  <button type="button" class="button main connect" onclick={press}>
-    {isMergePlaying ? 'Skip' : editing.isOnline ? 'Go offline' : 'Reconnect'}
-  </button>
+  <Button isMain onclick={press}>
+    <span class="connect">
+      {isMergePlaying ? 'Skip' : editing.isOnline ? 'Go offline' : 'Reconnect'}
+    </span>
+  </Button>
 {/snippet}
 
 {#snippet legend()}
@@ -155,8 +158,12 @@ onMount(() => {
     --button-size: 44px;
   }
 }
-.connect {
-  min-width: 112px;
+/* The button keeps its width when its text changes. */
+@media (width >= 600px) {
+  .connect {
+    display: block;
+    min-width: 86px;
+  }
 }
 .footer {
   display: flex;
@@ -178,9 +185,6 @@ u {
   .footer :global(ul) {
     gap: 0 10px;
     font-size: 12px;
-  }
-  .connect {
-    min-width: 0;
   }
 }
 /* On a phone each editor is above its tree. Equal texts need only one editor, above both results. */

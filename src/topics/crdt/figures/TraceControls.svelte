@@ -2,6 +2,8 @@
 import type { AnyScenario } from '#core/engine.ts';
 import { formatInteger } from '#core/format.ts';
 import { Cancelled } from '#core/slices.ts';
+import Button from '#drawing/controls/Button.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
 import { Job } from '#player/job.svelte.ts';
 import type { ReplayProgress } from '../engine/replay/replay.ts';
 import type { Recording } from '../engine/trace/record.ts';
@@ -40,20 +42,22 @@ function onpick(event: Event & { currentTarget: HTMLInputElement }) {
       <input type="file" accept=".json,.gz" onchange={onpick} class="visually-hidden" />
       Open a trace…
     </label>
-    <label>
-      with
-      <select bind:value={algorithm}>
-        <option value="fugue">Fugue</option>
-        <option value="causal-tree">a causal tree</option>
-      </select>
-    </label>
+    <Menu
+      label="with"
+      options={[
+        ['fugue', 'Fugue'],
+        ['causal-tree', 'a causal tree'],
+      ] as const}
+      value={algorithm}
+      onchange={(chosen) => (algorithm = chosen)}
+    />
     <span class="hint">Use the format of josephg/editing-traces. The file is not uploaded.</span>
   </div>
   {#if job.busy}
     <div class="row">
       <progress max={progress.total} value={progress.done} aria-label="Replaying"></progress>
       <span>{formatInteger(progress.done)} of {formatInteger(progress.total)} edits …</span>
-      <button type="button" onclick={() => job.cancel()}>Cancel</button>
+      <Button onclick={() => job.cancel()}>Cancel</Button>
     </div>
   {/if}
   {#if job.error}

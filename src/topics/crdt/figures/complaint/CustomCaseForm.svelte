@@ -2,6 +2,7 @@
 import { untrack } from 'svelte';
 import { type ScenarioOf, withCustomConfig } from '#core/engine.ts';
 import { formatInteger } from '#core/format.ts';
+import Button from '#drawing/controls/Button.svelte';
 import type { StageController } from '#player/stage.ts';
 import {
   type CustomCase,
@@ -63,6 +64,7 @@ async function merge(event: Event): Promise<void> {
   {#each FIELDS as [part, label, placeholder] (part)}
     <label>
       {label}<textarea
+        class="text-field"
         spellcheck="false"
         autocapitalize="off"
         {placeholder}
@@ -74,7 +76,7 @@ async function merge(event: Event): Promise<void> {
       Each author’s text is diffed against the base text. Five algorithms then merge the two sets of
       edits.
     </p>
-    <button type="submit" class="button main">Merge the edits</button>
+    <Button type="submit" isMain>Merge the edits</Button>
   </div>
   {#if error}
     <p class="trouble" role="alert">{error}</p>
@@ -103,11 +105,8 @@ label {
   line-height: 20px;
 }
 textarea {
-  padding: 4px 8px;
-  border: 1px solid var(--edge);
-  border-radius: 6px;
-  background: var(--card);
-  color: var(--ink);
+  min-height: 0;
+  padding-block: 4px;
   /* Safari on a phone zooms into smaller fields. */
   font: 16px / 20px var(--mono);
   resize: none;

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import type { EditTuple, MergingConfig, MergingState } from '../../engine/history/types.ts';
 import { splitGraphemes } from '../../engine/script.ts';
 
@@ -41,6 +42,7 @@ function submit(event: SubmitEvent) {
       {name}
       <input
         type="text"
+        class="text-field"
         value={texts[i]}
         maxlength={baseText.length + 40}
         autocomplete="off"
@@ -49,7 +51,7 @@ function submit(event: SubmitEvent) {
       />
     </label>
   {/each}
-  <button type="submit" disabled={concurrentEdits.length === 0}>Merge your edits</button>
+  <Button type="submit" disabled={concurrentEdits.length === 0}>Merge your edits</Button>
 </form>
 
 <style>
@@ -73,12 +75,6 @@ label {
 input {
   flex: 1;
   min-width: 0;
-  min-height: 40px;
-  padding: 0 10px;
-  border: 1.5px solid var(--edge);
-  border-radius: 6px;
-  background: var(--card);
-  color: var(--ink);
-  font: 500 16px var(--sans);
+  font-size: 16px;
 }
 </style>

@@ -12,7 +12,7 @@ interface Props {
 const { choice, label, place }: Props = $props();
 </script>
 
-<div class="algorithm-switch by-hand in-{place}">
+<div class="algorithm-switch by-hand tiny-controls in-{place}">
   <Switch
     {label}
     options={choice.options}
@@ -29,11 +29,6 @@ const { choice, label, place }: Props = $props();
 }
 .in-legend {
   margin-left: auto;
-}
-@media (pointer: fine) {
-  .algorithm-switch :global(.options button) {
-    min-height: 28px;
-  }
 }
 @media (width >= 600px) {
   :global(.side.side > .settings):has(.in-settings) {

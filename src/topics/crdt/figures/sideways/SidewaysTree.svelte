@@ -172,7 +172,7 @@ function pick({ detail, clientY }: MouseEvent): void {
 }
 /* A band joins the characters of an opened run, or its children would seem to hang from the first. */
 .banded {
-  --row-shade: color-mix(in oklab, var(--board) 55%, var(--card));
+  --row-shade: color-mix(in oklab, var(--tint) 55%, var(--card));
   --ground: var(--row-shade);
 }
 .edge,

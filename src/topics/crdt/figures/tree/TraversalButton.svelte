@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import type { StageController } from '#player/stage.ts';
 import type { sessionEngine } from '../../engine/session/engine.ts';
 
@@ -17,28 +18,22 @@ function step(): void {
 }
 </script>
 
-<button type="button" class="button by-hand" disabled={length === 0} onclick={step}>
-  {#if count === 0}Traverse tree{:else if count < length}Next node{:else}End traversal{/if}
-</button>
+<div class="by-hand tiny-controls">
+  <Button disabled={length === 0} onclick={step}>
+    {#if count === 0}Traverse tree{:else if count < length}Next node{:else}End traversal{/if}
+  </Button>
+</div>
 
 <style>
-button {
+div {
+  display: grid;
   flex: none;
-  width: 112px;
-  min-height: 26px;
-  padding: 0;
+  min-width: 112px;
   font-size: 14px;
 }
 /* A slide has little height to spare. */
-:global([data-min-font]) button {
-  width: auto;
-  min-height: 0;
-  padding: 0 6px;
+:global([data-min-font]) div {
+  --control-height: 0px;
   line-height: 1.1;
-}
-@media (pointer: coarse) {
-  button {
-    min-height: 44px;
-  }
 }
 </style>

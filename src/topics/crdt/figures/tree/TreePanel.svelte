@@ -214,7 +214,7 @@ describePicture(() => {
   fill: var(--eye);
 }
 .slot {
-  fill: var(--board);
+  fill: var(--tint);
   opacity: 0.45;
 }
 .drop {

@@ -1,4 +1,6 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+
 /**
  * Field for a new first line. Its text and its line break are inserted together, as one run. A line
  * break that was inserted first would be a sibling of the text.
@@ -44,7 +46,7 @@ function onfocusout({ currentTarget, relatedTarget }: FocusEvent): void {
 }
 </script>
 
-<form {onsubmit} {onfocusout}>
+<form class="tiny-controls" {onsubmit} {onfocusout}>
   <input
     type="text"
     aria-label="{name}’s new first line"
@@ -58,13 +60,14 @@ function onfocusout({ currentTarget, relatedTarget }: FocusEvent): void {
     {onkeydown}
     {@attach (field) => field.focus()}
   />
-  <button type="submit" class="button main">{line === '' ? 'Done' : 'Add'}</button>
+  <Button type="submit" isMain>{line === '' ? 'Done' : 'Add'}</Button>
 </form>
 
 <style>
 form {
   display: flex;
   gap: 6px;
+  font-size: 14px;
   padding: 3px 4px 4px;
   border-bottom: 1px dashed var(--accent);
 }
@@ -76,14 +79,5 @@ input {
   outline: none;
   background: none;
   font: 500 16px var(--sans);
-}
-.button {
-  min-height: calc(var(--button-size) - 4px);
-  font-size: 14px;
-}
-@media (pointer: coarse) {
-  .button {
-    min-height: 44px;
-  }
 }
 </style>

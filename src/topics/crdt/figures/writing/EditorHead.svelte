@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import AuthorName from './AuthorName.svelte';
 
 /** Row above an editor: its author, and the buttons that edit its text. */
@@ -15,9 +16,9 @@ interface Props {
   onaddline: () => void;
 }
 const { name, author, isRemote, isBusy, ...props }: Props = $props();
-let addButton = $state<HTMLElement>();
+let tools = $state<HTMLElement>();
 
-export const focusAddButton = (): void => addButton?.focus();
+export const focusAddButton = (): void => tools?.querySelector<HTMLElement>('.button')?.focus();
 </script>
 
 <div class="head">
@@ -25,7 +26,7 @@ export const focusAddButton = (): void => addButton?.focus();
   {#if isRemote}
     <span class="remote">edits in another tab or device</span>
   {:else}
-    <div class="tools by-hand">
+    <div class="tools by-hand small-controls" bind:this={tools}>
       {#each ['undo', 'redo'] as const as direction (direction)}
         {@const verb = direction === 'undo' ? 'Undo' : 'Redo'}
         <button
@@ -50,16 +51,13 @@ export const focusAddButton = (): void => addButton?.focus();
       >
         Clear
       </button>
-      <button
-        type="button"
-        class="button wide"
+      <Button
         aria-label="Add a line at the top for {name}"
         disabled={isBusy}
-        bind:this={addButton}
         onclick={props.onaddline}
       >
         Add a line at the top
-      </button>
+      </Button>
     </div>
   {/if}
 </div>
@@ -75,20 +73,16 @@ export const focusAddButton = (): void => addButton?.focus();
   display: flex;
   min-width: 0;
   height: 100%;
+  font-size: 14px;
+  font-weight: 550;
 }
 .remote {
   color: var(--soft);
   font-size: 14px;
   line-height: 1;
 }
-button {
-  min-height: 0;
-  font-size: 14px;
-  font-weight: 650;
-}
-.button {
+.tools > :global(.button) {
   margin-left: 6px;
-  padding: 0 9px;
   line-height: 1;
   white-space: normal;
 }
@@ -123,7 +117,7 @@ path {
 }
 @container editor (width < 230px) {
   .quiet.wide,
-  .button {
+  .tools > :global(.button) {
     display: none;
   }
 }

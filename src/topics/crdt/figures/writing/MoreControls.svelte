@@ -1,5 +1,7 @@
 <script lang="ts">
 import { withBase } from '#core/base-path.ts';
+import Button from '#drawing/controls/Button.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
 import type { FigureControlsProps } from '#player/stage.ts';
 import type { sessionEngine } from '../../engine/session/engine.ts';
 import { toolsByFigure } from './invitation.svelte.ts';
@@ -15,17 +17,12 @@ const isInIframe = window.parent !== window;
 
 <div class="figure-controls">
   {#if others.length > 1}
-    <label>
-      Compare the causal tree with
-      <select
-        value={config.algorithms[choice.compared[1]!]}
-        onchange={(event) => choice.compareWith(event.currentTarget.value)}
-      >
-        {#each others as { algorithm } (algorithm.id)}
-          <option value={algorithm.id}>{algorithm.title}</option>
-        {/each}
-      </select>
-    </label>
+    <Menu
+      label="Compare the causal tree with"
+      options={others.map(({ algorithm }) => [algorithm.id, algorithm.title] as const)}
+      value={config.algorithms[choice.compared[1]!]}
+      onchange={(id) => choice.compareWith(id)}
+    />
   {/if}
   {#if config.authors.length === 2}
     <div class="row">
@@ -33,10 +30,10 @@ const isInIframe = window.parent !== window;
         <a href={withBase('/simulators/crdt/')} target="_blank">Edit from two tabs or devices</a>
       {:else if invitation.sharing?.author == null}
         Let Ben edit in
-        <button type="button" onclick={() => invitation.openTab()}>Another tab</button>
-        <button type="button" onclick={() => invitation.openPairingDialog()}>Another device</button>
+        <Button onclick={() => invitation.openTab()}>Another tab</Button>
+        <Button onclick={() => invitation.openPairingDialog()}>Another device</Button>
       {:else}
-        <button type="button" onclick={() => invitation.sharing?.leave()}>Stop sharing</button>
+        <Button onclick={() => invitation.sharing?.leave()}>Stop sharing</Button>
       {/if}
     </div>
   {/if}

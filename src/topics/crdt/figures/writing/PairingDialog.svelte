@@ -1,6 +1,7 @@
 <script lang="ts">
 import { onMount, untrack } from 'svelte';
 import { withBase } from '#core/base-path.ts';
+import Button from '#drawing/controls/Button.svelte';
 import LocalOnlyNotice from '#player/LocalOnlyNotice.svelte';
 import QrCode from '#player/QrCode.svelte';
 import { isLocalOnly, openRoom } from '#player/room.ts';
@@ -116,9 +117,7 @@ onMount(() => {
         Show this code to the camera of the first device. If it has none, send it the answer as
         text.
       </p>
-      <button type="button" onclick={() => navigator.clipboard.writeText(code)}>
-        Copy the answer
-      </button>
+      <Button onclick={() => navigator.clipboard.writeText(code)}>Copy the answer</Button>
     {:else if code}
       {#if isLocalOnly(code)}
         <LocalOnlyNotice url={code} />
@@ -134,8 +133,9 @@ onMount(() => {
           The two devices talk directly to each other. Nothing goes over a server, so the phone has
           to answer with a code of its own.
         </p>
-        <button type="button" disabled={scanning} onclick={scanAnswer}>Scan the answer</button>
+        <Button disabled={scanning} onclick={scanAnswer}>Scan the answer</Button>
         <input
+          class="text-field"
           aria-label="The answer"
           placeholder="or paste it here"
           bind:value={answer}
@@ -147,7 +147,7 @@ onMount(() => {
     {/if}
     <p class="trouble" role="alert">{errorMessage}</p>
   </div>
-  <button type="button" class="close" onclick={() => dialog.close()}>Close</button>
+  <Button class="close" onclick={() => dialog.close()}>Close</Button>
 </dialog>
 
 <style>
@@ -198,22 +198,14 @@ a {
   color: var(--accent);
 }
 input {
-  box-sizing: border-box;
   width: 100%;
-  min-height: 40px;
   margin-top: 8px;
-  padding: 0 10px;
-  border: 1.5px solid var(--edge);
-  border-radius: 6px;
-  background: var(--paper);
-  color: var(--ink);
-  font: 15px var(--sans);
 }
 .trouble {
   min-height: 1.4em;
   margin: 6px 0 0;
 }
-.close {
+dialog > :global(.close) {
   justify-self: end;
 }
 @media (max-width: 560px) {
