@@ -2,6 +2,7 @@
 import { untrack } from 'svelte';
 import { formatInteger } from '#core/format.ts';
 import { Cancelled } from '#core/slices.ts';
+import Button from '#drawing/controls/Button.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
@@ -91,15 +92,9 @@ function startSearch(limit: number) {
 </script>
 
 {#snippet searchButton()}
-  <button
-    type="button"
-    class="button main"
-    data-name="beat"
-    disabled={job.busy}
-    onclick={searchCounterexample}
-  >
+  <Button isMain data-name="beat" disabled={job.busy} onclick={searchCounterexample}>
     Find a counterexample
-  </button>
+  </Button>
 {/snippet}
 
 <div class="own">
@@ -116,26 +111,19 @@ function startSearch(limit: number) {
         {#if !hasBar}{@render searchButton()}{/if}
         {#if job.busy}
           <span role="status">{describeProgress(job.progress)}</span>
-          <button type="button" class="more" data-name="stop-search" onclick={() => job.cancel()}>
-            Stop
-          </button>
+          <Button class="as-text" data-name="stop-search" onclick={() => job.cancel()}>Stop</Button>
         {:else if currentError}
           <span class="fault" role="alert">{currentError.message}</span>
         {:else if job.error && !(job.error instanceof Cancelled)}
           <span class="fault" role="alert">{job.error.message}</span>
         {:else if ownText !== null && ownText !== text}
-          <button type="button" class="more" data-name="restore" onclick={() => edit(ownText!)}>
+          <Button class="as-text" data-name="restore" onclick={() => edit(ownText!)}>
             Restore your code
-          </button>
+          </Button>
         {:else if nextLimit}
-          <button
-            type="button"
-            class="more"
-            data-name="look-further"
-            onclick={() => startSearch(nextLimit)}
-          >
+          <Button class="as-text" data-name="look-further" onclick={() => startSearch(nextLimit)}>
             Search further
-          </button>
+          </Button>
           <span class="hint">up to {formatInteger(nextLimit)} configurations</span>
         {:else}
           <span class="hint">The code runs only in your browser.</span>
@@ -187,18 +175,6 @@ function startSearch(limit: number) {
 /* The player's caption describes the run of the previous source. */
 :global(.figure:has(.stale-run) .caption :is(.words, [aria-live])) {
   visibility: hidden;
-}
-.more {
-  flex: none;
-  min-height: 44px;
-  min-width: 44px;
-  padding: 0;
-  border: 0;
-  background: none;
-  color: inherit;
-  font: 600 15px var(--sans);
-  text-decoration: underline;
-  cursor: pointer;
 }
 .row {
   min-height: 44px;

@@ -40,11 +40,11 @@ function open(event: MouseEvent, id: string): void {
 .modes {
   display: flex;
   grid-column: 1 / -1;
-  border: 1px solid var(--edge);
+  border: 1px solid var(--hairline);
   border-radius: 6px;
   background: var(--card);
   font-size: 14px;
-  font-weight: 650;
+  font-weight: 550;
   line-height: 26px;
   text-align: center;
   white-space: nowrap;
@@ -59,7 +59,7 @@ function open(event: MouseEvent, id: string): void {
 .modes > span {
   background: var(--accent-wash);
   color: var(--accent);
-  box-shadow: inset 0 -3px var(--accent);
+  box-shadow: inset 0 0 0 2px var(--accent);
 }
 a:hover {
   text-decoration: underline;

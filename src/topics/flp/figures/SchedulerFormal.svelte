@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { flpEngine } from '../engine/run/engine.ts';
 import { readAnalysis } from './analysis-store.svelte.ts';
@@ -36,18 +37,17 @@ const view = $derived(
   </div>
   <p>Buffer: <code>{view.buffer}</code></p>
   <p><strong>{view.valency}</strong></p>
-  <div class="lists">
+  <div class="lists small-controls">
     <section>
       <h4>Events that can be applied</h4>
       <ul>
         {#each view.nextEvents as event, i (i)}
           <li>
-            {#if controller && !event.isForbidden}<button
-                type="button"
+            {#if controller && !event.isForbidden}<Button
                 onclick={() => controller.act(event.action)}
               >
-                {event.name}
-              </button>{:else}<code>{event.name}</code>{/if}
+                <code>{event.name}</code>
+              </Button>{:else}<code>{event.name}</code>{/if}
             <span>{event.result}</span>
           </li>
         {/each}
@@ -74,8 +74,7 @@ const view = $derived(
 p {
   margin: 0 0 6px;
 }
-code,
-button {
+code {
   font-family: var(--mono);
   font-size: 13px;
 }
@@ -117,10 +116,5 @@ li {
   gap: 4px 12px;
   align-items: center;
   padding: 2px 0;
-}
-button {
-  min-height: 32px;
-  padding: 2px 10px;
-  color: var(--accent);
 }
 </style>

@@ -1,5 +1,8 @@
 <script lang="ts">
 import { withBase } from '#core/base-path.ts';
+import Button from '#drawing/controls/Button.svelte';
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { flpEngine } from '../engine/run/engine.ts';
 import { getProtocolTitle, listProtocolChoices } from '../engine/run/settings.ts';
@@ -13,37 +16,36 @@ import ModeSwitch from './ModeSwitch.svelte';
 const stage = getStage<typeof flpEngine>();
 const { config, inputs } = $derived(stage.frame.state);
 const choices = $derived(listProtocolChoices(stage.scenario.config));
+const titles = $derived(choices.map(getProtocolTitle));
 const configure = $derived(stage.controller?.configure);
 const isGame = $derived(config.maxDelay !== undefined);
 </script>
 
 {#snippet settings()}
-  <div class="rows" class:only-modes={isGame}>
+  <div class="rows tiny-controls" class:only-modes={isGame}>
     <ModeSwitch />
     {#if stage.scenario.configSchema}
-      <label for="flp-protocol">Protocol</label>
-      <select
-        id="flp-protocol"
+      <b aria-hidden="true">Protocol</b>
+      <Menu
+        label="Protocol"
+        labelPlace="hidden"
         data-name="protocol"
+        options={titles.map((title) => [title, title] as const)}
         value={getProtocolTitle(config)}
-        onchange={({ currentTarget }) =>
-          configure?.(choices[currentTarget.selectedIndex]!, { startsNewRun: true })}
-      >
-        {#each choices.map(getProtocolTitle) as title (title)}<option>{title}</option>{/each}
-      </select>
+        onchange={(title) => configure?.(choices[titles.indexOf(title)]!, { startsNewRun: true })}
+      />
       <b>Inputs</b>
-      <div class="inputs">
+      <ButtonRow>
         {#each inputs as input, p (p)}
-          <button
-            type="button"
+          <Button
             data-name="input-{p}"
             aria-label="p{p}: {input}, change this input"
             onclick={() => configure?.({ ...config, inputs: inputs.with(p, input === 0 ? 1 : 0) })}
           >
             p{p}: {input}
-          </button>
+          </Button>
         {/each}
-      </div>
+      </ButtonRow>
     {/if}
     <a href={withBase(exercisePage.path)} target="_blank">Write your own protocol</a>
   </div>
@@ -77,27 +79,12 @@ const isGame = $derived(config.maxDelay !== undefined);
   gap: 4px 8px;
   font-size: 13px;
 }
-label {
-  font-weight: 700;
-}
-select {
-  padding: 0 2px;
-}
-.inputs {
-  display: flex;
-  gap: 4px;
-}
-button {
-  flex: 1;
-  padding: 0;
-}
 a {
   grid-column: 2;
   line-height: var(--link-height, 44px);
 }
 @media (pointer: fine) {
   .rows {
-    --control-height: 28px;
     --link-height: 18px;
   }
 }

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
+import Button from '#drawing/controls/Button.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
@@ -93,14 +94,13 @@ describePicture(() => ({
       </p>
       <div class="queue" data-current>
         <p>Queue of processes: <b>{queue.join(', ')}</b></p>
-        <button
-          type="button"
+        <Button
           data-name="stage"
           disabled={!controller || !analysis || !canPlayStage(frame.state, analysis)}
           onclick={playStage}
         >
           Deliver {queue[0]}’s oldest message
-        </button>
+        </Button>
       </div>
     </div>
   {/snippet}
@@ -122,23 +122,27 @@ thead td {
 .loop {
   min-height: 5lh;
 }
-button {
-  width: 100%;
+.queue {
+  display: grid;
+  align-content: start;
 }
-/* The text names the button, so it comes first in a state that scrolls. */
+
 @container (width < 600px) {
   :global(.teaching) {
     /* The rounds show the messages too. */
     .configuration :global(.buffer) {
       display: none;
     }
-    .fairness {
-      display: grid;
-    }
-    .queue {
-      order: -1;
-      margin: -8px 0 8px;
-    }
+  }
+}
+/* The button comes first in a state that scrolls, or that is below the bar. */
+@media (width < 600px) {
+  .fairness {
+    display: grid;
+  }
+  .queue {
+    order: -1;
+    margin: -8px 0 4px;
   }
 }
 @container (width >= 600px) {

@@ -1,4 +1,6 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import type { FlpAction, FlpState } from '../../engine/run/types.ts';
 
 /** A button to crash each process. */
@@ -10,34 +12,17 @@ const { state, act }: Props = $props();
 const canCrash = $derived(state.stopped.filter(Boolean).length < state.config.faults);
 </script>
 
-<div>
-  {#each state.stopped as _, p (p)}
-    <button
-      type="button"
-      data-name="stop-{p}"
-      disabled={!act || !canCrash}
-      onclick={() => act?.({ type: 'stop', p })}
-    >
-      Crash p{p}
-    </button>
-  {/each}
+<div class="tiny-controls">
+  <ButtonRow>
+    {#each state.stopped as _, p (p)}
+      <Button
+        isHarmful
+        data-name="stop-{p}"
+        disabled={!act || !canCrash}
+        onclick={() => act?.({ type: 'stop', p })}
+      >
+        Crash p{p}
+      </Button>
+    {/each}
+  </ButtonRow>
 </div>
-
-<style>
-div {
-  display: flex;
-  gap: 4px;
-}
-button {
-  flex: 1;
-  padding: 0;
-}
-button:enabled {
-  color: var(--danger-ink);
-}
-@media (pointer: fine) {
-  div {
-    --control-height: 30px;
-  }
-}
-</style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import type { AdversaryPlay } from './adversary-play.svelte.ts';
 
 /** The buttons of the adversary's game. A phone has room for one, so Hint gives way to the other. */
@@ -7,12 +8,12 @@ const { play }: { play: AdversaryPlay } = $props();
 
 <div class:hinting={play.hint}>
   {#if play.outcome === 'lost'}
-    <button type="button" class="button main" onclick={play.rewind}>Back to retry</button>
+    <Button isMain onclick={play.rewind}>Back to retry</Button>
   {:else if play.outcome === 'won'}
-    <button type="button" class="button main" onclick={play.playTurn}>Go round again</button>
+    <Button isMain onclick={play.playTurn}>Go round again</Button>
   {:else}
-    <button type="button" class="button auto" onclick={play.playTurn}>Play for me</button>
-    <button type="button" class="button hint" onclick={play.showHint}>Hint</button>
+    <Button class="auto" onclick={play.playTurn}>Play for me</Button>
+    <Button class="hint" onclick={play.showHint}>Hint</Button>
   {/if}
 </div>
 
@@ -22,7 +23,7 @@ div {
   gap: 7px;
   width: 186px;
 }
-button {
+div > :global(.button) {
   flex: auto;
   padding-inline: 6px;
 }
@@ -30,8 +31,8 @@ button {
   div {
     width: auto;
   }
-  .hinting .hint,
-  :not(.hinting) > .auto {
+  .hinting > :global(.hint),
+  div:not(.hinting) > :global(.auto) {
     display: none;
   }
 }

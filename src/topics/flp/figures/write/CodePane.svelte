@@ -1,5 +1,7 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
+import Button from '#drawing/controls/Button.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
 import { TEMPLATES } from '../../engine/custom/templates.ts';
 import ProtocolEditor from '../custom/ProtocolEditor.svelte';
 import type { CheckState } from './check-state.svelte.ts';
@@ -42,18 +44,19 @@ function describeVersion({ text, replacedAt }: Draft['earlier'][number]): string
     <h2>{tab.task}</h2>
     <p>{tab.background}</p>
     {#if !tab.exercise}
-      <select
-        class="button"
-        aria-label="Template"
-        value={TEMPLATES.find((template) => template.text === text)?.id ?? ''}
-        onchange={({ currentTarget }) => {
-          const { text, title } = TEMPLATES.find(({ id }) => id === currentTarget.value)!;
-          editor.replace(text, `the template “${title}”`);
-        }}
-      >
-        <option value="" disabled>Choose a template</option>
-        {#each TEMPLATES as { id, title } (id)}<option value={id}>{title}</option>{/each}
-      </select>
+      <div class="templates">
+        <Menu
+          label="Template"
+          labelPlace="hidden"
+          placeholder="Choose a template"
+          options={TEMPLATES.map(({ id, title }) => [id, title] as const)}
+          value={TEMPLATES.find((template) => template.text === text)?.id}
+          onchange={(chosen) => {
+            const { text, title } = TEMPLATES.find(({ id }) => id === chosen)!;
+            editor.replace(text, `the template “${title}”`);
+          }}
+        />
+      </div>
     {/if}
   </header>
   <div class="frame" bind:this={frame} oninput={showAcceptedText}>
@@ -68,7 +71,7 @@ function describeVersion({ text, replacedAt }: Draft['earlier'][number]): string
       />
     {/key}
   </div>
-  <div class="notice">
+  <div class="notice small-controls">
     <p role="status">
       {#if notice}
         <span class:wrong={notice.kind === 'refusal'}>{notice.text}</span>
@@ -84,36 +87,28 @@ function describeVersion({ text, replacedAt }: Draft['earlier'][number]): string
       {/if}
     </p>
     {#if displacedText !== null}
-      <button type="button" class="button as-text" onclick={() => restore(displacedText)}>
-        Restore your code
-      </button>
+      <Button class="as-text" onclick={() => restore(displacedText)}>Restore your code</Button>
     {/if}
   </div>
-  <div class="tools">
-    <button
-      type="button"
-      class="button main"
-      aria-keyshortcuts="Control+Enter Meta+Enter"
-      onclick={oncheck}
-    >
+  <div class="tools dark-band">
+    <Button isMain={!check.report} aria-keyshortcuts="Control+Enter Meta+Enter" onclick={oncheck}>
       Check my protocol
-    </button>
-    <button type="button" class="button" onclick={() => editor.replace(tab.starter, 'the starter')}>
-      Reset
-    </button>
-    <button type="button" class="button" onclick={() => editor.copyLink()}>Copy link</button>
+    </Button>
+    <Button onclick={() => editor.replace(tab.starter, 'the starter')}>Reset</Button>
+    <Button onclick={() => editor.copyLink()}>Copy link</Button>
     {#if draft.earlier.length > 0}
-      <select
-        class="button earlier"
-        aria-label="Earlier versions"
-        value={draft.earlier.some((version) => version.text === text) ? text : ''}
-        onchange={({ currentTarget }) => editor.replace(currentTarget.value, 'an earlier version')}
-      >
-        <option value="" disabled>Earlier versions</option>
-        {#each draft.earlier as version (version.text)}
-          <option value={version.text}>{describeVersion(version)}</option>
-        {/each}
-      </select>
+      <div class="earlier">
+        <Menu
+          label="Earlier versions"
+          labelPlace="hidden"
+          placeholder="Earlier versions"
+          options={draft.earlier.map(
+            (version) => [version.text, describeVersion(version)] as const,
+          )}
+          value={text}
+          onchange={(code) => editor.replace(code, 'an earlier version')}
+        />
+      </div>
     {/if}
   </div>
 </div>
@@ -136,8 +131,7 @@ header p {
   font-size: 15px;
   line-height: 1.35;
 }
-header select {
-  max-width: 100%;
+.templates {
   margin-top: 6px;
 }
 .frame {
@@ -169,30 +163,17 @@ header select {
   color: var(--danger-ink);
   font-weight: 600;
 }
-.notice .button.as-text {
-  padding: 0;
-  color: var(--accent);
-  font-weight: 650;
-}
 .tools {
   display: flex;
   flex-wrap: wrap;
   gap: 7px;
   padding: 8px var(--inset) 10px;
-  background: var(--well);
   font-size: 15px;
 }
-.tools .button {
-  padding: 0 11px;
-}
 .earlier {
+  display: grid;
   flex: 1 1 100px;
   width: 0;
-}
-@media (pointer: fine) {
-  .notice .button.as-text {
-    min-height: 32px;
-  }
 }
 @container (min-width: 1400px) {
   .frame :global(.editor) {

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { tick } from 'svelte';
+import Button from '#drawing/controls/Button.svelte';
 import type { Exercise } from '../../engine/custom/exercises/exercises.ts';
 
 /** The hints of an exercise, one at a time, and the missing lines of its solution. */
@@ -47,13 +48,11 @@ async function reveal(): Promise<void> {
     {/if}
   </div>
   <div class="buttons" bind:this={buttons}>
-    <button type="button" class="button" onclick={reveal}>
+    <Button onclick={reveal}>
       {hasMore ? 'Next hint' : showsSolution ? 'Back to the hints' : 'Show a solution'}
-    </button>
+    </Button>
     {#if showsSolution}
-      <button type="button" class="button" onclick={() => onload(exercise.solution)}>
-        Put it in the editor
-      </button>
+      <Button onclick={() => onload(exercise.solution)}>Put it in the editor</Button>
     {/if}
   </div>
   {#if showsSolution}<p class="note">Your own code is kept, and you can restore it.</p>{/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import Button from '#drawing/controls/Button.svelte';
 import { getNextLimit } from '../../engine/custom/verdict-text.ts';
 import { describeProgress } from '../../workers/custom-client.ts';
 import RunDiagram from '../custom/RunDiagram.svelte';
@@ -69,7 +70,7 @@ const VALENCY_WORDS: Readonly<Record<string, string>> = { zero: 'always 0', one:
         max={check.limit}
         {...progress?.stage === 'explore' && { value: progress.configurations }}
       ></progress>
-      <button type="button" class="button" onclick={onstop}>Stop</button>
+      <Button onclick={onstop}>Stop</Button>
     </div>
     <p>{describeProgress(progress)}</p>
   {:else if lastReport && states.length > 0}
@@ -106,9 +107,9 @@ const VALENCY_WORDS: Readonly<Record<string, string>> = { zero: 'always 0', one:
     </ul>
   {/if}
   {#if nextLimit}
-    <button type="button" class="button as-text" onclick={() => onsearch(nextLimit)}>
+    <Button class="as-text" onclick={() => onsearch(nextLimit)}>
       Search up to {formatInteger(nextLimit)} configurations
-    </button>
+    </Button>
   {/if}
 </div>
 
@@ -151,7 +152,7 @@ a.button {
   font-size: 15px;
   text-decoration: none;
 }
-.as-text {
+.result-pane > :global(.as-text) {
   align-self: start;
   padding: 0;
   font-size: 15px;

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatList } from '#core/format.ts';
+import Button from '#drawing/controls/Button.svelte';
 import Slider from '#drawing/controls/Slider.svelte';
 import Icon from '#player/Icon.svelte';
 import type { CheckState } from './check-state.svelte.ts';
@@ -53,7 +54,7 @@ $effect(() => {
 </script>
 
 <div class="run-controls" class:idle={!hasRun}>
-  <p class="caption" aria-live="polite">
+  <p class="caption" class:dark-band={hasRun} aria-live="polite">
     {#if hasRun}
       {run[current]!.caption}
       {#if lineNumbers.length > 0}
@@ -61,26 +62,20 @@ $effect(() => {
       {/if}
     {/if}
   </p>
-  <div class="bar">
-    <button
-      type="button"
-      class="button"
-      aria-disabled={current === 0}
-      onclick={() => ongoto(current - 1)}
-    >
+  <div class="bar dark-band">
+    <Button aria-disabled={current === 0} onclick={() => ongoto(current - 1)}>
       <Icon name="back" />Back
-    </button>
-    <button
-      type="button"
-      class="button"
+    </Button>
+    <Button
+      isMain={hasRun && Boolean(check.report)}
       aria-disabled={current === last}
       onclick={() => ongoto(current + 1)}
     >
       Step<Icon name="forward" />
-    </button>
-    <button type="button" class="button play" aria-disabled={last === 0} onclick={togglePlayback}>
+    </Button>
+    <Button class="play" aria-disabled={last === 0} onclick={togglePlayback}>
       <Icon name={isPlaying ? 'pause' : 'play'} /><span>{isPlaying ? 'Pause' : 'Play'}</span>
-    </button>
+    </Button>
     <Slider
       label="Step"
       min={0}
@@ -108,7 +103,8 @@ $effect(() => {
 .caption {
   min-height: 44px;
   margin: 0;
-  padding-right: var(--inset);
+  padding: 4px var(--inset) 0 12px;
+  border-top-left-radius: 6px;
   font-size: 15px;
   line-height: 20px;
 }
@@ -124,20 +120,19 @@ mark {
   white-space: nowrap;
 }
 .bar {
+  --control-padding: 10px;
   display: flex;
   align-items: center;
   gap: 7px;
-  padding: 8px var(--inset) 10px 0;
-  background: var(--well);
+  padding: 8px var(--inset) 10px 12px;
   font-size: 15px;
 }
-button {
+.bar > :global(.button) {
   display: flex;
   align-items: center;
   gap: 4px;
-  padding: 0 10px;
 }
-.play {
+.bar > :global(.button.play) {
   justify-content: center;
   width: 80px;
 }
@@ -183,6 +178,7 @@ small {
   }
   .caption {
     min-height: 64px;
+    border-radius: 0;
   }
   .lines {
     display: block;
@@ -191,7 +187,7 @@ small {
   }
 }
 @container (max-width: 479px) {
-  .play {
+  .bar > :global(.button.play) {
     gap: 0;
     width: 44px;
     font-size: 0;

@@ -105,7 +105,7 @@ function handleKey(event: KeyboardEvent): void {
 
 <div class="workbench" bind:this={root} data-running={isReady || undefined}>
   <TabLinks {editor} />
-  <div class="board">
+  <div class="board pale-sheet">
     <CodePane {editor} {check} oncheck={() => startCheck()} />
     <div class="side" bind:this={side}>
       <div class="requirements">
@@ -152,6 +152,7 @@ function handleKey(event: KeyboardEvent): void {
   height: clamp(556px, 100vh - 160px, 820px);
   border-radius: 6px;
   background: var(--board);
+  box-shadow: 0 0 0 1px var(--hairline);
   overflow: clip;
 }
 .side {
@@ -167,31 +168,33 @@ function handleKey(event: KeyboardEvent): void {
   display: flex;
   gap: 2px;
   margin-top: 4px;
+  box-shadow: inset 0 -1px var(--rule);
 }
 .views button {
   min-height: 36px;
   padding: 0 14px;
   border: 0;
-  border-radius: 4px 4px 0 0;
   background: none;
-  color: var(--accent);
+  color: var(--soft);
   font-size: 15px;
-  font-weight: 650;
-  text-decoration: underline;
-  text-underline-offset: 3px;
+  font-weight: 550;
   cursor: pointer;
 }
+.views button:hover {
+  color: var(--accent);
+}
 .views [aria-pressed='true'] {
-  background: var(--card);
+  border-bottom: 3px solid var(--accent);
+  padding-top: 3px;
   color: var(--ink);
-  text-decoration: none;
+  font-weight: 700;
 }
 .pane {
   flex: 1;
   min-height: 0;
   margin-bottom: 4px;
   padding: 8px 12px;
-  border-radius: 0 4px 4px;
+  border-radius: 0 0 4px 4px;
   background: var(--card);
   overflow: auto;
 }
