@@ -103,13 +103,13 @@ describePicture(() => describeRace(raceState, lanes));
       {@const y = TOP + i * STEP}
       {@const isWorst = highest > 0 && lane[metric] === highest}
       {@const numbers = formatCosts(raceState, lane, i)}
-      {#if !started}<line
+      {#if !started}<rect
           class="choice"
-          stroke-width={STEP - 16}
-          x1="-112"
-          x2="101%"
-          y1={y + HEIGHT / 2 - 8}
-          y2={y + HEIGHT / 2 - 8}
+          x="-112"
+          y={y - 7}
+          width="100%"
+          height={STEP - 16}
+          rx="4"
         />{/if}
       {#if started && captionLanes.includes(lane)}<line
           class="caption-lane"
@@ -256,8 +256,12 @@ describePicture(() => describeRace(raceState, lanes));
 symbol {
   overflow: visible;
 }
-.caption-lane,
 .choice {
+  width: calc(101% + 112px);
+  fill: var(--card);
+  stroke: var(--hairline);
+}
+.caption-lane {
   stroke: var(--card);
 }
 .number {
