@@ -55,7 +55,7 @@ const isWorking = hold(() => idleIndex > frame.index);
 </script>
 
 <table>
-  <thead class="switch tiny-controls">
+  <thead class="switch">
     <tr>
       <td>
         {#if isWorking()}
