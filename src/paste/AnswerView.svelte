@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
+import Button from '#drawing/controls/Button.svelte';
 import Switch from '#drawing/controls/Switch.svelte';
 import AnnotatedLines from './AnnotatedLines.svelte';
 import { ALL_CLEAR_LEAD, isAllClear } from './all-clear.ts';
@@ -85,9 +86,11 @@ async function copy(text: string): Promise<void> {
           {#if code.length > 0}
             {@const text = code.join('\n')}
             <code>
-              {text}<button type="button" class="button" onclick={() => copy(text)}>
-                {copiedText === text ? 'Copied' : 'Copy'}
-              </button>
+              {text}<span class="copy tiny-controls">
+                <Button onclick={() => copy(text)}>
+                  {copiedText === text ? 'Copied' : 'Copy'}
+                </Button>
+              </span>
             </code>
           {/if}
         </li>
@@ -146,13 +149,11 @@ code {
   font: 0.85em/1.4 var(--mono);
   white-space: pre-wrap;
 }
-code button {
-  min-height: 28px;
-  display: block;
+.copy {
+  display: grid;
+  width: 68px;
   margin-top: 6px;
-  padding: 0 10px;
-  min-width: 68px;
-  font: 650 13px var(--sans);
+  font: 13px var(--sans);
 }
 .choice {
   margin: 6px 0;

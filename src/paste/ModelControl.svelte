@@ -47,6 +47,7 @@ function suggest(suggestion: string): void {
       {#each input.options as option (option)}
         <button
           type="button"
+          class="toggle"
           aria-pressed={option === value}
           onclick={() => onchange(option, false)}
         >
@@ -123,7 +124,7 @@ button {
   min-width: 0;
   min-height: 36px;
   padding: 6px 8px;
-  border: 1px solid var(--edge);
+  border: 1px solid var(--field-line);
   border-radius: 6px;
   background: var(--card);
   color: var(--ink);
@@ -158,9 +159,9 @@ button {
   cursor: pointer;
 }
 button[aria-pressed='true'] {
-  border-color: var(--ink);
-  background: var(--ink);
-  color: var(--card);
+  border-color: var(--accent);
+  background: var(--accent-wash);
+  color: var(--accent);
 }
 .guess :is(input, select, textarea, button[aria-pressed='true']) {
   border: 1px dashed var(--active-ink);

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import {
   getCorrectedRows,
   getCorrection,
@@ -75,18 +76,14 @@ function confirm(): void {
   </div>
   <div class="actions">
     {#if model.needsConfirmation}
-      <button type="button" class="button" aria-disabled={isConfirmed} onclick={confirm}>
+      <Button aria-disabled={isConfirmed} onclick={confirm}>
         {isConfirmed ? 'Confirmed' : 'Confirm: this is right and complete'}
-      </button>
+      </Button>
     {/if}
     {#if values.size > 0}
-      <button
-        type="button"
-        class="button"
-        onclick={() => onedit(withoutCorrections(source), false)}
-      >
+      <Button onclick={() => onedit(withoutCorrections(source), false)}>
         Discard my corrections
-      </button>
+      </Button>
     {/if}
   </div>
 </div>

@@ -1,4 +1,5 @@
 <script lang="ts" generics="Result">
+import Button from '#drawing/controls/Button.svelte';
 import type { TextInput } from './text-input.svelte.ts';
 
 /** Progress or failure of an analysis, shown instead of its answer. */
@@ -8,12 +9,12 @@ const { input }: { readonly input: TextInput<Result> } = $props();
 {#if input.progress !== null}
   <p role="status">
     Reading… {Math.round(input.progress * 100)} %
-    <button type="button" class="button" onclick={() => input.cancel()}>Cancel</button>
+    <Button onclick={() => input.cancel()}>Cancel</Button>
   </p>
 {:else if input.failure}
   <p class="failure" role="alert">
     {input.failure}
-    <button type="button" class="button" onclick={() => input.analyze()}>Try again</button>
+    <Button onclick={() => input.analyze()}>Try again</Button>
   </p>
 {/if}
 

@@ -60,7 +60,7 @@ textarea {
   min-width: 0;
   min-height: 44px;
   padding: 10px 12px;
-  border: 1px solid var(--edge);
+  border: 1px solid var(--field-line);
   border-radius: 8px;
   background: var(--card);
   color: var(--ink);

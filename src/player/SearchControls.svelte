@@ -1,6 +1,7 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
 import type { TimedCheck, TimedProgress } from '#core/search/search-service.ts';
+import Button from '#drawing/controls/Button.svelte';
 import SearchMeter from './SearchMeter.svelte';
 
 /** Controls of an exhaustive search: start, progress and verdict. */
@@ -25,9 +26,9 @@ const { job, result, verdict, onsearch, children, extraButtons }: Props = $props
 <div class="figure-controls" role="group" aria-label="Check all states">
   {@render children()}
   {#if job.busy}
-    <button type="button" onclick={() => job.cancel()}>Cancel</button>
+    <Button onclick={() => job.cancel()}>Cancel</Button>
   {:else}
-    <button type="button" class="main" onclick={onsearch}>Check all states</button>
+    <Button onclick={onsearch}>Check all states</Button>
     {@render extraButtons?.()}
   {/if}
   {#if job.reports.length > 0 || result}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import { getStage } from '#player/stage-context.ts';
 import {
   type anomalyGameEngine,
@@ -17,18 +18,16 @@ const { database, position } = $derived(game);
 const canRestart = $derived(controller && database.sendOrder.length > 0 && !endsInAnomaly(game));
 </script>
 
-<div class="goal">
+<div class="goal small-controls">
   <p>Target: <strong>{describeValues(position.goal)}</strong></p>
-  <button
-    type="button"
-    class="button"
-    class:main={canRestart && describeEnd(database)}
+  <Button
+    isMain={canRestart && !!describeEnd(database)}
     data-name="restart"
     aria-disabled={!canRestart}
     onclick={() => canRestart && controller?.act({ type: 'restart' })}
   >
     Start again
-  </button>
+  </Button>
 </div>
 <DatabasePicture
   {database}
@@ -51,12 +50,5 @@ p {
   margin: 0;
   font-size: clamp(16px, 3cqi, 22px);
   line-height: 1.2;
-}
-.button {
-  min-height: 36px;
-}
-[aria-disabled='true'] {
-  color: var(--soft);
-  cursor: default;
 }
 </style>

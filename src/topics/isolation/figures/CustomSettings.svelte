@@ -1,11 +1,15 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
+import Switch from '#drawing/controls/Switch.svelte';
 import type { Exploration } from '../engine/exploration/setup.ts';
 import { parseTransaction } from '../engine/language/parse.ts';
 import { formatTransaction } from '../engine/language/sql.ts';
-import { findSystem, SYSTEMS } from '../engine/systems/levels.ts';
+import { findSystem } from '../engine/systems/levels.ts';
 import { formatCompiledLine } from '../paste/sql/format.ts';
 import { withLevel } from '../paste/sql/set-level.ts';
 import InitialRows from './InitialRows.svelte';
+import DatabaseMenu from './panel/DatabaseMenu.svelte';
 import { type CustomInput, formatInitialRows } from './parse-input.ts';
 
 /**
@@ -22,6 +26,8 @@ interface Props {
 const { exploration, input, notes, onInput, onChange }: Props = $props();
 const system = $derived(findSystem(exploration.system)!);
 const customCase = $derived(exploration.own!);
+const levelOptions = $derived(system.levels.map(({ id, title }) => [id, title] as const));
+const secondLevel = $derived(exploration.second ?? exploration.level);
 let isCopied = $state(false);
 
 /** Falls back to the system's first level if it has none with this ID. */
@@ -37,12 +43,6 @@ function setSystemAndLevel(id: string, level: string) {
     },
     input,
   );
-}
-
-/** Resets the menu, so that it keeps the old system if the new one rejects the statements. */
-function selectSystem(menu: HTMLSelectElement) {
-  setSystemAndLevel(menu.value, exploration.level);
-  menu.value = exploration.system;
 }
 
 async function copy() {
@@ -67,38 +67,30 @@ async function copy() {
 </script>
 
 <div class="row">
-  <select
-    aria-label="Database"
-    value={exploration.system}
-    onchange={(event) => selectSystem(event.currentTarget)}
-  >
-    {#each SYSTEMS as { id, title } (id)}<option value={id}>{title}</option>{/each}
-  </select>
-  <div class="levels" role="group" aria-label="Isolation level">
-    {#each system.levels as { id, title } (id)}
-      <button
-        type="button"
-        class="toggle"
-        aria-pressed={id === exploration.level && (exploration.second ?? id) === id}
-        onclick={() => setSystemAndLevel(system.id, id)}
-      >
-        {title}
-      </button>
-    {/each}
-  </div>
+  <DatabaseMenu
+    system={exploration.system}
+    onchange={(id) => setSystemAndLevel(id, exploration.level)}
+  />
+  <Switch
+    label="Isolation level"
+    labelPlace="hidden"
+    options={levelOptions}
+    value={secondLevel === exploration.level ? secondLevel : ''}
+    onchange={(level) => setSystemAndLevel(system.id, level)}
+  />
   {#if system.levels.length > 1}
-    <label>
-      Session 2 <select
-        value={exploration.second ?? exploration.level}
-        onchange={(event) => onChange({ ...exploration, second: event.currentTarget.value }, input)}
-      >
-        {#each system.levels as { id, title } (id)}<option value={id}>{title}</option>{/each}
-      </select>
-    </label>
+    <Menu
+      label="Session 2"
+      options={levelOptions}
+      value={secondLevel}
+      onchange={(second) => onChange({ ...exploration, second }, input)}
+    />
   {/if}
-  <button type="button" class="copy" onclick={copy}>
-    {isCopied ? 'Copied' : 'Copy both transactions'}
-  </button>
+  <div class="copy">
+    <Button onclick={copy}>
+      {isCopied ? 'Copied' : 'Copy both transactions'}
+    </Button>
+  </div>
 </div>
 {#if customCase.script}
   <InitialRows
@@ -115,6 +107,7 @@ async function copy() {
   />
   <label class="wide">
     Invariant <input
+      class="text-field"
       type="text"
       spellcheck="false"
       maxlength="200"
@@ -127,6 +120,7 @@ async function copy() {
   <div class="row">
     <label class="wide">
       Initial rows <input
+        class="text-field"
         type="text"
         spellcheck="false"
         maxlength="200"
@@ -136,6 +130,7 @@ async function copy() {
     </label>
     <label class="wide">
       Invariant <input
+        class="text-field"
         type="text"
         spellcheck="false"
         maxlength="200"
@@ -162,7 +157,6 @@ async function copy() {
 
 <style>
 .row,
-.levels,
 label {
   display: flex;
   flex-wrap: wrap;
@@ -172,9 +166,6 @@ label {
 .row {
   gap: 8px 14px;
   margin-bottom: 8px;
-}
-.levels {
-  gap: 4px;
 }
 .copy {
   margin-left: auto;
@@ -189,12 +180,6 @@ label {
 input {
   flex: 1;
   min-width: 0;
-  min-height: 40px;
-  padding: 0 12px;
-  border: 1.5px solid var(--edge);
-  border-radius: 6px;
-  background: var(--card);
-  color: var(--ink);
   font: 600 15px var(--mono);
 }
 h3 {

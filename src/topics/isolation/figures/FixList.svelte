@@ -166,7 +166,7 @@ p {
 }
 .cure code {
   display: block;
-  font: 12.5px/1.35 var(--mono);
+  font: 13px/1.35 var(--mono);
   white-space: pre-wrap;
   overflow-wrap: anywhere;
 }

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { exploreAll } from '../engine/exploration/engine.ts';
 import { applyLatestFix, type fixEngine } from '../engine/fix-game/engine.ts';
@@ -31,22 +32,23 @@ const options = $derived(
 <PictureLegend {grid} />
 <div class="changes" role="group" aria-label="Fixes">
   {#each options as { id, title, score } (id)}
-    <button
-      type="button"
-      class="button"
+    <Button
       data-name="change-{id}"
       disabled={!controller || score !== null}
-      aria-pressed={id === current.triedFixIds.at(-1)}
+      isPressed={id === current.triedFixIds.at(-1)}
       onclick={() => controller?.act({ type: 'change', to: id })}
     >
-      {title}
-      {#if score}<span
-          class:best={listBestFixIds(current.exploration).includes(id)}
-          class:bad={score.successes < score.orders}
-        >
-          {score.successes}/{score.orders} succeed
-        </span>{/if}
-    </button>
+      <span class="fix">
+        {title}
+        {#if score}<span
+            class="score"
+            class:best={listBestFixIds(current.exploration).includes(id)}
+            class:bad={score.successes < score.orders}
+          >
+            {score.successes}/{score.orders} succeed
+          </span>{/if}
+      </span>
+    </Button>
   {/each}
 </div>
 
@@ -54,25 +56,21 @@ const options = $derived(
 .changes {
   display: grid;
   grid-template-columns: repeat(3, minmax(0, 1fr));
-  gap: 8px;
-  margin-top: 10px;
+  gap: 6px;
+  margin-top: 8px;
 }
-button {
+.fix {
   display: flex;
   justify-content: space-between;
   align-items: center;
   gap: 8px;
-  min-height: 42px;
-  padding: 2px 12px;
+
   font-size: 15px;
   line-height: 1.2;
   white-space: normal;
   text-align: left;
 }
-button[aria-pressed='true'] {
-  border: 2.5px solid var(--accent);
-}
-span {
+.score {
   flex: none;
   padding: 2px 7px;
   border-radius: 3px;
@@ -93,14 +91,13 @@ span {
     gap: 6px;
     margin-top: 6px;
   }
-  button {
+  .fix {
     flex-wrap: wrap;
     gap: 0 8px;
-    min-height: 44px;
-    padding: 2px 6px 2px 8px;
+    margin-inline: -5px;
     font-size: 14px;
   }
-  span {
+  .score {
     padding: 2px 5px;
     font-size: 12.5px;
   }

@@ -23,7 +23,7 @@ const getKeyColumns = (table: string) =>
   script.tables.find(({ name }) => name === table)?.key ?? [];
 </script>
 
-<p>
+<p class="small-controls">
   Rows at the start
   {#each script.rows as row (row.key)}
     <span class="row">
@@ -33,6 +33,7 @@ const getKeyColumns = (table: string) =>
         {:else}<label>
             {column}
             <input
+              class="text-field"
               type="text"
               size="6"
               value={String(value ?? 'null')}
@@ -62,12 +63,6 @@ p {
   color: var(--ink);
 }
 input {
-  min-height: 36px;
-  padding: 0 8px;
-  border: 1px solid var(--edge);
-  border-radius: 6px;
-  background: var(--card);
-  color: var(--ink);
   font: 13px var(--mono);
 }
 </style>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import Button from '#drawing/controls/Button.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -140,18 +141,19 @@ describePicture(() => ({
   <div class="rules" role="group" aria-label="Axioms">
     {#each AXIOMS as axiom (axiom)}
       {@const on = current.axioms.includes(axiom)}
-      <button
-        type="button"
+      <Button
         class="has-content"
         data-name="rule-{axiom}"
-        aria-pressed={on}
+        isPressed={on}
         disabled={!controller}
         onclick={() => controller?.act({ type: 'switch', axiom, on: !on })}
       >
-        <span><strong>{axiom}</strong> {on ? 'on' : 'off'}</span><span class="description">
-          {AXIOM_DESCRIPTIONS[axiom]}
+        <span class="axiom">
+          <span><strong>{axiom}</strong> {on ? 'on' : 'off'}</span><span class="description">
+            {AXIOM_DESCRIPTIONS[axiom]}
+          </span>
         </span>
-      </button>
+      </Button>
     {/each}
   </div>
 </div>
@@ -231,22 +233,14 @@ dd {
   gap: 8px;
   margin-top: 8px;
 }
-button {
+.axiom {
   display: grid;
   align-content: center;
-  min-height: 58px;
-  padding: 4px 10px;
-  border: 1.5px solid var(--edge);
-  border-radius: 6px;
-  background: none;
-  color: var(--ink);
+  min-height: 56px;
+  margin-inline: -2px;
   font: 500 14px/1.25 var(--sans);
   text-align: left;
-  cursor: pointer;
-}
-button[aria-pressed='true'] {
-  background: var(--ink);
-  color: var(--paper);
+  white-space: normal;
 }
 /* Text of 18 pt needs the narrow layout, which leaves a slide no room for the legend. */
 :global([data-view='slide'] .figure):has(.rules) {
@@ -275,9 +269,9 @@ button[aria-pressed='true'] {
     gap: 6px;
     margin-top: 4px;
   }
-  button {
-    min-height: 60px;
-    padding: 2px 8px;
+  .axiom {
+    min-height: 58px;
+    margin-inline: -4px;
     font-size: 13px;
   }
 }

@@ -1,4 +1,6 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import Toggle from '#drawing/controls/Toggle.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { getSupportedLevel } from '../engine/display/level-names.ts';
 import { type explorationEngine, exploreAll } from '../engine/exploration/engine.ts';
@@ -72,25 +74,24 @@ function changeSettings(patch: Partial<Exploration>): void {
 
 {#snippet settings()}
   <DatabaseMenu system={exploration.system} onchange={(system) => changeSettings({ system })} />
-  <label>
-    <input
-      type="checkbox"
-      checked={exploration.again}
-      onchange={() => changeSettings({ again: !exploration.again })}
-    />
-    Retry aborted transactions
-  </label>
+  <div>
+    <Toggle
+      isOptional
+      isOn={!!exploration.again}
+      ontoggle={() => changeSettings({ again: !exploration.again })}
+    >
+      Retry aborted transactions
+    </Toggle>
+  </div>
 {/snippet}
 
 {#snippet back()}
-  <button type="button" class="button main" onclick={close}>All interleavings</button>
+  <Button onclick={close}>All interleavings</Button>
 {/snippet}
 
 <style>
-label {
-  display: flex;
-  align-items: center;
-  gap: 6px;
-  min-height: var(--control-height);
+div {
+  max-width: 240px;
+  margin-top: 4px;
 }
 </style>

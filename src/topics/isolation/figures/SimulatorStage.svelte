@@ -1,4 +1,7 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
+import Toggle from '#drawing/controls/Toggle.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { getLevelTitle } from '../engine/display/level-names.ts';
 import type { Exploration } from '../engine/exploration/setup.ts';
@@ -72,33 +75,30 @@ function applyFix(fix: Setup['fix']): void {
 
 {#snippet settings()}
   <div class="controls">
-    <button
-      type="button"
+    <Button
       aria-expanded={isEditing}
       onclick={() => (editedState = isEditing ? null : stage.frame.state)}
     >
       Edit the SQL
-    </button>
+    </Button>
     <FixMenu {setup} onfix={applyFix} onrewrite={useSql} />
     <DatabaseMenu system={setup.system} onchange={(system) => change({ system })} />
-    <select
-      class="phone-level"
-      aria-label="Isolation level"
-      value={setup.level}
-      onchange={(event) => change({ level: event.currentTarget.value })}
-    >
-      {#each findSystem(setup.system)!.levels as { id } (id)}
-        <option value={id}>{getLevelTitle(setup.system, id)}</option>
-      {/each}
-    </select>
-    <label>
-      <input
-        type="checkbox"
-        checked={setup.again}
-        onchange={() => change({ again: !setup.again })}
+    <div class="phone-level">
+      <Menu
+        label="Isolation level"
+        labelPlace="hidden"
+        options={findSystem(setup.system)!.levels.map(
+          ({ id }) => [id, getLevelTitle(setup.system, id)] as const,
+        )}
+        value={setup.level}
+        onchange={(level) => change({ level })}
       />
-      Retry aborted transactions
-    </label>
+    </div>
+    <div class="retry">
+      <Toggle isOptional isOn={!!setup.again} ontoggle={() => change({ again: !setup.again })}>
+        Retry aborted transactions
+      </Toggle>
+    </div>
   </div>
 {/snippet}
 
@@ -108,26 +108,12 @@ function applyFix(fix: Setup['fix']): void {
   grid-template-columns: minmax(0, 1.1fr) minmax(0, 1fr);
   gap: 6px;
   margin: 0 -4px;
-  > :global(:is(button, select)) {
-    width: 100%;
-    padding-left: 8px;
-    font-size: 14px;
-    text-overflow: ellipsis;
-  }
+  font-size: 14px;
 }
-label {
-  display: flex;
-  align-items: center;
-  gap: 6px;
+.retry {
+  align-self: center;
   font-size: 13px;
   line-height: 1.15;
-}
-input {
-  flex: none;
-  width: 18px;
-  height: 18px;
-  margin: 0;
-  accent-color: var(--accent);
 }
 .phone-grid {
   position: relative;
@@ -137,13 +123,12 @@ input {
   display: none;
 }
 @media (max-width: 595px) {
-  label {
+  .retry {
     grid-column: 1 / -1;
-    min-height: 44px;
   }
   .phone-level,
   .phone-grid {
-    display: block;
+    display: grid;
   }
 }
 @container (max-width: 559px) {

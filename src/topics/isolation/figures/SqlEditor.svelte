@@ -1,5 +1,6 @@
 <script lang="ts">
 import CodeEditor from '#drawing/CodeEditor.svelte';
+import Button from '#drawing/controls/Button.svelte';
 import type { Exploration } from '../engine/exploration/setup.ts';
 import type { SimulatorState } from '../engine/simulator/engine.ts';
 import { parseEditedSql } from './edited-sql.ts';
@@ -67,8 +68,8 @@ async function apply(): Promise<void> {
         tables are inferred from the SQL.
       </p>
     {/if}
-    <button type="button" class="button" onclick={onclose}>Cancel</button>
-    <button type="button" class="button main" onclick={apply}>Use this SQL</button>
+    <Button onclick={onclose}>Cancel</Button>
+    <Button isMain onclick={apply}>Use this SQL</Button>
   </div>
 </div>
 

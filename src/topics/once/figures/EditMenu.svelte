@@ -6,24 +6,28 @@ export interface MenuEntry {
 </script>
 
 <script lang="ts">
+import Menu from '#drawing/controls/Menu.svelte';
+
 /** Menu of changes to the code or its conditions. Choosing an entry applies it. */
 const { entries, isDisabled = false }: { entries: readonly MenuEntry[]; isDisabled?: boolean } =
   $props();
-
-function choose({ currentTarget: select }: { currentTarget: HTMLSelectElement }) {
-  const entry = entries[select.selectedIndex - 1];
-  select.selectedIndex = 0;
-  entry?.run();
-}
 </script>
 
-<select aria-label="Edit code" disabled={isDisabled} onchange={choose}>
-  <option>Edit code</option>
-  {#each entries as { label } (label)}<option>{label}</option>{/each}
-</select>
+<div>
+  <Menu
+    label="Edit code"
+    labelPlace="hidden"
+    placeholder="Edit code"
+    options={entries.map(({ label }) => [label, label] as const)}
+    disabled={isDisabled}
+    onchange={(chosen) => entries.find(({ label }) => label === chosen)?.run()}
+  />
+</div>
 
 <style>
-select {
+div {
+  display: grid;
+  flex: none;
   width: 116px;
 }
 </style>

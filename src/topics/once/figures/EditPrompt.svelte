@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import type { LineEditor } from './line-editor.svelte.ts';
 
 /** Instruction for the next press of a pending edit, over the top of the picture. */
@@ -8,7 +9,7 @@ const { editor }: { editor: LineEditor } = $props();
 <div class:shown={editor.prompt}>
   <b role="status">{editor.prompt}</b>
   {#if editor.prompt}
-    <button type="button" class="button" onclick={() => (editor.pending = null)}>Cancel</button>
+    <Button onclick={() => (editor.pending = null)}>Cancel</Button>
   {/if}
 </div>
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import MoveButtons from '#drawing/controls/MoveButtons.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { fixEngine } from '../games/fix-handler.ts';
@@ -34,9 +35,7 @@ const act = (action: Tool['action'] | null) =>
     <b role="status">
       {#if editor.prompt}<span aria-hidden="true">↑&nbsp;</span>{editor.prompt}{/if}
     </b>
-    {#if editor.prompt}<button type="button" class="button" onclick={() => (editor.pending = null)}>
-        Cancel
-      </button>{/if}
+    {#if editor.prompt}<Button onclick={() => (editor.pending = null)}>Cancel</Button>{/if}
   </div>
 </div>
 

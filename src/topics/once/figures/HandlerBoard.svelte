@@ -1,6 +1,7 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
 import type { FrameOf } from '#core/engine.ts';
+import Button from '#drawing/controls/Button.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
 import type { boardEngine } from '../engine/board.ts';
@@ -71,14 +72,14 @@ describePicture(() => ({
   <div class="key">
     <RunLegend hasCases={!isNormalRun} />
     {#if controls && !isNormalRun}
-      <button
-        type="button"
-        class="button by-hand"
-        disabled={!isAboutRun}
-        onclick={() => controls.act({ type: 'tiles', pairs: false })}
-      >
-        All cases
-      </button>
+      <div class="all by-hand">
+        <Button
+          disabled={!isAboutRun}
+          onclick={() => controls.act({ type: 'tiles', pairs: false })}
+        >
+          All cases
+        </Button>
+      </div>
     {/if}
   </div>
 {/snippet}
@@ -123,10 +124,6 @@ describePicture(() => ({
   justify-content: space-between;
   gap: 8px;
 }
-.key button {
-  flex: none;
-  padding-inline: 10px;
-}
 @container (width >= 860px) {
   .board:not(.alone) {
     grid-template-columns: minmax(0, 1fr) 39%;
@@ -138,7 +135,7 @@ describePicture(() => ({
 }
 /* The legend is outside the stage, whose padding the figure's width includes. */
 @container (width >= 900px) {
-  .key button {
+  .all {
     display: none;
   }
 }

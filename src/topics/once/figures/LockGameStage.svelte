@@ -27,7 +27,7 @@ const moves = $derived(
       <OrderStrip {board} y={172} />
     {/snippet}
   </Stage>
-  <MoveButtons {moves} act={controller?.act} />
+  <MoveButtons columns={2} {moves} act={controller?.act} />
 </div>
 
 <style>
@@ -35,8 +35,5 @@ div {
   width: 100%;
   max-width: 720px;
   margin-inline: auto;
-}
-div :global(div.moves) {
-  grid-template-columns: 1fr 1fr;
 }
 </style>

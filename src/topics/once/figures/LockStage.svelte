@@ -112,6 +112,8 @@ function watch({ order }: OrderOutcome) {
 {#snippet panel()}
   <div class="checks by-hand">
     <Switch
+      labelPlace="above"
+      isStretched
       label="What the storage service checks"
       options={OPTIONS}
       value={fence}
@@ -138,21 +140,12 @@ function watch({ order }: OrderOutcome) {
   stroke: var(--accent);
   stroke-width: 4;
 }
-.checks :global(.switch) {
-  display: grid;
-  gap: 4px;
+.checks {
+  font-size: 13px;
 }
-.checks :global(.options) {
-  display: grid;
-  line-height: 1.1;
-}
-@container (width >= 300px) {
+@container (width < 300px) {
   .checks :global(.options) {
-    grid-template-columns: repeat(4, 1fr);
-    font-size: 13px;
-  }
-  .checks :global(.options button) {
-    padding: 0 4px;
+    flex-direction: column;
   }
 }
 </style>

@@ -1,4 +1,8 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
+import Toggle from '#drawing/controls/Toggle.svelte';
 import type { Subject } from '../engine/board-state.ts';
 import type { Cut } from '../engine/failures.ts';
 import { FIXES, type FixName, hasFix } from '../engine/fixes.ts';
@@ -6,7 +10,6 @@ import { FAULTS, type Fault } from '../engine/handler.ts';
 import { listLines } from '../engine/run.ts';
 import type { BoardControls } from './board-controls.svelte.ts';
 import EditMenu from './EditMenu.svelte';
-import Option from './Option.svelte';
 
 /** Failures of two attempts, the client's retries, and the fixes. */
 interface Props {
@@ -50,37 +53,42 @@ function choose(attempt: number, value: string) {
 
 <div class="controls by-hand">
   <div class="buttons">
-    <button type="button" onclick={() => controls.run(cuts)}>Send a request</button>
+    <ButtonRow><Button onclick={() => controls.run(cuts)}>Send a request</Button></ButtonRow>
     <EditMenu entries={controls.listEntries([])} />
   </div>
   {#each ['First attempt', 'Second attempt'] as name, attempt (name)}
-    <label>
-      {name}
-      <select
+    <div class="attempt tiny-controls">
+      <Menu
+        label={name}
+        labelPlace="column"
+        options={[
+          ['', 'no failure'],
+          ...listOptions(attempt).map(([cut, text]) => [toValue(cut), text] as const),
+        ]}
         value={toValue(cuts[attempt])}
         disabled={attempt > 0 && !canRetry}
-        onchange={({ currentTarget }) => choose(attempt, currentTarget.value)}
-      >
-        <option value="">no failure</option>
-        {#each listOptions(attempt) as [cut, text] (text)}
-          <option value={toValue(cut)}>{text}</option>
-        {/each}
-      </select>
-    </label>
+        onchange={(value) => choose(attempt, value)}
+      />
+    </div>
   {/each}
-  <Option isOn={subject.client === 'repeats'} ontoggle={() => controls.act({ type: 'client' })}>
+  <Toggle
+    isOptional
+    isOn={subject.client === 'repeats'}
+    ontoggle={() => controls.act({ type: 'client' })}
+  >
     <span>Client retries <small>at-least-once</small></span>
-  </Option>
+  </Toggle>
   <h3>Fixes</h3>
   {#each FIXES as fix (fix)}
     {@const [name, detail] = FIX_TEXTS[fix]}
-    <Option
+    <Toggle
+      isOptional
       isOn={hasFix(subject, fix)}
       ontoggle={() => controls.act({ type: 'fix', fix })}
       data-name="fix-{fix}"
     >
       <span>{name} <small>{detail}</small></span>
-    </Option>
+    </Toggle>
   {/each}
 </div>
 
@@ -90,32 +98,15 @@ function choose(attempt: number, value: string) {
   gap: 6px;
   margin-bottom: 4px;
 }
-.buttons button {
-  flex: 1;
-}
-label {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
-  gap: 6px;
-  margin-bottom: 2px;
-  white-space: nowrap;
-}
-label select {
-  width: 158px;
-  padding-inline: 6px 2px;
+.attempt > :global(label.column) {
+  grid-template-columns: 1fr minmax(0, 158px);
+  margin: 0 0 2px;
   font-size: 13px;
-}
-@media (pointer: fine) {
-  label select {
-    height: 26px;
-    min-height: 0;
-    padding-block: 0;
-  }
+  white-space: nowrap;
 }
 small {
   color: var(--soft);
-  font-size: 12px;
+  font-size: 13px;
 }
 h3 {
   margin: 4px 0 0;

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { withCustomConfig } from '#core/engine.ts';
+import Menu from '#drawing/controls/Menu.svelte';
 import PasteField from '#paste/PasteField.svelte';
 import type { Answer } from '#paste/reading.ts';
 import type { FigureControlsProps } from '#player/stage.ts';
@@ -24,10 +25,13 @@ async function onanswer(next: Answer | null) {
 <div class="figure-controls" role="group" aria-label="Your handler">
   {#if answer && !answer.visualization}<span hidden data-unanswered></span>{/if}
   <div class="row">
-    <select aria-label="An example" onchange={(event) => paste.setText(event.currentTarget.value)}>
-      <option selected disabled>Start from an example…</option>
-      {#each EXAMPLES as { name, text } (name)}<option value={text}>{name}</option>{/each}
-    </select>
+    <Menu
+      label="An example"
+      labelPlace="hidden"
+      placeholder="Start from an example…"
+      options={EXAMPLES.map(({ name, text }) => [text, name] as const)}
+      onchange={(text) => paste.setText(text)}
+    />
   </div>
   <PasteField
     bind:this={paste}

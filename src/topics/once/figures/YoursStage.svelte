@@ -1,5 +1,6 @@
 <script lang="ts">
 import { withCustomConfig } from '#core/engine.ts';
+import Button from '#drawing/controls/Button.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { boardEngine } from '../engine/board.ts';
 import { listBadCuts } from '../engine/failures.ts';
@@ -69,7 +70,7 @@ const fix = $derived.by(() => {
 {#snippet panel()}
   <div class="by-hand">
     <EditMenu {entries} isDisabled={board.revealStep !== null} />
-    {#if fix}<button type="button" onclick={() => open(fix)}>Apply the fix</button>{/if}
+    {#if fix}<Button onclick={() => open(fix)}>Apply the fix</Button>{/if}
     <span>Select a case to run it. Drag a line to move it.</span>
   </div>
 {/snippet}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { MAP_POLICIES } from '../engine/map.ts';
@@ -28,20 +29,16 @@ const HEADER_PX = 50;
   {/snippet}
   {#snippet overlay()}
     {#if controller}
-      <button
-        type="button"
-        class="button"
-        onclick={() => controller.open(mapScenario, [], mapFrame)}
-      >
-        Back to the map
-      </button>
+      <header>
+        <Button onclick={() => controller.open(mapScenario, [], mapFrame)}>Back to the map</Button>
+      </header>
     {/if}
   {/snippet}
   {#snippet legend()}<ChartLegend />{/snippet}
 </Stage>
 
 <style>
-button {
+header {
   position: absolute;
   top: 0;
   right: 0;

@@ -1,5 +1,6 @@
 <script lang="ts">
 import Axis from '#drawing/Axis.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -34,10 +35,9 @@ const progress = $derived(Math.min(1, Math.max(0, getPickCount() - pickCount + 1
 /** Distance in rows that the picked rows still have to move up, once the oldest is dropped. */
 const scroll = $derived(pickCount < MAX_ROWS ? 0 : 1 - progress);
 
-function pick({ currentTarget: select }: { currentTarget: HTMLSelectElement }) {
-  controller?.act({ type: 'cure', cure: select.value as (typeof MITIGATION_IDS)[number] });
-  select.value = '';
-}
+const unusedIds = $derived(
+  MITIGATION_IDS.slice(1).filter((id) => !rows.some((row) => row.cure === id)),
+);
 
 describePicture(() => ({
   Mitigations: [
@@ -103,14 +103,13 @@ describePicture(() => ({
 
 {#snippet menu()}
   <SettingsRow>
-    <select aria-label="Add a mitigation" onchange={pick}>
-      <option value="">Add a mitigation…</option>
-      {#each MITIGATION_IDS.slice(1) as cure (cure)}
-        <option value={cure} disabled={rows.some((row) => row.cure === cure)}>
-          {MITIGATIONS[cure].label}
-        </option>
-      {/each}
-    </select>
+    <Menu
+      label="Add a mitigation"
+      labelPlace="hidden"
+      placeholder="Add a mitigation…"
+      options={unusedIds.map((id) => [id, MITIGATIONS[id].label] as const)}
+      onchange={(cure) => controller?.act({ type: 'cure', cure })}
+    />
   </SettingsRow>
 {/snippet}
 

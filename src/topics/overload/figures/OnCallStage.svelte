@@ -1,4 +1,6 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
@@ -55,29 +57,27 @@ function getNote(lever: LeverId): string {
   {#snippet legend()}<AttemptLegend />{/snippet}
 </Stage>
 <div class="levers">
-  {#each LEVER_IDS as lever (lever)}
-    {@const note = getNote(lever)}
-    <button
-      type="button"
-      class="button toggle"
-      class:locked={note === 'locked'}
-      aria-pressed={game.plan.includes(lever)}
-      disabled={!controller || (isPlanFinal(game) && !note)}
-      data-name={lever}
-      onclick={() => controller?.act({ type: 'press', lever })}
+  <ButtonRow columns={5}>
+    {#each LEVER_IDS as lever (lever)}
+      {@const note = getNote(lever)}
+      <Button
+        isRefused={note === 'locked'}
+        isPressed={game.plan.includes(lever)}
+        disabled={!controller || (isPlanFinal(game) && !note)}
+        data-name={lever}
+        onclick={() => controller?.act({ type: 'press', lever })}
+      >
+        {LEVERS[lever].label}{#if note}<small>{note}</small>{/if}
+      </Button>
+    {/each}
+    <Button
+      disabled={!controller || game.plan.length === 0 || isPlanFinal(game)}
+      data-name="watch"
+      onclick={() => controller?.act({ type: 'watch' })}
     >
-      {LEVERS[lever].label}{#if note}<small>{note}</small>{/if}
-    </button>
-  {/each}
-  <button
-    type="button"
-    class="button"
-    disabled={!controller || game.plan.length === 0 || isPlanFinal(game)}
-    data-name="watch"
-    onclick={() => controller?.act({ type: 'watch' })}
-  >
-    Wait and see
-  </button>
+      Wait and see
+    </Button>
+  </ButtonRow>
 </div>
 
 <style>
@@ -86,21 +86,8 @@ function getNote(lever: LeverId): string {
   stroke-width: 1.5;
 }
 .levers {
-  display: grid;
-  grid-template-columns: repeat(5, 1fr);
-  gap: 6px;
   margin-top: 10px;
-}
-.button {
-  min-height: 48px;
-  padding: 2px 6px;
   font-size: 15px;
-  line-height: 1.15;
-  white-space: normal;
-}
-.locked {
-  border-style: dashed;
-  background: none;
 }
 small {
   display: block;
@@ -108,11 +95,8 @@ small {
   font-weight: 400;
 }
 @container (max-width: 699px) {
-  .levers {
+  .levers > :global(.button-row.columns) {
     grid-template-columns: repeat(2, 1fr);
-  }
-  .button {
-    min-height: 44px;
   }
 }
 </style>

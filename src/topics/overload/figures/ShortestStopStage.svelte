@@ -1,5 +1,6 @@
 <script lang="ts">
 import Axis from '#drawing/Axis.svelte';
+import Button from '#drawing/controls/Button.svelte';
 import Slider from '#drawing/controls/Slider.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -98,14 +99,11 @@ function pickMoment({ currentTarget, clientX }: MouseEvent & { currentTarget: El
     isLive
     onchange={(tenths) => (draft.tenths = tenths)}
   />
-  <button
-    type="button"
-    class="button main"
-    data-name="stop"
-    onclick={() => controller?.act({ type: 'stop', ...draft })}
-  >
-    Stall the server
-  </button>
+  <div class="submit">
+    <Button isMain data-name="stop" onclick={() => controller?.act({ type: 'stop', ...draft })}>
+      Stall the server
+    </Button>
+  </div>
 </fieldset>
 
 <style>
@@ -131,7 +129,8 @@ fieldset {
   padding: 0;
   border: 0;
 }
-.button {
+.submit {
+  display: grid;
   flex: 1;
   max-width: 360px;
   margin-left: auto;

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { untrack } from 'svelte';
 import { withCustomConfig } from '#core/engine.ts';
+import Button from '#drawing/controls/Button.svelte';
 import { withoutCorrections } from '#paste/corrections.ts';
 import PasteField from '#paste/PasteField.svelte';
 import type { Answer } from '#paste/reading.ts';
@@ -68,14 +69,9 @@ $effect(() => {
 
 <div class="figure-controls" role="group" aria-label="Your service">
   <div class="row">
-    <button
-      type="button"
-      class="main"
-      aria-disabled={hasText}
-      onclick={() => hasText || writeNumbers()}
-    >
+    <Button aria-disabled={hasText} onclick={() => hasText || writeNumbers()}>
       Enter your numbers
-    </button>
+    </Button>
   </div>
   <PasteField
     bind:this={paste}
@@ -111,9 +107,6 @@ $effect(() => {
       :global(.paste-field > .row > .hint) {
         grid-area: 2 / 2 / 3 / 4;
         font-size: 13px;
-      }
-      .main {
-        white-space: nowrap;
       }
     }
   }

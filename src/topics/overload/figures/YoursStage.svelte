@@ -1,4 +1,5 @@
 <script lang="ts">
+import Menu from '#drawing/controls/Menu.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { formatAmount, formatDuration } from '../engine/quantities.ts';
 import { isEmergency, REMEDIES, type RemedyId } from '../engine/remedies.ts';
@@ -48,29 +49,13 @@ function playRemedy(remedy: string): void {
 
 {#snippet menu()}
   <SettingsRow>
-    <label>
-      Server B
-      <select
-        value={config.remedy ?? ''}
-        onchange={(event) => playRemedy(event.currentTarget.value)}
-      >
-        {#each [null, ...config.remedies] as remedy (remedy)}
-          <option value={remedy ?? ''}>{nameOption(remedy)}</option>
-        {/each}
-      </select>
-    </label>
+    <Menu
+      label="Server B"
+      options={[null, ...config.remedies].map(
+        (remedy) => [remedy ?? '', nameOption(remedy)] as const,
+      )}
+      value={config.remedy ?? ''}
+      onchange={playRemedy}
+    />
   </SettingsRow>
 {/snippet}
-
-<style>
-label {
-  display: flex;
-  align-items: center;
-  gap: 8px;
-  min-width: 0;
-  white-space: nowrap;
-}
-select {
-  min-width: 0;
-}
-</style>

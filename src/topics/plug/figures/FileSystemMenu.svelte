@@ -1,25 +1,13 @@
 <script lang="ts">
+import Menu from '#drawing/controls/Menu.svelte';
 import { FILE_SYSTEM_MENU, FILE_SYSTEMS, type FileSystemId } from '../engine/file-systems.ts';
 
 const { value, onchange }: { value: FileSystemId; onchange: (id: FileSystemId) => void } = $props();
 </script>
 
-<label>
-  File system
-  <select
-    {value}
-    onchange={({ currentTarget }) => onchange(FILE_SYSTEM_MENU[currentTarget.selectedIndex]!)}
-  >
-    {#each FILE_SYSTEM_MENU as id (id)}<option value={id}>{FILE_SYSTEMS[id].label}</option>{/each}
-  </select>
-</label>
-
-<style>
-label {
-  display: flex;
-  align-items: center;
-  gap: 8px;
-  min-height: 44px;
-  white-space: nowrap;
-}
-</style>
+<Menu
+  label="File system"
+  options={FILE_SYSTEM_MENU.map((id) => [id, FILE_SYSTEMS[id].label] as const)}
+  {value}
+  {onchange}
+/>

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { untrack } from 'svelte';
 import { withCustomConfig } from '#core/engine.ts';
+import Menu from '#drawing/controls/Menu.svelte';
 import Switch from '#drawing/controls/Switch.svelte';
 import PasteField from '#paste/PasteField.svelte';
 import { type Answer, withSetting } from '#paste/reading.ts';
@@ -32,9 +33,7 @@ async function onanswer(next: Answer | null) {
   controller?.playToEnd('end');
 }
 
-function pick(menu: HTMLSelectElement, key: 'program' | 'calls'): void {
-  const { value } = menu;
-  menu.value = '';
+function pick(value: string, key: 'program' | 'calls'): void {
   paste.editText((text) => {
     const before = key === 'calls' ? (/^calls: (.+)/m.exec(text)?.[1]?.split(', ') ?? []) : [];
     const picked =
@@ -58,7 +57,7 @@ $effect(() => {
 </script>
 
 <div class="figure-controls" role="group" aria-label="Your program">
-  <div class="row">
+  <div class="row small-controls">
     {#if !answer}
       <Switch
         label="Your language"
@@ -67,23 +66,29 @@ $effect(() => {
         onchange={(name) => paste.choose('language', name)}
       />
     {/if}
-    <select
-      aria-label="Known programs"
-      disabled={hasOwnText}
-      onchange={(event) => pick(event.currentTarget, 'program')}
-    >
-      <option value="">Known programs</option>
-      {#each Object.keys(KNOWN_PROGRAMS) as name (name)}<option>{name}</option>{/each}
-    </select>
-    <select
-      aria-label="Add a call"
-      disabled={hasOwnText}
-      onchange={(event) => pick(event.currentTarget, 'calls')}
-    >
-      <option value="">Add a call</option>
-      {#each CALL_IDS as id (id)}<option value={id}>{formatCall(CALLS[id])}</option>{/each}
-      <option value="back">Remove the last call</option>
-    </select>
+    <div class="menu">
+      <Menu
+        label="Known programs"
+        labelPlace="hidden"
+        placeholder="Known programs"
+        options={Object.keys(KNOWN_PROGRAMS).map((name) => [name, name] as const)}
+        disabled={hasOwnText}
+        onchange={(name) => pick(name, 'program')}
+      />
+    </div>
+    <div class="menu">
+      <Menu
+        label="Add a call"
+        labelPlace="hidden"
+        placeholder="Add a call"
+        options={[
+          ...CALL_IDS.map((id) => [id, formatCall(CALLS[id])] as const),
+          ['back', 'Remove the last call'],
+        ]}
+        disabled={hasOwnText}
+        onchange={(id) => pick(id, 'calls')}
+      />
+    </div>
   </div>
   <PasteField
     bind:this={paste}
@@ -96,7 +101,8 @@ $effect(() => {
 </div>
 
 <style>
-select {
+.menu {
+  display: grid;
   max-width: 160px;
 }
 /* Beside an article's text, the languages and both menus share a row. */
@@ -104,14 +110,11 @@ select {
   .row {
     column-gap: 6px;
   }
-  select {
+  .menu {
     max-width: 156px;
   }
-  select:last-child {
+  .menu:last-child {
     max-width: 112px;
-  }
-  .row :global(.switch button) {
-    padding-inline: 5px;
   }
 }
 /* On a phone, picture, fixes and Step fill a screen, so the menus and the field follow the bar. */

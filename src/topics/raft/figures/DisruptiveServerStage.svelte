@@ -1,4 +1,6 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { disruptiveServerEngine } from '../engine/etcd/disruptive-server.ts';
 import ClusterLegend from './cluster/ClusterLegend.svelte';
@@ -24,22 +26,22 @@ let selected = $state(2);
   {#snippet controls()}
     {#if controller}
       <div class="by-hand">
-        {#each ['timeout', 'cable'] as const as type (type)}
-          {@const action = { type, server: selected + 1 }}
-          <button type="button" class="button" onclick={() => controller.act(action)}>
-            {scenario.engine.describe(frame.state, action)}
-          </button>
-        {/each}
-        {#each [false, true] as preVote (preVote)}
-          <button
-            type="button"
-            class="button toggle"
-            aria-pressed={frame.state.config.preVote === preVote}
-            onclick={() => controller.configure?.({ preVote }, { pace: 'through' })}
-          >
-            {preVote ? 'With' : 'Without'} PreVote
-          </button>
-        {/each}
+        <ButtonRow columns={2}>
+          {#each ['timeout', 'cable'] as const as type (type)}
+            {@const action = { type, server: selected + 1 }}
+            <Button onclick={() => controller.act(action)}>
+              {scenario.engine.describe(frame.state, action)}
+            </Button>
+          {/each}
+          {#each [false, true] as preVote (preVote)}
+            <Button
+              isPressed={frame.state.config.preVote === preVote}
+              onclick={() => controller.configure?.({ preVote }, { pace: 'through' })}
+            >
+              {preVote ? 'With' : 'Without'} PreVote
+            </Button>
+          {/each}
+        </ButtonRow>
       </div>
     {/if}
   {/snippet}
@@ -47,13 +49,7 @@ let selected = $state(2);
 
 <style>
 div {
-  display: grid;
-  grid-template-columns: 1fr 1fr;
-  gap: 4px;
   margin-top: 6px;
   font-size: 14px;
-}
-.button {
-  padding-inline: 0;
 }
 </style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Switch from '#drawing/controls/Switch.svelte';
 import type { StageController } from '#player/stage.ts';
 import type { ReadConfig, readEngine } from '../engine/lease/read.ts';
 
@@ -20,18 +21,13 @@ function set(sends: ReadConfig['sends']): void {
 </script>
 
 {#if controller}
-  <div class="variants" role="group" aria-label="When A cannot write">
-    <span>When A cannot write:</span>
-    {#each OPTIONS as { sends, name } (sends)}
-      <button
-        type="button"
-        class="toggle"
-        aria-pressed={config.sends === sends}
-        onclick={() => set(sends)}
-      >
-        {name}
-      </button>
-    {/each}
+  <div class="variants">
+    <Switch
+      label="When A cannot write"
+      options={OPTIONS.map(({ sends, name }) => [sends, name] as const)}
+      value={config.sends}
+      onchange={set}
+    />
   </div>
 {/if}
 <p>
@@ -43,10 +39,6 @@ function set(sends: ReadConfig['sends']): void {
 
 <style>
 .variants {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: 8px;
   margin-bottom: 8px;
 }
 </style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import Slider from '#drawing/controls/Slider.svelte';
 import type { StageController } from '#player/stage.ts';
 import {
@@ -61,12 +62,11 @@ function set(change: Partial<ReadConfig>): void {
     <b class="bad">Not safe.</b> The shortest run with a stale read takes {round(
       ticksToSeconds(config, TICKS_PER_TIMEOUT),
     )} seconds.
-    {#if maxSafeLease >= 1 && controller}<button
-        type="button"
-        onclick={() => set({ lease: Math.floor(maxSafeLease) })}
-      >
-        Make the lease {Math.floor(maxSafeLease)} s
-      </button>{/if}
+    {#if maxSafeLease >= 1 && controller}<span class="remedy">
+        <Button onclick={() => set({ lease: Math.floor(maxSafeLease) })}>
+          Make the lease {Math.floor(maxSafeLease)} s
+        </Button>
+      </span>{/if}
   {:else}
     <b class="good">Safe.</b> A search of all runs finds no stale read.
   {/if}
@@ -88,7 +88,7 @@ function set(change: Partial<ReadConfig>): void {
 .good {
   color: var(--fresh-ink);
 }
-button {
+.remedy {
   display: block;
   margin-top: 6px;
 }

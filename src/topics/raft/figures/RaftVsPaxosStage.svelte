@@ -185,7 +185,7 @@ describePicture(() =>
   fill: light-dark(var(--card), var(--paper));
 }
 .cell.shut {
-  fill: light-dark(var(--well), var(--board));
+  fill: var(--tint);
   stroke: light-dark(transparent, var(--rule));
 }
 @container (max-width: 879px) {

@@ -1,6 +1,8 @@
 <script lang="ts">
 import Axis from '#drawing/Axis.svelte';
 import Block from '#drawing/Block.svelte';
+import Button from '#drawing/controls/Button.svelte';
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
@@ -221,21 +223,19 @@ describePicture(() => {
 {/snippet}
 
 {#snippet moves()}
-  <menu class="tools">
-    {#each MOVES as move (JSON.stringify(move))}
-      <li>
-        <button
-          type="button"
-          class="button"
-          class:main={move.type === 'read'}
+  <div class="tools">
+    <ButtonRow columns={5}>
+      {#each MOVES as move (JSON.stringify(move))}
+        <Button
+          isMain={move.type === 'read'}
           aria-disabled={scenario.engine.refusalReason(now, move) !== null}
           onclick={() => controller?.act(move)}
         >
           {scenario.engine.describe(now, move)}
-        </button>
-      </li>
-    {/each}
-  </menu>
+        </Button>
+      {/each}
+    </ButtonRow>
+  </div>
 {/snippet}
 
 <style>
@@ -281,22 +281,9 @@ describePicture(() => {
   stroke: var(--ink);
   stroke-width: 2.5;
 }
-menu {
+.tools {
   position: absolute;
   inset: auto 0 0 calc(-1 * var(--names));
-  display: grid;
-  grid-template-columns: repeat(5, minmax(0, 1fr));
-  gap: 6px;
-  margin: 0;
-  padding: 0;
-  list-style: none;
-}
-menu button {
-  width: 100%;
-  padding-inline: 4px;
-}
-[aria-disabled='true'] {
-  opacity: 0.55;
 }
 @container (max-width: 559px) {
   .lane-label {
@@ -308,11 +295,7 @@ menu button {
   .wide {
     display: none;
   }
-  menu {
-    gap: 4px;
-  }
-  menu button {
-    padding-inline: 0;
+  .tools {
     font-size: 13px;
   }
 }

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
 import { Cancelled, runInSlices } from '#core/slices.ts';
+import Button from '#drawing/controls/Button.svelte';
 import { Job } from '#player/job.svelte.ts';
 import type { FigureControlsProps } from '#player/stage.ts';
 import type { recordingEngine } from '../engine/etcd/recording-engine.ts';
@@ -85,7 +86,7 @@ const failure = $derived.by(() => {
     </label>
     {#if job.busy && showsProgress}
       <span role="status">Comparing… {formatInteger(job.progress ?? 0)} steps so far</span>
-      <button type="button" class="button" onclick={() => job.cancel()}>Cancel</button>
+      <Button onclick={() => job.cancel()}>Cancel</Button>
     {:else if opened}
       <span role="status">
         {opened.name}: {opened.mismatchLine === null

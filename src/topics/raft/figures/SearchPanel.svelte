@@ -2,6 +2,7 @@
 import { onMount, untrack } from 'svelte';
 import { withCustomConfig } from '#core/engine.ts';
 import type { TimedCheck } from '#core/search/search-service.ts';
+import Menu from '#drawing/controls/Menu.svelte';
 import SearchControls from '#player/SearchControls.svelte';
 import type { OpenScenario } from '#player/stage.ts';
 import { threeMachines } from '../scenarios/board.ts';
@@ -44,12 +45,12 @@ onMount(check);
 </script>
 
 <SearchControls {job} {result} {verdict} onsearch={check}>
-  <label class="rule">
-    Three servers, four terms, two writes <select bind:value={rule} disabled={job.busy}>
-      <option value="none">All rules on</option>
-      {#each Object.entries(DISABLED_RULE_LABELS) as [id, title] (id)}<option value={id}>
-          {title}
-        </option>{/each}
-    </select>
-  </label>
+  <Menu
+    label="Three servers, four terms, two writes"
+    labelPlace="above"
+    options={[['none', 'All rules on'], ...Object.entries(DISABLED_RULE_LABELS)]}
+    value={rule}
+    disabled={job.busy}
+    onchange={(id) => (rule = id as typeof rule)}
+  />
 </SearchControls>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { boardEngine } from '../engine/board/board-engine.ts';
 import { boardScenarios } from '../scenarios/board.ts';
@@ -25,6 +26,6 @@ const canSearch = $derived(
       />
     {/await}
   {:else}
-    <button type="button" onclick={() => (isSearchOpen = true)}>Check all states</button>
+    <Button onclick={() => (isSearchOpen = true)}>Check all states</Button>
   {/if}
 {/snippet}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { type ScenarioOf, withCustomConfig } from '#core/engine.ts';
+import Button from '#drawing/controls/Button.svelte';
 import type { StageController } from '#player/stage.ts';
 import { listAdvice, suggestTuning, type Tuning } from '../engine/tuning/advice.ts';
 import type { tuningEngine } from '../engine/tuning/engine.ts';
@@ -58,6 +59,7 @@ function updateField(key: keyof Tuning, input: HTMLInputElement) {
       {label}
       <span>
         <input
+          class="text-field"
           type="number"
           min={key === 'heartbeat' || key === 'timeout' ? 1 : 0}
           {max}
@@ -76,9 +78,9 @@ function updateField(key: keyof Tuning, input: HTMLInputElement) {
 </ul>
 {#if remedy && controller}
   <p>
-    <button type="button" onclick={() => set(remedy)}>
+    <Button onclick={() => set(remedy)}>
       Try --heartbeat-interval={remedy.heartbeat} --election-timeout={remedy.timeout}
-    </button>
+    </Button>
     Use the same values on all members.
   </p>
 {/if}
@@ -99,13 +101,6 @@ span {
 }
 input {
   width: 84px;
-  min-height: 44px;
-  padding: 0 8px;
-  border: 1px solid var(--edge);
-  border-radius: 6px;
-  background: var(--card);
-  color: var(--ink);
-  font: inherit;
 }
 input:invalid {
   border: 2px solid var(--danger);

@@ -1,4 +1,5 @@
 <script lang="ts">
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import Switch from '#drawing/controls/Switch.svelte';
 import type { ClusterAction } from '../engine/engine.ts';
 import { getCurrentPrimary } from '../engine/state.ts';
@@ -60,20 +61,20 @@ const failoverEntries = $derived<readonly Entry[]>([
 ]);
 </script>
 
-{#snippet buttons(entries: readonly Entry[])}
-  {#each entries as [label, action], i (i)}
-    {#if !hiddenTypes.includes(action.type)}<ActionButton
-        {cluster}
-        {action}
-        {label}
-        act={disabledTypes.includes(action.type) ? undefined : act}
-      />{/if}
-  {/each}
-{/snippet}
+{#snippet buttons(entries: readonly Entry[])}<ButtonRow>
+    {#each entries as [label, action], i (i)}
+      {#if !hiddenTypes.includes(action.type)}<ActionButton
+          {cluster}
+          {action}
+          {label}
+          act={disabledTypes.includes(action.type) ? undefined : act}
+        />{/if}
+    {/each}
+  </ButtonRow>{/snippet}
 
-<div class="controls by-hand">
+<div class="controls by-hand small-controls">
   <div style:--columns="6fr 6fr 7fr">{@render buttons(clientEntries)}</div>
-  <div style:--columns="auto 3fr 6fr">
+  <div style:--columns="1fr 2fr">
     <Switch
       label="Node"
       options={NODE_IDS.map((id) => [id, id] as const)}
@@ -89,25 +90,17 @@ const failoverEntries = $derived<readonly Entry[]>([
 <style>
 .controls {
   display: grid;
+  gap: 2px;
+  font-size: 13px;
+}
+.controls > div {
+  display: flex;
   gap: 4px;
 }
 /* Labels change their text and weight, so the widths do not depend on them. */
-.controls > div {
+.controls > div > :global(.button-row) {
   display: grid;
+  flex: 1;
   grid-template-columns: var(--columns);
-  gap: 4px;
-}
-.controls :global(.switch) {
-  flex-wrap: nowrap;
-  gap: 6px;
-}
-@media (pointer: fine) {
-  .controls {
-    --control-height: 30px;
-  }
-  .controls :global(.switch .options button) {
-    min-width: 36px;
-    min-height: 30px;
-  }
 }
 </style>

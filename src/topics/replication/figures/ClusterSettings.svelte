@@ -1,4 +1,5 @@
 <script lang="ts">
+import Menu from '#drawing/controls/Menu.svelte';
 import { formatStandbyNames, formatWriteConcern, PROMOTION_TEXTS } from '../engine/config.ts';
 import { type ClusterConfig, LEVELS, PROMOTION_RULES } from '../engine/types.ts';
 import SafetyList from './SafetyList.svelte';
@@ -41,17 +42,17 @@ const isCurrent = ([, change]: Option): boolean =>
 </script>
 
 {#snippet menu(name: string, options: readonly Option[])}
-  <label>
-    {name}
-    <select
+  <div class="tiny-controls">
+    <Menu
+      label={name}
+      labelPlace="column"
+      options={options.map(([text]) => [text, text] as const)}
       value={options.find(isCurrent)?.[0]}
       disabled={!configure}
-      onchange={({ currentTarget }) =>
-        configure?.({ ...config, ...options[currentTarget.selectedIndex]![1] })}
-    >
-      {#each options as [text] (text)}<option value={text}>{text}</option>{/each}
-    </select>
-  </label>
+      onchange={(chosen) =>
+        configure?.({ ...config, ...options.find(([text]) => text === chosen)![1] })}
+    />
+  </div>
 {/snippet}
 
 <SafetyList {config}>
@@ -70,23 +71,11 @@ const isCurrent = ([, change]: Option): boolean =>
 </SafetyList>
 
 <style>
-label {
-  --control-height: 26px;
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
+div > :global(label.column) {
+  grid-template-columns: 1fr minmax(124px, auto);
   gap: 4px;
   margin-top: 1px;
   font-size: 13px;
   white-space: nowrap;
-
-  @media (pointer: coarse) {
-    --control-height: 44px;
-  }
-}
-
-select {
-  min-width: 124px;
-  padding: 0 2px;
 }
 </style>

@@ -29,6 +29,8 @@ const { count, level } = $derived(COMMIT_MODES[settings.mode]);
 {#if onchange}
   <div class="by-hand">
     <Switch
+      labelPlace="above"
+      isStretched
       label="Standbys that the commit waits for"
       options={MODES}
       value={settings.mode}
@@ -56,12 +58,6 @@ div {
   display: grid;
   gap: 8px;
   margin-bottom: 8px;
-}
-div :global(.switch .options) {
-  display: grid;
-  grid-template-columns: repeat(3, 1fr);
-  width: 100%;
-  margin-top: 4px;
 }
 @container (width >= 660px) {
   div {

@@ -56,7 +56,7 @@ function showFailure(level: Level, commitFrame: number, failure: Failure): void 
                     controller?.goToFrame(commitFrame);
                   }}
                 >
-                  <span class="button-text">{level}</span>
+                  <span>{level}</span>
                 </button>
               </th>
               {#each COLUMNS as [failure, heading] (failure)}
@@ -69,7 +69,7 @@ function showFailure(level: Level, commitFrame: number, failure: Failure): void 
                     disabled={!controller}
                     onclick={() => showFailure(level, commitFrame, failure)}
                   >
-                    <span class="button-text">{outcome}</span>
+                    <span>{outcome}</span>
                   </button>
                 </td>
               {/each}
@@ -111,12 +111,16 @@ button {
   padding: 0;
   font-size: 13px;
 }
+button span {
+  display: block;
+}
 .kept {
   border-color: var(--fresh);
   background: var(--fresh);
   color: var(--on-fresh);
 }
 .lost {
+  background: var(--card);
   border-color: var(--danger);
   color: var(--danger-ink);
 }
@@ -158,6 +162,10 @@ button {
   th,
   td {
     padding-block: 1px;
+  }
+  thead th {
+    font-size: 13px;
+    line-height: 1.1;
   }
   @media (pointer: fine) {
     table {

@@ -1,4 +1,5 @@
 <script lang="ts">
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { type ClusterAction, clusterEngine } from '../engine/engine.ts';
 import { listMainActions } from '../scenarios/main-actions.ts';
@@ -20,40 +21,26 @@ function formatAction(action: ClusterAction): string {
     return `Majority read from ${action.node}`;
   return clusterEngine.describe(cluster, action);
 }
+const actions = $derived(listMainActions(stage.scenario.id, cluster));
 </script>
 
-<div class="figure-controls by-hand" role="group" aria-label="Main actions">
-  {#each listMainActions(stage.scenario.id, cluster) as action, i (i)}
-    <ActionButton {cluster} {action} label={formatAction(action)} act={stage.controller?.act} />
-  {/each}
+<div class="by-hand small-controls" role="group" aria-label="Main actions">
+  <ButtonRow columns={actions.length}>
+    {#each actions as action, i (i)}
+      <ActionButton {cluster} {action} label={formatAction(action)} act={stage.controller?.act} />
+    {/each}
+  </ButtonRow>
 </div>
 
 <style>
 div {
-  display: grid;
-  grid-auto-columns: minmax(0, 1fr);
-  grid-auto-flow: column;
-  gap: 4px;
-  margin-top: 8px;
-  padding: 0;
-}
-div > :global(button) {
-  line-height: 1.1;
-  white-space: normal;
-}
-/* Beside the Timeline, the legend takes a second line. */
-@media (pointer: fine) {
-  @container (width < 560px) {
-    div {
-      --control-height: 32px;
-      margin-top: 4px;
-    }
-  }
+  margin-top: 4px;
+  font-size: 13px;
 }
 @container (width >= 560px) {
   div {
-    --action-font-size: 16px;
-    gap: 8px;
+    margin-top: 8px;
+    font-size: 16px;
   }
 }
 </style>

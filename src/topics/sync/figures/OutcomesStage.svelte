@@ -161,6 +161,10 @@ p {
     align-items: center;
     text-align: center;
   }
+  th {
+    font-size: 13px;
+    line-height: 1.1;
+  }
   tbody th {
     text-align: center;
   }

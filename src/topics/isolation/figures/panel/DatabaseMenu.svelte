@@ -1,4 +1,5 @@
 <script lang="ts">
+import Menu from '#drawing/controls/Menu.svelte';
 import type { Exploration } from '../../engine/exploration/setup.ts';
 import { SYSTEMS } from '../../engine/systems/levels.ts';
 
@@ -6,13 +7,12 @@ type System = Exploration['system'];
 
 /** Menu of the simulated databases. It keeps its value if the change is refused. */
 const { system, onchange }: { system: System; onchange: (system: System) => void } = $props();
-
-function select(menu: HTMLSelectElement): void {
-  onchange(menu.value as System);
-  menu.value = system;
-}
 </script>
 
-<select aria-label="Database" value={system} onchange={(event) => select(event.currentTarget)}>
-  {#each SYSTEMS as { id, title } (id)}<option value={id}>{title}</option>{/each}
-</select>
+<Menu
+  label="Database"
+  labelPlace="hidden"
+  options={SYSTEMS.map(({ id, title }) => [id, title] as const)}
+  value={system}
+  {onchange}
+/>

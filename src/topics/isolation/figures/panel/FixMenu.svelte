@@ -1,4 +1,5 @@
 <script lang="ts">
+import Menu from '#drawing/controls/Menu.svelte';
 import type { Exploration } from '../../engine/exploration/setup.ts';
 import { analyzeSetup, FIX_IDS, getSetupError, type Setup } from '../../engine/simulator/setup.ts';
 
@@ -39,21 +40,22 @@ $effect(() => {
   return () => (isStale = true);
 });
 
-function select(menu: HTMLSelectElement): void {
-  const rewrite = rewrites.find(({ title }) => title === menu.value);
+function select(value: string): void {
+  const rewrite = rewrites.find(({ title }) => title === value);
   if (rewrite) onrewrite(rewrite.exploration);
-  else onfix(FIX_IDS.find((id) => id === menu.value));
-  menu.value = setup.fix ?? '';
+  else onfix(FIX_IDS.find((id) => id === value));
 }
 </script>
 
-<select
-  aria-label="Apply a fix"
+<Menu
+  label="Apply a fix"
+  labelPlace="hidden"
+  options={[
+    ['', setup.fix ? 'No fix' : 'Apply a fix'],
+    ...fixes.map((id) => [id, TITLES[id]] as const),
+    ...rewrites.map(({ title }) => [title, title] as const),
+  ]}
   value={setup.fix ?? ''}
   disabled={fixes.length + rewrites.length === 0}
-  onchange={(event) => select(event.currentTarget)}
->
-  <option value="">{setup.fix ? 'No fix' : 'Apply a fix'}</option>
-  {#each fixes as id (id)}<option value={id}>{TITLES[id]}</option>{/each}
-  {#each rewrites as { title } (title)}<option value={title}>{title}</option>{/each}
-</select>
+  onchange={select}
+/>

@@ -4,6 +4,7 @@ export type Area = readonly [x: number, y: number, width: number, height: number
 </script>
 
 <script lang="ts" generics="Config extends ScheduleConfig<string>">
+import Button from '#drawing/controls/Button.svelte';
 import type { Snippet } from 'svelte';
 import type { PlayableEngine } from '#core/engine.ts';
 import Legend from '#drawing/Legend.svelte';
@@ -162,6 +163,7 @@ function watch(plan: string) {
 {#snippet panel()}
   <div class="controls by-hand">
     <Switch
+      isStretched
       label={switchLabel}
       {options}
       value={board.mode}
@@ -169,13 +171,9 @@ function watch(plan: string) {
     />
     <p>
       Select a tile to run it.
-      <button
-        type="button"
-        disabled={!board.steps}
-        onclick={() => act({ type: 'watch', plan: '' })}
-      >
+      <Button disabled={!board.steps} onclick={() => act({ type: 'watch', plan: '' })}>
         Start again
-      </button>
+      </Button>
     </p>
   </div>
 {/snippet}
@@ -216,12 +214,9 @@ function watch(plan: string) {
   }
   .controls :global(.switch) {
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     gap: 4px;
   }
-}
-.controls :global(.options button) {
-  flex: auto;
-  padding: 0 6px;
 }
 p {
   display: flex;

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { capitalize } from '#core/format.ts';
+import Button from '#drawing/controls/Button.svelte';
 import Slider from '#drawing/controls/Slider.svelte';
 import Toggle from '#drawing/controls/Toggle.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -85,14 +86,11 @@ function formatQuantity(id: QuantityId, value: number): string {
 
 {#snippet stallButton(layout: string)}
   {@const action = { type: 'stall', ms: stallMs } as const}
-  <button
-    type="button"
-    class="button stall {layout}"
-    disabled={isRefused(action)}
-    onclick={() => act(action)}
-  >
-    Stall for {formatSeconds(stallMs)}
-  </button>
+  <div class="stall {layout}">
+    <Button isHarmful disabled={isRefused(action)} onclick={() => act(action)}>
+      Stall for {formatSeconds(stallMs)}
+    </Button>
+  </div>
 {/snippet}
 
 {#snippet barAction()}{@render stallButton('in-bar')}{/snippet}
@@ -101,13 +99,9 @@ function formatQuantity(id: QuantityId, value: number): string {
   <div class="controls">
     <div class="buttons by-hand">
       {@render stallButton('in-panel')}
-      <button
-        type="button"
-        disabled={isRefused({ type: 'restart' })}
-        onclick={() => act({ type: 'restart' })}
-      >
+      <Button disabled={isRefused({ type: 'restart' })} onclick={() => act({ type: 'restart' })}>
         Restart server
-      </button>
+      </Button>
     </div>
     <p class="readout">
       <span>
@@ -122,6 +116,7 @@ function formatQuantity(id: QuantityId, value: number): string {
         <h3>{capitalize(side)} mitigations</h3>
         {#each MITIGATION_IDS.filter((id) => MITIGATIONS[id].side === side) as mitigation (mitigation)}
           <Toggle
+            isOptional
             isOn={isEnabled(policy, mitigation)}
             ontoggle={() => act({ type: 'switch', mitigation })}
           >
@@ -175,17 +170,16 @@ function formatQuantity(id: QuantityId, value: number): string {
 .controls {
   display: grid;
 }
+.stall {
+  display: grid;
+}
 .buttons {
   display: flex;
   gap: 6px;
   margin-bottom: 4px;
 }
-.buttons > :global(button) {
+.buttons > :global(*) {
   flex: 1;
-  padding-inline: 4px;
-}
-.stall:enabled {
-  color: var(--danger-ink);
 }
 .controls :global(label.stacked) {
   justify-content: space-between;
@@ -194,12 +188,6 @@ function formatQuantity(id: QuantityId, value: number): string {
 }
 h3 {
   margin: 0;
-}
-/* A mitigation that is off is the default, and so not marked as a fault. */
-.controls :global([role='switch'][aria-checked='false']) {
-  --track: var(--edge);
-  color: var(--ink);
-  font-weight: 400;
 }
 .controls :global(input:focus-visible) {
   outline-offset: -4px;

@@ -1,4 +1,6 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import type { SaveAction } from '../../engine/save.ts';
 import type { SaveState } from '../../engine/save-state.ts';
 
@@ -13,33 +15,26 @@ const { save, act, place }: Props = $props();
 const isPowerOn = $derived(save.phase === 'running');
 </script>
 
-<button
-  type="button"
-  class="button by-hand in-{place}"
-  class:danger={isPowerOn}
-  onclick={() => act?.({ type: isPowerOn ? 'cut' : 'restart' })}
->
-  {isPowerOn ? 'Pull the plug' : 'Run again'}
-</button>
+<div class="by-hand in-{place}">
+  <ButtonRow>
+    <Button isHarmful={isPowerOn} onclick={() => act?.({ type: isPowerOn ? 'cut' : 'restart' })}>
+      {isPowerOn ? 'Pull the plug' : 'Run again'}
+    </Button>
+  </ButtonRow>
+</div>
 
 <style>
-button.button {
-  padding: 0 4px;
-}
-button.danger {
-  color: var(--danger-ink);
-}
 .in-board {
   flex: 0 0 108px;
   font-size: 14px;
 }
 @media (width < 600px) {
-  button.in-panel {
+  .in-panel {
     display: none;
   }
 }
 @media (width >= 600px) {
-  button.in-board {
+  .in-board {
     display: none;
   }
 }

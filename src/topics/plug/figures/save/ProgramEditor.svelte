@@ -1,4 +1,6 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
 import { formatCall } from '../../engine/calls.ts';
 import { LINE_IDS, LINES, type LineId, MAX_LINES } from '../../engine/programs.ts';
 
@@ -8,42 +10,39 @@ interface Props {
   onedit: (lines: readonly LineId[]) => void;
 }
 const { lines, onedit }: Props = $props();
-
-function add(menu: HTMLSelectElement): void {
-  const id = menu.value as LineId;
-  menu.value = '';
-  onedit([...lines, id]);
-}
 </script>
 
-<ol aria-label="Program editor">
+<ol class="tiny-controls" aria-label="Program editor">
   {#each lines as id, i (i)}
     {@const code = formatCall(LINES[id])}
     <li>
       <code>{code}</code>
-      <button
-        type="button"
+      <Button
         aria-label="Move up line {i + 1}, {code}"
         disabled={i === 0}
         onclick={() => onedit(lines.toSpliced(i - 1, 2, id, lines[i - 1]!))}
       >
         ↑
-      </button>
-      <button
-        type="button"
+      </Button>
+      <Button
         aria-label="Remove line {i + 1}, {code}"
         onclick={() => onedit(lines.toSpliced(i, 1))}
       >
         ×
-      </button>
+      </Button>
     </li>
   {/each}
 </ol>
 {#if lines.length < MAX_LINES}
-  <select aria-label="Add a system call" onchange={(event) => add(event.currentTarget)}>
-    <option value="">Add a system call</option>
-    {#each LINE_IDS as id (id)}<option value={id}>{formatCall(LINES[id])}</option>{/each}
-  </select>
+  <div class="tiny-controls">
+    <Menu
+      label="Add a system call"
+      labelPlace="hidden"
+      placeholder="Add a system call"
+      options={LINE_IDS.map((id) => [id, formatCall(LINES[id])] as const)}
+      onchange={(id) => onedit([...lines, id])}
+    />
+  </div>
 {/if}
 
 <style>
@@ -53,31 +52,18 @@ ol {
   list-style: none;
 }
 li {
-  display: flex;
+  display: grid;
+  grid-template-columns: 1fr repeat(2, max(32px, var(--control-height)));
   align-items: center;
   gap: 4px;
-  margin: 0 0 2px;
+  margin: 0 0 1px;
 }
 code {
-  flex: 1;
   padding: 0;
   background: none;
   font: 700 13px var(--mono);
 }
-button,
-select {
-  min-width: 32px;
-  min-height: 25px;
-  padding: 0 4px;
-}
-select {
-  width: 100%;
-}
-@media (pointer: coarse) {
-  button,
-  select {
-    min-width: 44px;
-    min-height: 44px;
-  }
+div {
+  display: grid;
 }
 </style>

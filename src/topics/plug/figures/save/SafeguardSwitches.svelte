@@ -32,17 +32,11 @@ const toggle = (key: keyof Safeguards): void =>
 
 <div class="by-hand in-{place}">
   {#each SWITCHES as [key, label] (key)}
-    <Toggle isOn={safeguards[key]} ontoggle={() => toggle(key)}>{label}</Toggle>
+    <Toggle isOptional isOn={safeguards[key]} ontoggle={() => toggle(key)}>{label}</Toggle>
   {/each}
 </div>
 
 <style>
-/* The guarantees report whether a missing step is a fault, so a switch that is off is neutral. */
-div :global(button[role='switch'][aria-checked='false']) {
-  --track: var(--edge);
-  color: var(--ink);
-  font-weight: 400;
-}
 .in-board {
   display: grid;
   grid-template-columns: 1.2fr 0.9fr 1fr;
@@ -53,8 +47,6 @@ div :global(button[role='switch'][aria-checked='false']) {
 }
 .in-board :global(button) {
   gap: 2px;
-  color: var(--ink);
-  font-size: inherit;
 }
 .in-board :global(button + button) {
   padding-left: 6px;

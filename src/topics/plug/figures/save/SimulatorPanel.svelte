@@ -1,4 +1,5 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
 import { getLines } from '../../engine/programs.ts';
 import type { SaveAction } from '../../engine/save.ts';
 import { getAnalysis, type SaveState } from '../../engine/save-state.ts';
@@ -21,14 +22,7 @@ const lines = $derived(getLines(save.config));
 
 <div class="buttons by-hand">
   <PowerButton {save} {act} place="panel" />
-  <button
-    type="button"
-    class="toggle"
-    aria-pressed={isEditing}
-    onclick={() => (isEditing = !isEditing)}
-  >
-    Edit program
-  </button>
+  <Button isPressed={isEditing} onclick={() => (isEditing = !isEditing)}>Edit program</Button>
 </div>
 <div class="program by-hand">
   {#if isEditing}
@@ -45,9 +39,6 @@ const lines = $derived(getLines(save.config));
   grid-auto-columns: 1fr;
   grid-auto-flow: column;
   gap: 8px;
-}
-button {
-  padding: 0 4px;
 }
 .program {
   margin: 5px 0;

@@ -1,4 +1,6 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import type { StageController } from '#player/stage.ts';
 import type { boardEngine } from '../../engine/board/board-engine.ts';
 import { cutScenarios, type Question, voteScenarios } from '../../scenarios/question.ts';
@@ -24,33 +26,20 @@ async function answer(id: string) {
 
 <div class="asked by-hand">
   <strong>{question.text}</strong>
-  {#each question.answers as { buttonLabel, scenario } (scenario)}
-    <button
-      type="button"
-      class="button"
-      data-name="answer-{scenario}"
-      onclick={() => answer(scenario)}
-    >
-      {buttonLabel}
-    </button>
-  {/each}
+  <ButtonRow columns={2}>
+    {#each question.answers as { buttonLabel, scenario } (scenario)}
+      <Button data-name="answer-{scenario}" onclick={() => answer(scenario)}>
+        {buttonLabel}
+      </Button>
+    {/each}
+  </ButtonRow>
 </div>
 
 <style>
 .asked {
   display: grid;
-  grid-template-columns: 1fr 1fr;
-  gap: 2px 6px;
+  gap: 2px;
   margin-top: 4px;
   font-size: 14px;
-}
-strong {
-  grid-column: span 2;
-}
-button {
-  min-height: 44px;
-  padding: 0 6px;
-  line-height: 1.2;
-  white-space: normal;
 }
 </style>

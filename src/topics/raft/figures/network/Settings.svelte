@@ -1,4 +1,5 @@
 <script lang="ts">
+import Menu from '#drawing/controls/Menu.svelte';
 import type { StageController } from '#player/stage.ts';
 import RulesButton from '#player/views/RulesButton.svelte';
 import type { networkEngine } from '../../engine/network/engine.ts';
@@ -16,43 +17,33 @@ const setServers = (servers: number): void =>
   controller?.configure?.({ ...config, servers }, { startsNewRun: true });
 </script>
 
-<label>
-  Deliver messages
-  <select
+<div class="tiny-controls">
+  <Menu
+    label="Deliver messages"
+    options={[
+      ['hand', 'by hand'],
+      ['timers', 'with timers'],
+    ]}
     value={hasTimers ? 'timers' : 'hand'}
-    onchange={({ currentTarget }) =>
-      controller?.act({ type: 'timers', isOn: currentTarget.value === 'timers' })}
-  >
-    <option value="hand">by hand</option>
-    <option value="timers">with timers</option>
-  </select>
-</label>
-<label>
-  <span>Servers <small>(new run)</small></span>
-  <select
+    onchange={(mode) => controller?.act({ type: 'timers', isOn: mode === 'timers' })}
+  />
+  <Menu
+    label="Servers (new run)"
+    options={[3, 5].map((count) => [count, String(count)] as const)}
     value={config.servers}
-    onchange={({ currentTarget }) => setServers(Number(currentTarget.value))}
-  >
-    {#each [3, 5] as count (count)}<option value={count}>{count}</option>{/each}
-  </select>
-</label>
+    onchange={setServers}
+  />
+</div>
 <RulesButton count={NETWORK_RULES.length} off={config.broken ? [RULE_TEXTS[config.broken]] : []} />
 
 <style>
-label {
-  --control-height: 28px;
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  justify-content: space-between;
+div {
+  display: grid;
+  gap: 4px;
   margin-bottom: 4px;
-
-  @media (pointer: coarse) {
-    --control-height: 44px;
-  }
 }
-small {
-  font-size: 12px;
-  color: var(--soft);
+div > :global(label) {
+  flex-wrap: wrap;
+  row-gap: 0;
 }
 </style>

@@ -1,4 +1,7 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
+import Switch from '#drawing/controls/Switch.svelte';
 import type { StageController } from '#player/stage.ts';
 import { getStage } from '#player/stage-context.ts';
 import { formatServer } from '../../engine/format.ts';
@@ -40,63 +43,55 @@ function toggleRound(): void {
 }
 </script>
 
-<div class="toolbar by-hand">
-  <div class="commands" role="group" aria-label="Actions of server {formatServer(selected)}">
+<div class="toolbar by-hand small-controls">
+  <div role="group" aria-label="Actions of server {formatServer(selected)}">
     <b>Server {formatServer(selected)}</b>
-    {#each commands as [type, label], i (i)}
-      {@const action = { type, server: selected }}
-      <button
-        type="button"
-        class="button"
-        class:refused={networkEngine.refusalReason(network, action) !== null}
-        onclick={() => {
-          onselect(selected);
-          controller.act(action);
-        }}
-      >
-        {label}
-      </button>
-    {/each}
+    <ButtonRow>
+      {#each commands as [type, label], i (i)}
+        {@const action = { type, server: selected }}
+        <Button
+          isRefused={networkEngine.refusalReason(network, action) !== null}
+          onclick={() => {
+            onselect(selected);
+            controller.act(action);
+          }}
+        >
+          {label}
+        </Button>
+      {/each}
+    </ButtonRow>
   </div>
   <div>
     <p data-name="hint">{suggestAction(network)}</p>
-    <button
-      type="button"
-      class="button all"
-      disabled={isIdle && !network.hasTimers && !controller.isPlaying}
-      onclick={toggleRound}
-    >
-      {#if controller.isPlaying}Stop{:else if isIdle && network.hasTimers}Next round{:else}Deliver
-        all{/if}
-    </button>
+    <div class="all">
+      <ButtonRow>
+        <Button
+          disabled={isIdle && !network.hasTimers && !controller.isPlaying}
+          onclick={toggleRound}
+        >
+          {#if controller.isPlaying}Stop{:else if isIdle && network.hasTimers}Next round{:else}Deliver
+            all{/if}
+        </Button>
+      </ButtonRow>
+    </div>
   </div>
-  <div role="group" aria-label="Messages">
-    <span>Pressing a message:</span>
-    {#each PRESSES as [type, label] (type)}
-      <button
-        type="button"
-        class="button toggle"
-        aria-pressed={press === type}
-        onclick={() => (press = type)}
-      >
-        {label}
-      </button>
-    {/each}
+  <div class="tiny-controls" role="group" aria-label="Messages">
+    <Switch
+      label="Pressing a message:"
+      options={PRESSES}
+      value={press}
+      onchange={(type) => (press = type)}
+    />
   </div>
 </div>
 
 <style>
 .toolbar {
-  --control-height: 36px;
   display: grid;
   gap: 4px;
   margin-top: 6px;
   font-size: 13.5px;
   line-height: 1.15;
-
-  @media (pointer: coarse) {
-    --control-height: 44px;
-  }
 }
 .toolbar > div {
   display: flex;
@@ -106,31 +101,6 @@ function toggleRound(): void {
 b {
   width: 4.2em;
   color: var(--accent);
-}
-.button {
-  min-width: 44px;
-  min-height: var(--control-height);
-  padding: 0 6px;
-  font-size: inherit;
-  line-height: inherit;
-  white-space: normal;
-  overflow-wrap: normal;
-}
-.commands .button {
-  flex: 1 1 0;
-  padding: 0;
-}
-.toggle {
-  flex: none;
-
-  @media (pointer: fine) {
-    min-height: 26px;
-  }
-}
-.refused {
-  border-style: dashed;
-  background: none;
-  color: var(--soft);
 }
 .all {
   flex: none;
@@ -163,9 +133,6 @@ p {
   }
   b {
     flex-basis: 100%;
-  }
-  .commands .button {
-    flex-basis: auto;
   }
   p {
     height: 5.75em;

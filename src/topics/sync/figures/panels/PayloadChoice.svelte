@@ -22,9 +22,10 @@ const UPDATES = [
 ] as const;
 </script>
 
-<div class="choice by-hand" class:brief={isBrief}>
+<div class="choice by-hand tiny-controls" class:brief={isBrief}>
   {#if hasRow(config)}
     <Switch
+      labelPlace="column"
       label="Each UPDATE"
       options={UPDATES}
       value={config.variant!}
@@ -32,6 +33,7 @@ const UPDATES = [
     />
   {:else if SYSTEM_TABLE[config.system].options.includes('sends')}
     <Switch
+      labelPlace="column"
       label="Phones send"
       options={PAYLOADS.map((payload) => [payload, `the ${payload}`] as const)}
       value={config.sends}
@@ -56,12 +58,11 @@ const UPDATES = [
   border: 0;
   font-size: 14px;
 }
-.choice :global(.switch),
 .fixed {
   display: flex;
   align-items: center;
   justify-content: space-between;
-  min-height: 28px;
+  min-height: 26px;
 }
 p {
   margin: 0;
@@ -69,11 +70,5 @@ p {
 .example {
   margin-top: 2px;
   color: var(--soft);
-}
-@media (pointer: fine) {
-  .choice :global(.switch .options button) {
-    min-height: 28px;
-    padding: 0 8px;
-  }
 }
 </style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Menu from '#drawing/controls/Menu.svelte';
 import Toggle from '#drawing/controls/Toggle.svelte';
 import { createConfig, SYSTEM_TABLE } from '../../engine/systems.ts';
 import { SYSTEMS, type SyncConfig } from '../../engine/types.ts';
@@ -19,22 +20,15 @@ const SAFEGUARDS = [
 ] as const;
 </script>
 
-<div>
-  <label>
-    System
-    <select
-      value={config.system}
-      onchange={({ currentTarget }) =>
-        configure({
-          ...createConfig({ system: SYSTEMS[currentTarget.selectedIndex]! }),
-          ...(config.isManual && { isManual: true }),
-        })}
-    >
-      {#each SYSTEMS as system (system)}<option value={system}>
-          {SYSTEM_TABLE[system].name}
-        </option>{/each}
-    </select>
-  </label>
+<div class="tiny-controls">
+  <Menu
+    label="System"
+    labelPlace="column"
+    options={SYSTEMS.map((system) => [system, SYSTEM_TABLE[system].name] as const)}
+    value={config.system}
+    onchange={(system) =>
+      configure({ ...createConfig({ system }), ...(config.isManual && { isManual: true }) })}
+  />
   {#each SAFEGUARDS as [option, onValue, text] (option)}
     {#if SYSTEM_TABLE[config.system].options.includes(option)}
       <Toggle
@@ -45,23 +39,14 @@ const SAFEGUARDS = [
       </Toggle>
     {/if}
   {/each}
-  <Toggle isOn={!config.isManual} ontoggle={ontoggledelivery}>
+  <Toggle isOptional isOn={!config.isManual} ontoggle={ontoggledelivery}>
     Deliver messages automatically
   </Toggle>
 </div>
 
 <style>
 div {
+  margin-top: -2px;
   font-size: 13px;
-}
-label {
-  --control-height: 28px;
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
-
-  @media (pointer: coarse) {
-    --control-height: 44px;
-  }
 }
 </style>
