@@ -7,17 +7,27 @@ interface Props extends HTMLButtonAttributes {
   isMain?: boolean | undefined;
   /** Whether its action destroys something, as a crash does. */
   isHarmful?: boolean | undefined;
+  /** Whether it looks disabled, but can be pressed so that the caption explains the refusal. */
+  isRefused?: boolean | undefined;
   /** State of a button that stays pressed. Absent for any other. */
   isPressed?: boolean | undefined;
 }
-const { isMain, isHarmful, isPressed, class: className, children, ...attributes }: Props = $props();
+const {
+  isMain,
+  isHarmful,
+  isRefused,
+  isPressed,
+  class: className,
+  children,
+  ...attributes
+}: Props = $props();
 </script>
 
 <button
   type="button"
   class={[
     'button',
-    { main: isMain, danger: isHarmful, toggle: isPressed !== undefined },
+    { main: isMain, danger: isHarmful, refused: isRefused, toggle: isPressed !== undefined },
     className,
   ]}
   aria-pressed={isPressed}

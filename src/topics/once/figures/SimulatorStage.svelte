@@ -1,4 +1,5 @@
 <script lang="ts">
+import Toggle from '#drawing/controls/Toggle.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -8,7 +9,6 @@ import { getShownRun, getTableMarks } from './board-view.ts';
 import CaseTable from './CaseTable.svelte';
 import CaseTotals from './CaseTotals.svelte';
 import EditPrompt from './EditPrompt.svelte';
-import Option from './Option.svelte';
 import PairSquare from './PairSquare.svelte';
 import RunDiagram from './RunDiagram.svelte';
 import RunLegend from './RunLegend.svelte';
@@ -70,12 +70,15 @@ describePicture(() => ({
     {/snippet}
     {#snippet legend()}<div class="legend"><RunLegend /></div>{/snippet}
     {#snippet settings()}
-      <Option
-        isOn={subject.faults.includes('h')}
-        ontoggle={() => controls.act({ type: 'hang-up' })}
-      >
-        Include lost connections
-      </Option>
+      <div class="by-hand">
+        <Toggle
+          isOptional
+          isOn={subject.faults.includes('h')}
+          ontoggle={() => controls.act({ type: 'hang-up' })}
+        >
+          Include lost connections
+        </Toggle>
+      </div>
     {/snippet}
   </Stage>
   <div class="wide"><EditPrompt editor={controls.editor} />{@render table(true)}</div>

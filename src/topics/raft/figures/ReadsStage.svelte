@@ -223,7 +223,7 @@ describePicture(() => {
 {/snippet}
 
 {#snippet moves()}
-  <div class="tools">
+  <section class="tools">
     <ButtonRow columns={5}>
       {#each MOVES as move (JSON.stringify(move))}
         <Button
@@ -235,7 +235,7 @@ describePicture(() => {
         </Button>
       {/each}
     </ButtonRow>
-  </div>
+  </section>
 {/snippet}
 
 <style>
