@@ -148,7 +148,7 @@ async function draw(page: Page, url: string, card: Card, to: string): Promise<vo
   const picture = await page.locator('.stage').first().screenshot();
   await page.setViewportSize(SIZE);
   await page.addStyleTag({ content: STYLE });
-  const html = `<div class="share-card"><h1>${card.title}</h1>
+  const html = `<div class="share-card pale-sheet"><h1>${card.title}</h1>
     <img src="data:image/png;base64,${picture.toString('base64')}"></div>`;
   await page.evaluate(async (html) => {
     document.body.insertAdjacentHTML('beforeend', html);
