@@ -1,4 +1,6 @@
 <script lang="ts">
+import Button from '#drawing/controls/Button.svelte';
+import Menu from '#drawing/controls/Menu.svelte';
 import type { ModelInput } from './model.ts';
 
 /** Control for one value of a model, with its mark if the value is a guess. */
@@ -35,7 +37,7 @@ function suggest(suggestion: string): void {
 <span
   bind:this={root}
   tabindex="-1"
-  class="control"
+  class="control small-controls"
   class:stacked={suggestions.length > 0}
   class:guess={isGuess}
   class:invalid={isInvalid}
@@ -45,26 +47,24 @@ function suggest(suggestion: string): void {
   {:else if input.type === 'choice' && input.options.join('').length <= MAX_BUTTON_CHARACTERS}
     <span class="options" role="group" {...attributes}>
       {#each input.options as option (option)}
-        <button
-          type="button"
-          class="toggle"
-          aria-pressed={option === value}
-          onclick={() => onchange(option, false)}
-        >
+        <Button isPressed={option === value} onclick={() => onchange(option, false)}>
           {option}
-        </button>
+        </Button>
       {/each}
     </span>
   {:else if input.type === 'choice'}
-    <select
+    <Menu
       {...attributes}
+      {label}
+      labelPlace="hidden"
+      options={input.options.map((option) => [option, option] as const)}
       {value}
-      onchange={(event) => onchange(event.currentTarget.value, false)}
-    >
-      {#each input.options as option (option)}<option value={option}>{option}</option>{/each}
-    </select>
+      onchange={(option) => onchange(option, false)}
+      class="text-field"
+    />
   {:else if input.type === 'code'}
     <textarea
+      class="text-field"
       {...attributes}
       {value}
       rows={Math.min(value.split('\n').length, MAX_CODE_ROWS)}
@@ -77,7 +77,7 @@ function suggest(suggestion: string): void {
     <input
       {...attributes}
       {value}
-      class={input.type}
+      class="text-field {input.type}"
       title={input.type === 'text' ? value : undefined}
       inputmode={input.type === 'number' ? 'decimal' : undefined}
       placeholder={input.placeholder}
@@ -112,23 +112,16 @@ function suggest(suggestion: string): void {
   gap: 0 6px;
   min-width: 0;
   outline: none;
+  font-size: 14px;
 }
 .stacked {
   flex-direction: column;
   align-items: stretch;
 }
 input,
-select,
-textarea,
-button {
+textarea {
   min-width: 0;
-  min-height: 36px;
-  padding: 6px 8px;
-  border: 1px solid var(--field-line);
-  border-radius: 6px;
-  background: var(--card);
-  color: var(--ink);
-  font: 14px / 1.45 var(--sans);
+  padding: 4px 8px;
 }
 .text,
 textarea {
@@ -154,24 +147,18 @@ textarea {
   flex-wrap: wrap;
   gap: 2px;
 }
-button {
-  min-width: 40px;
-  cursor: pointer;
+.options > :global(*) {
+  min-width: max(40px, var(--control-height));
 }
-button[aria-pressed='true'] {
-  border-color: var(--accent);
-  background: var(--accent-wash);
-  color: var(--accent);
-}
-.guess :is(input, select, textarea, button[aria-pressed='true']) {
+.guess :global(:is(.text-field, .toggle[aria-pressed='true'])) {
   border: 1px dashed var(--active-ink);
   background: var(--active-wash);
   color: var(--ink);
 }
-.guess button[aria-pressed='true'] {
+.guess :global(.toggle[aria-pressed='true']) {
   box-shadow: inset 0 -3px var(--active-ink);
 }
-.invalid :is(input, select, textarea) {
+.control.invalid :global(:is(input, select, textarea).text-field) {
   border-color: var(--danger-ink);
 }
 .mark {
@@ -190,6 +177,7 @@ button[aria-pressed='true'] {
   text-align: left;
   text-decoration: underline;
   text-underline-offset: 3px;
+  cursor: pointer;
 }
 small {
   color: var(--active-ink);
@@ -197,15 +185,9 @@ small {
   font-weight: 600;
 }
 @media (pointer: coarse) {
-  input,
-  select,
-  textarea,
-  button,
   .mark button {
-    min-height: 44px;
-  }
-  button {
     min-width: 44px;
+    min-height: 44px;
   }
 }
 </style>

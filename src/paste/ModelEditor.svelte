@@ -144,7 +144,7 @@ function confirm(): void {
   flex-wrap: wrap;
   gap: 10px 24px;
 }
-.actions:has(button) {
+.actions:has(:global(button)) {
   gap: 8px;
   margin-top: 8px;
 }

@@ -144,7 +144,7 @@ td:is(.choice, .number, .actions) {
 td.choice :global(.options) {
   flex-wrap: nowrap;
 }
-td.choice :global(select) {
+td.choice :global(:is(label, select)) {
   min-width: max-content;
 }
 td.actions {
@@ -200,7 +200,7 @@ button[aria-disabled='true'] {
     flex: 1 1 180px;
     min-width: 0;
   }
-  td.choice :global(select) {
+  td.choice :global(:is(label, select)) {
     flex: auto;
     width: 100%;
     min-width: 0;
