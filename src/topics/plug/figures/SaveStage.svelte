@@ -49,6 +49,10 @@ const isBeforeFailure = $derived(
 }
 /* Above the text of a phone, the state is one line. All controls has the file systems. */
 @media (width < 600px) {
+  .by-hand {
+    order: -1;
+  }
+
   :global(.teaching) .row {
     margin-block: -5px;
 

@@ -34,9 +34,21 @@ const cluster = $derived(stage.frame.state);
 
 <style>
 .by-hand {
-  display: flex;
+  display: grid;
+  grid-auto-flow: column;
   gap: 6px;
   margin-block: 10px 4px;
+  font-size: 13px;
+}
+/* On a phone the panel is below the bar, and starts with its actions. */
+@media (width < 600px) {
+  :global(.figure:not(.teaching)) .columns {
+    display: grid;
+    > .by-hand {
+      order: -1;
+      margin-block: 4px 6px;
+    }
+  }
 }
 /* Above a phone's text, the database's settings and the three conditions come first. */
 @container (width < 560px) {
@@ -74,7 +86,7 @@ const cluster = $derived(stage.frame.state);
     border: 0;
   }
   .by-hand {
-    flex-direction: column;
+    grid-auto-flow: row;
     width: 90px;
     margin: 0;
     gap: 4px;

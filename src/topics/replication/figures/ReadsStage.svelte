@@ -1,4 +1,5 @@
 <script lang="ts">
+import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { clusterEngine } from '../engine/engine.ts';
 import { NODE_IDS } from '../engine/types.ts';
@@ -58,14 +59,15 @@ const reads = $derived(
       </table>
       {#if stage.controller}
         <div class="by-hand">
-          {#each NODE_IDS as node (node)}
-            <ActionButton
-              {cluster}
-              action={{ type: 'read', node, mode: 'local' }}
-              label="Read from {node}"
-              act={stage.controller.act}
-            />
-          {/each}
+          <ButtonRow>
+            {#each NODE_IDS as node (node)}
+              <ActionButton
+                {cluster}
+                action={{ type: 'read', node, mode: 'local' }}
+                label="Read from {node}"
+                act={stage.controller.act}
+              />{/each}
+          </ButtonRow>
         </div>
       {/if}
     </div>
@@ -93,8 +95,21 @@ td {
   font-weight: 700;
 }
 .by-hand {
-  display: flex;
-  gap: 6px;
+  font-size: 13px;
+}
+/* On a phone the panel is below the bar, and starts with its actions. */
+@media (width < 600px) {
+  :global(.figure:not(.teaching)) .columns {
+    display: flex;
+    flex-direction: column;
+    > .by-hand {
+      order: -1;
+      margin-bottom: 4px;
+    }
+    > table {
+      margin-bottom: 0;
+    }
+  }
 }
 /* Above a phone's text, the reads come first. */
 @container (width < 560px) {

@@ -35,6 +35,22 @@ const history = $derived(stage.frames.slice(0, stage.frame.index + 1));
 </PhonesPicture>
 
 <style>
+/* On a phone the panel is below the bar, and starts with its switch. */
+@media (width < 600px) {
+  :global(.figure:not(.teaching)) .columns {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 8px;
+    > .verdicts {
+      order: -1;
+    }
+    > .verdicts > :global(:first-child) {
+      margin: 0;
+      padding: 0;
+      border: 0;
+    }
+  }
+}
 @container (width >= 660px) {
   .columns {
     display: grid;

@@ -53,6 +53,7 @@ tspan {
   font-weight: 400;
 }
 .tile {
+  stroke: var(--hairline);
   fill: var(--card);
 }
 .right {

@@ -99,4 +99,9 @@ div :global(ul > li) {
     display: none;
   }
 }
+@media (width >= 600px) {
+  div :global(ul) {
+    font-size: 13px;
+  }
+}
 </style>

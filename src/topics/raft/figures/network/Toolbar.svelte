@@ -46,7 +46,7 @@ function toggleRound(): void {
 <div class="toolbar by-hand small-controls">
   <div role="group" aria-label="Actions of server {formatServer(selected)}">
     <b>Server {formatServer(selected)}</b>
-    <ButtonRow>
+    <ButtonRow columns={commands.length}>
       {#each commands as [type, label], i (i)}
         {@const action = { type, server: selected }}
         <Button
@@ -92,6 +92,7 @@ function toggleRound(): void {
   margin-top: 6px;
   font-size: 13.5px;
   line-height: 1.15;
+  overflow-wrap: normal;
 }
 .toolbar > div {
   display: flex;
@@ -99,6 +100,7 @@ function toggleRound(): void {
   gap: 4px;
 }
 b {
+  flex: none;
   width: 4.2em;
   color: var(--accent);
 }
@@ -133,6 +135,9 @@ p {
   }
   b {
     flex-basis: 100%;
+  }
+  b + :global(.button-row.columns) {
+    display: flex;
   }
   p {
     height: 5.75em;

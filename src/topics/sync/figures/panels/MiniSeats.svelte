@@ -24,7 +24,7 @@ const { bookings }: { bookings: readonly Booking[] } = $props();
   display: flex;
   flex: none;
   gap: 2px;
-  font-size: 12px;
+  font-size: 13px;
 }
 .seats > span {
   width: 2.4em;
