@@ -53,6 +53,9 @@ table {
   font-size: 13.5px;
   white-space: nowrap;
 }
+:global(.panel) > table:first-child {
+  margin-top: 0;
+}
 tbody th {
   border-top: 1px solid var(--rule);
 }

@@ -1,4 +1,5 @@
 <script lang="ts">
+import StateTable from '#drawing/controls/StateTable.svelte';
 import Switch from '#drawing/controls/Switch.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
@@ -124,16 +125,15 @@ describePicture(() => ({
     </text>
   {/snippet}
   {#snippet panel()}
-    <table>
-      <tbody>
-        <tr><th scope="row">Entries in A’s NAT</th><td>{flows.a}</td></tr>
-        <tr><th scope="row">Entries in B’s NAT</th><td>{flows.b}</td></tr>
-        <tr><th scope="row">Runs with a hit, predicted</th><td>{view.expectedHitRate}</td></tr>
-        <tr>
-          <th scope="row">Runs with a hit, measured</th><td>{view.measuredHitRate || '–'}</td>
-        </tr>
-      </tbody>
-    </table>
+    <StateTable
+      isOnSlide={false}
+      rows={[
+        ['Entries in A’s NAT', `${flows.a}`],
+        ['Entries in B’s NAT', `${flows.b}`],
+        ['Runs with a hit, predicted', view.expectedHitRate],
+        ['Runs with a hit, measured', view.measuredHitRate || '–'],
+      ]}
+    />
     {#if controller}
       <div class="by-hand">
         <Switch
@@ -190,11 +190,6 @@ describePicture(() => ({
 }
 .never {
   fill: var(--danger);
-}
-td {
-  font-weight: 700;
-  text-align: right;
-  white-space: nowrap;
 }
 .by-hand {
   margin-top: 4px;

@@ -3,6 +3,7 @@ import { scaleLinear } from 'd3-scale';
 import Axis from '#drawing/Axis.svelte';
 import Button from '#drawing/controls/Button.svelte';
 import ButtonRow from '#drawing/controls/ButtonRow.svelte';
+import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -125,22 +126,15 @@ describePicture(() => ({
           {/each}
         </ButtonRow>
       </div>{/if}
-    <table>
-      <thead>
-        <tr>
-          <th scope="col">Messages</th><th scope="col">Sent</th><th scope="col">Delivered</th>
-        </tr>
-      </thead>
-      <tbody>
-        {#each SIDES as side (side)}
-          <tr>
-            <th scope="row">from {side.toUpperCase()}</th>
-            <td>{view.sentCounts[side]}</td>
-            <td>{view.deliveredCounts[side]}</td>
-          </tr>
-        {/each}
-      </tbody>
-    </table>
+    <StateTable
+      isOnSlide={false}
+      columns={['Sent', 'Delivered']}
+      rows={SIDES.map((side) => [
+        `Messages from ${side.toUpperCase()}`,
+        `${view.sentCounts[side]}`,
+        `${view.deliveredCounts[side]}`,
+      ])}
+    />
   {/snippet}
   {#snippet legend()}
     <Legend>
