@@ -19,7 +19,8 @@ const OWN_SOURCE = readFileSync(import.meta.filename);
 function isReady(isSlide: boolean): boolean {
   const figure = document.querySelector<HTMLElement>('.figure[data-ready]');
   if (!figure || (isSlide && figure.style.scale === '')) return false;
-  return !document.querySelector('[aria-busy=true]') && document.fonts.status === 'loaded';
+  const busyPart = document.querySelector('[aria-busy=true], [data-legend=pending]');
+  return !busyPart && document.fonts.status === 'loaded';
 }
 
 /** Runs in the page. Waits until the figure has stopped reacting to its size, and measures it. */
@@ -92,6 +93,8 @@ export class Camera {
     }
     await page.waitForFunction(isReady, isSlide);
     const figureHeight = await page.evaluate(measureAtRest);
+    // The legend follows a change of size with a delay.
+    await page.waitForFunction(isReady, isSlide);
     const height = isSlide ? viewport.height : figureHeight;
     return page.screenshot({
       clip: { x: 0, y: 0, width: viewport.width, height },

@@ -3,8 +3,8 @@ import type { Snippet } from 'svelte';
 
 /** Legend for colours and shapes that cannot be labelled directly: a row, or a column if narrow. */
 interface Props {
-  /** Name of each colour's CSS custom property, without dashes, and its meaning. */
-  colours?: readonly (readonly [token: string, meaning: string])[];
+  /** Name of each colour's CSS custom property, without dashes, then the props of a `LegendItem`. */
+  colours?: readonly (readonly [token: string, meaning: string, drawnAs?: string])[];
   /** Outlines of cells, each with its meaning. */
   outlines?: readonly (readonly [outline: 'dashed' | 'bold', meaning: string])[];
   /** Entries for shapes, each a `LegendItem`. */
@@ -14,8 +14,10 @@ const { colours = [], outlines = [], children }: Props = $props();
 </script>
 
 <ul aria-label="Legend">
-  {#each colours as [token, meaning] (token)}
-    <li><i data-colour={token} style:background="var(--{token})"></i>{meaning}</li>
+  {#each colours as [token, meaning, drawnAs] (token)}
+    <li data-drawn-as={drawnAs}>
+      <i data-colour={token} style:background="var(--{token})"></i>{meaning}
+    </li>
   {/each}
   {#each outlines as [outline, meaning] (outline)}
     <li><i class={outline}></i>{meaning}</li>

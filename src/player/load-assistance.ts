@@ -6,6 +6,7 @@ import type { Assisted } from './access/assist.ts';
  */
 export function loadAssistance(assisted: Assisted, ready: Promise<void>): () => void {
   const life = new AbortController();
+  assisted.root.dataset.legend = 'pending';
   // The figure also works without it, for example if the network has gone.
   const loading = import('./access/assist.ts').catch(() => null);
   Promise.all([loading, ready]).then(([module]) => {

@@ -150,6 +150,9 @@ test('the lookup line of the large store follows a drag', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/lsm/large-store-in-order/?f=20');
   const counts = figure.picture.locator('.count');
   await expect(counts).toHaveText([/1 SSTable/, /1 SSTable/]);
+  // The files are painted with mixes of the legend's colours.
+  await expect(figure.root).toHaveAttribute('data-legend', 'current');
+  await expect(figure.root.getByText('written long ago')).toBeVisible();
   const { x, y, width } = (await figure.picture.boundingBox())!;
   await page.mouse.move(x + 0.3 * width, y + 100);
   await page.mouse.down();

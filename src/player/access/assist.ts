@@ -15,6 +15,7 @@ export interface Assisted {
 export function assist({ root, pagePlayer }: Assisted, signal: AbortSignal): void {
   keepFocus(root, signal);
   // A slide has only the entries of its current frame.
-  if (document.documentElement.dataset.view !== 'slide') growLegend(root, signal);
+  if (document.documentElement.dataset.view === 'slide') delete root.dataset.legend;
+  else growLegend(root, signal);
   if (pagePlayer) bindPageKeys(root, pagePlayer, signal);
 }

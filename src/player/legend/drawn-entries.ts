@@ -1,3 +1,5 @@
+import { isShadeOf } from './shades.ts';
+
 /**
  * Reduces a legend to what a picture draws. An entry counts as drawn if the picture uses a paint
  * that tells the entry's sample from the others, so most figures have to declare nothing. An entry
@@ -8,7 +10,7 @@
 const ENTRIES = 'ul[aria-label="Legend"] > li';
 const SHAPES = 'rect, circle, ellipse, line, path, polygon, polyline, text, tspan';
 /** Elements of a stage that are not its picture. `.gone` is the exit layer. */
-const NOT_PICTURE = `${ENTRIES}, marker, .state-line, .gone, .visually-hidden`;
+const NOT_PICTURE = `${ENTRIES}, marker, .state-line, .stage > .gone, .visually-hidden`;
 
 /** No token is black, so black is the default fill of a line that is drawn as a path. */
 const NO_PAINTS = ['none', 'rgba(0, 0, 0, 0)', 'rgb(0, 0, 0)'];
@@ -52,16 +54,23 @@ function listPaints(mark: Element): readonly string[] {
   return [...areas, outline, ...dashes].filter(isPainted);
 }
 
-/** Resolves colour tokens as they apply at an element. An undefined token is left out. */
-function resolveTokens(element: Element, tokens: readonly string[]): readonly string[] {
+/** Resolves CSS colours as they apply at an element. */
+function resolveColours(element: Element, values: readonly string[]): readonly string[] {
   const probe = element.appendChild(document.createElement('span'));
-  const colours = tokens.map((token) => {
-    probe.style.color = `var(--${token}, transparent)`;
+  const colours = values.map((value) => {
+    probe.style.color = value;
     return getComputedStyle(probe).color;
   });
   probe.remove();
   return colours.filter(isPainted);
 }
+
+/** Resolves colour tokens. An undefined token is left out. */
+const resolveTokens = (element: Element, tokens: readonly string[]): readonly string[] =>
+  resolveColours(
+    element,
+    tokens.map((token) => `var(--${token}, transparent)`),
+  );
 
 /** Returns the colour token of an entry whose sample is a plain swatch. */
 const getToken = (entry: Element): string | undefined =>
@@ -75,6 +84,14 @@ function listSamplePaints(entry: HTMLElement): readonly string[] {
   const paints = [...entry.querySelectorAll(SHAPES)].flatMap(listPaints);
   const dashes = paints.filter((paint) => paint.endsWith(' dashed'));
   return dashes.length > 0 ? dashes : paints;
+}
+
+/** Tests whether one of the paints is a mix that looks like the entry's swatch. */
+function hasShade(entry: Element, paints: ReadonlySet<string>): boolean {
+  const token = getToken(entry);
+  if (!token) return false;
+  const [colour = ''] = resolveColours(entry, [`color-mix(in oklab, var(--${token}) 100%, black)`]);
+  return [...paints].some((paint) => isShadeOf(paint, colour));
 }
 
 export const listEntries = (root: Element): readonly HTMLElement[] => [
@@ -94,7 +111,9 @@ export function listDrawnEntries(root: Element): readonly HTMLElement[] {
     const common = new Set([...backgrounds, ...samples.toSpliced(i, 1).flat()]);
     const own = samples[i]!.filter((paint) => !common.has(paint));
     const paints = own.length > 0 && !getToken(entry) ? own : samples[i]!;
-    return paints.length === 0 || paints.some((paint) => painted.has(paint));
+    return (
+      paints.length === 0 || paints.some((paint) => painted.has(paint)) || hasShade(entry, painted)
+    );
   });
 }
 

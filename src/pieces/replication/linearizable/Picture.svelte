@@ -131,7 +131,7 @@ describePicture(() => ({
       </LegendItem>
     {/each}
     <LegendItem meaning="linearization point"><circle r="7" /></LegendItem>
-    {#if isOpeningHistory}<LegendItem meaning="drag to start earlier">
+    {#if isOpeningHistory}<LegendItem meaning="drag to start earlier" drawnAs=".call">
         <path d="M-7 0L6-8V8z" fill="var(--accent)" />
       </LegendItem>{/if}
   </Legend>

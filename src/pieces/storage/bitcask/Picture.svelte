@@ -137,7 +137,7 @@ const getRows = ({ store, restartBytes }: BitcaskState) =>
       colours={[
         ['calm', 'in use'],
         ['card', 'dead'],
-        ['danger', 'tombstone'],
+        ['danger', 'tombstone', '[data-shared-id^=tombstone]'],
         ['active', 'changed'],
       ]}
     >

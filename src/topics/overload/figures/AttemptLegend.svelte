@@ -19,7 +19,7 @@ const { retry = 'retry', abandoned = 'timed out', children }: Props = $props();
     <AttemptTile size={13} isRetry={false} />
   </LegendItem>
   <LegendItem meaning={retry} width={14}><AttemptTile size={14} isRetry /></LegendItem>
-  <LegendItem meaning={abandoned} drawnAs=".attempt.abandoned" width={14}>
+  <LegendItem meaning={abandoned} drawnAs=".abandoned" width={14}>
     <AttemptTile size={13} isRetry={false} isAbandoned />
   </LegendItem>
   {@render children?.()}

@@ -16,7 +16,7 @@ const { isCustom }: { isCustom: boolean } = $props();
     </LegendItem>
     <LegendItem meaning="Ada inserts"><Letter text="" author={0} height={15} /></LegendItem>
     <LegendItem meaning="Ben inserts"><Letter text="" author={1} height={15} /></LegendItem>
-    <LegendItem meaning="deleted">
+    <LegendItem meaning="deleted" drawnAs="g.gone">
       <Letter text="" author={1} height={15} state="deleted" />
     </LegendItem>
   {/if}

@@ -13,7 +13,7 @@ import Letter from '#drawing/Letter.svelte';
   <LegendItem meaning="hidden at the fork" drawnAs=".letters.compared">
     <Letter text="" author={0} height={14} state="compared" />
   </LegendItem>
-  <LegendItem meaning="tombstone" drawnAs=".letters.deleted">
+  <LegendItem meaning="tombstone" drawnAs=".deleted">
     <Letter text="" author={1} height={14} state="deleted" />
   </LegendItem>
   <LegendItem meaning="Eg-walker’s version"><circle r="7" /></LegendItem>

@@ -32,7 +32,7 @@ const hasSnapshot = $derived(frames.some(({ state }) => state.snapshots.length >
     {#if isOperated || deletes > 0}{@render swatch('tombstone', 'tombstone', '.tombstone')}{/if}
     {#if hasMerge}
       {@render swatch('output', 'new', '.cell.output')}
-      {@render swatch('input', 'input', '.input')}
+      {@render swatch('input', 'input', '.input, .table.next')}
       <LegendItem meaning="cursor" width={12} drawnAs=".cursor">
         <path d="M0-5l6 9h-12z" />
       </LegendItem>
