@@ -79,8 +79,8 @@ const format = (value: number) =>
         ['active', 'latest pick'],
       ]}
     >
-      <LegendItem meaning="over 12 active">
-        <rect {...BOX} fill="var(--card)" stroke="var(--danger)" stroke-width="1.5" />
+      <LegendItem meaning="over 12 active" drawnAs=".strong.wrong">
+        <text y="5" text-anchor="middle" font-weight="700" fill="var(--danger-ink)">13</text>
       </LegendItem>
       {#if config.policy === 'two'}
         <LegendItem meaning="also compared">
