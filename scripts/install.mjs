@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import { join } from 'node:path';
+import { isDevServerRunning, withInstallLock } from './install-lock.mjs';
 import { getNodePath, npmCommand, run } from './programs.mjs';
 
 const LOCKFILE = 'package-lock.json';
@@ -113,4 +114,25 @@ export async function installAll(folder) {
   if (isIntact(folder) && (await updateInPlace(folder)))
     fs.writeFileSync(getStampPath(folder), createStamp(folder, null));
   else await installAnew(folder, null);
+}
+
+/** Installs the named packages (`null`: all). Logs nothing if they are up to date. */
+export async function installPackages(folder, names, log) {
+  if (planInstall(folder, names) === 'nothing') return;
+  await withInstallLock(folder, log, async () => {
+    // Another process may have installed them while this one waited.
+    const plan = planInstall(folder, names);
+    if (plan === 'nothing') return;
+    if (plan === 'some') {
+      log('Installing the packages that the site needs, which can take a few minutes …');
+      await installAnew(folder, names);
+    } else {
+      log('Installing all packages, including the test tools …');
+      await installAll(folder);
+    }
+    if (isDevServerRunning(folder))
+      log(
+        'The packages have changed while `npm start` is running. Restart it, or figures may not load.',
+      );
+  });
 }

@@ -1,11 +1,20 @@
-import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { execFile, spawnSync } from 'node:child_process';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import manifest from '../package.json' with { type: 'json' };
 import lockfile from '../package-lock.json' with { type: 'json' };
-import { createStamp, installAll, installAnew, planInstall } from './install.mjs';
+import { createStamp, installAll, installAnew, installPackages, planInstall } from './install.mjs';
 import { getNodePath } from './programs.mjs';
 
 const SITE = ['astro'];
@@ -67,6 +76,7 @@ describe('with a stand-in for npm 12', () => {
   const NPM = `
     const fs = require('node:fs');
     const { OUTCOME } = process.env;
+    fs.appendFileSync(__dirname + '/calls', 'install;');
     if (OUTCOME === 'offline') process.exit(1);
     const isNew = fs.mkdirSync('node_modules/node/bin', { recursive: true });
     if (OUTCOME === 'interrupted') {
@@ -78,6 +88,8 @@ describe('with a stand-in for npm 12', () => {
     if (isNew && allowScripts?.node && OUTCOME !== 'no scripts')
       fs.writeFileSync(${JSON.stringify(getNodePath('node_modules'))}, '');
     fs.writeFileSync('node_modules/.package-lock.json', '{}');`;
+  const SCRIPT = `(await import('${import.meta.resolve('./install.mjs')}')).installPackages('.', null, () => {})`;
+  const INSTALL_ARGS = ['--input-type=module', '-e', SCRIPT];
   const names = ['node'];
   const locateNode = () => getNodePath(join(folder, 'node_modules'));
 
@@ -110,14 +122,41 @@ describe('with a stand-in for npm 12', () => {
     expect([planInstall(folder, names), planInstall(folder, null)]).toEqual(['nothing', 'all']);
   });
 
-  test('the files of an interrupted install are replaced', async () => {
+  test('commands that start together install once', async () => {
+    const start = () => promisify(execFile)(process.execPath, INSTALL_ARGS, { cwd: folder });
+    await Promise.all([start(), start(), start()]);
+    expect(readFileSync(join(folder, 'calls'), 'utf8')).toBe('install;');
+  });
+
+  test('an install waits for the claim of a running process until it expires', async () => {
+    const claims = join(folder, '.cache', 'install-lock');
+    mkdirSync(claims, { recursive: true });
+    const claim = join(claims, String(process.ppid));
+    writeFileSync(claim, '');
+    const log = vi.fn((_: string) => utimesSync(claim, 0, 0));
+    await installPackages(folder, names, log);
+    expect(log.mock.calls[0]![0]).toContain(String(process.ppid));
+    expect(planInstall(folder, names)).toBe('nothing');
+  });
+
+  test('beside a running server, only a command that installs asks for a restart', async () => {
     await installAnew(folder, names);
-    const script = `(await import('${import.meta.resolve('./install.mjs')}')).installAll('.')`;
+    mkdirSync(join(folder, '.astro'));
+    writeFileSync(join(folder, '.astro', 'dev.json'), JSON.stringify({ pid: process.pid }));
+    const log = vi.fn();
+    await installPackages(folder, names, log);
+    expect(log).not.toHaveBeenCalled();
+    await installPackages(folder, null, log);
+    expect(log).toHaveBeenLastCalledWith(expect.stringMatching(/restart/i));
+  });
+
+  test('a killed install does not block the next, which replaces its files', async () => {
+    await installAnew(folder, names);
     const env = { ...process.env, OUTCOME: 'interrupted' };
-    spawnSync(process.execPath, ['--input-type=module', '-e', script], { cwd: folder, env });
+    spawnSync(process.execPath, INSTALL_ARGS, { cwd: folder, env });
     const leftover = join(folder, 'node_modules', 'half-written');
     expect([existsSync(leftover), planInstall(folder, names)]).toEqual([true, 'some']);
-    await installAll(folder);
+    await installPackages(folder, null, () => {});
     expect([existsSync(leftover), planInstall(folder, null)]).toEqual([false, 'nothing']);
   });
 });

@@ -1,13 +1,13 @@
 // npm runs `prepare` before it packs this package or installs it from git, and also whenever it
 // installs the packages of a clone, where nothing needs the bundle. Plain JavaScript, because the
 // machine's Node runs it where the project's own is not installed.
-import { installAll, isPartlyInstalled } from './install.mjs';
+import { installPackages, isPartlyInstalled } from './install.mjs';
 
 const { npm_command: command, npm_config_global: global, INIT_CWD: startedIn } = process.env;
 const installsClone =
   ['install', 'ci'].includes(command) && startedIn === process.cwd() && global !== 'true';
 if (!installsClone) {
   // `npm start` does not install the bundler.
-  if (isPartlyInstalled(process.cwd())) await installAll(process.cwd());
+  if (isPartlyInstalled(process.cwd())) await installPackages(process.cwd(), null, console.error);
   await import('./package.ts');
 }

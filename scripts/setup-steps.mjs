@@ -2,24 +2,12 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ensureBrowsers } from './browser.mjs';
-import { installAll, installAnew, planInstall } from './install.mjs';
+import { installPackages, planInstall } from './install.mjs';
 import { SITE_PACKAGES } from './site-packages.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 // Standard output belongs to the script that follows, such as the file name from `npm pack`.
 const log = (text) => console.error(`set-up: ${text}`);
-
-/** Installs the named packages, or all for `null`. Prints nothing if they are up to date. */
-async function installPackages(names) {
-  const plan = planInstall(root, names);
-  if (plan === 'some') {
-    log('Installing the packages that the site needs, which can take a few minutes …');
-    await installAnew(root, names);
-  } else if (plan === 'all') {
-    log('Installing all packages, including the test tools …');
-    await installAll(root);
-  }
-}
 
 /**
  * Installs the packages of the reveal.js talk, for its browser tests. The many packages of the
@@ -29,7 +17,7 @@ async function installTalk() {
   const talk = join(root, 'examples', 'slides', 'reveal');
   if (planInstall(talk, null) === 'nothing') return;
   try {
-    await installAll(talk);
+    await installPackages(talk, null, () => {});
     log('Packages of examples/slides/reveal installed.');
   } catch (error) {
     log(`examples/slides/reveal is left out, and so are its browser tests: ${error.message}`);
@@ -41,7 +29,7 @@ async function installTalk() {
  * also the browsers and the example talk.
  */
 export async function setUp(flags) {
-  await installPackages(flags.includes('--site') ? SITE_PACKAGES : null);
+  await installPackages(root, flags.includes('--site') ? SITE_PACKAGES : null, log);
   // Both mostly wait for downloads.
   if (flags.length === 0) await Promise.all([installTalk(), ensureBrowsers(log)]);
 }

@@ -73,8 +73,10 @@ const createPlugin = (base: string): Plugin => ({
 export const devServer = (): AstroIntegration => ({
   name: 'dev-server',
   hooks: {
-    // Only Astro knows the base. It removes it from a request before Vite sees the request.
-    'astro:config:setup': ({ config, updateConfig }) => {
+    'astro:config:setup': ({ command, config, updateConfig }) => {
+      // A build would otherwise replace the bundled libraries that a running server still serves.
+      if (command !== 'dev') updateConfig({ vite: { cacheDir: 'node_modules/.vite-build' } });
+      // Only Astro knows the base. It removes it from a request before Vite sees the request.
       updateConfig({ vite: { plugins: [createPlugin(config.base.replace(/\/$/, ''))] } });
     },
   },
