@@ -14,6 +14,7 @@ import { inlineListings } from './scripts/inline-listings.ts';
 import { dropKnownWarnings } from './scripts/known-warnings.ts';
 import { lazyImports } from './scripts/lazy-imports.ts';
 import { narrativePlugin } from './scripts/narrative/plugin.ts';
+import { withSyntaxHints } from './scripts/narrative/syntax-errors.ts';
 import { optimizeHtml } from './scripts/optimize-html.ts';
 import { searchIndex } from './scripts/search-index.ts';
 
@@ -33,7 +34,7 @@ export default defineConfig({
   // Links end in a slash; files of the sample store, which have no extension, do not.
   trailingSlash: 'ignore',
   markdown: {
-    processor: satteri({ hastPlugins: [narrativePlugin] }),
+    processor: withSyntaxHints(satteri({ hastPlugins: [narrativePlugin] })),
     // The highlighter's fixed colours are illegible in one of the two themes.
     syntaxHighlight: false,
   },

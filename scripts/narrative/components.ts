@@ -1,5 +1,12 @@
 import { checkName, SourceError } from '#site/content/source-error.ts';
-import { getPlace, listNodes, setDefaults, setProperties, type TreeNode } from './tree.ts';
+import {
+  getPlace,
+  listDeclaredWords,
+  listNodes,
+  setDefaults,
+  setProperties,
+  type TreeNode,
+} from './tree.ts';
 
 /** Valid attributes, by the name of a component that a text can use without an import. */
 type Components = Readonly<Record<string, readonly string[]>>;
@@ -40,11 +47,8 @@ function checkAttributes(node: TreeNode, valid: readonly string[]): void {
 
 /** Checks the names of components and attributes. Components and links get their place, for errors. */
 export function placeComponents(root: TreeNode, file: string, components: Components): void {
-  const nodes = listNodes(root);
-  const imported = nodes.flatMap(({ type, value }) =>
-    type === 'mdxjsEsm' ? value!.split(/\W+/) : [],
-  );
-  for (const node of nodes) {
+  const imported = listDeclaredWords(root);
+  for (const node of listNodes(root)) {
     node.place = `${file}:${node.position?.start.line ?? 1}`;
     if (node.tagName === 'a') setProperties(node, { place: node.place });
     const [name] = /^[A-Z]\w*/.exec(node.name ?? '') ?? [];

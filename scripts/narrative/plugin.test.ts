@@ -11,11 +11,13 @@ import {
   resolveFigure,
   resolvePointer,
 } from '#site/content/figure-names.ts';
+import { openBeforePointer } from '#site/content/opening.ts';
 import { parseOutline } from '#site/content/outline.ts';
 import { parseArticles } from '#site/content/parse-articles.ts';
 import { createPageTable } from '#site/navigation/pages.ts';
 import { describeScenarios } from '../scenarios.ts';
 import { narrativePlugin } from './plugin.ts';
+import { withSyntaxHints } from './syntax-errors.ts';
 import { listNodes, type TreeNode } from './tree.ts';
 
 /** Runs Astro's MDX compiler, and returns the nodes that the plugin leaves. */
@@ -24,7 +26,9 @@ async function compile(body: string, file = 'content/notes.mdx'): Promise<TreeNo
   const before = (root: unknown): void => {
     nodes = listNodes(JSON.parse(JSON.stringify(root)));
   };
-  const processor = satteri({ hastPlugins: [narrativePlugin, { name: 'capture', before }] });
+  const processor = withSyntaxHints(
+    satteri({ hastPlugins: [narrativePlugin, { name: 'capture', before }] }),
+  );
   const renderer = await processor.createMdxRenderer!(
     { syntaxHighlight: false },
     { optimize: false, srcDir: pathToFileURL('src/'), sourcemap: false },
@@ -128,6 +132,14 @@ test.each([
   ['<Figure topic="lsm" scenario="store" from="ful" />', /ful”.*full/],
   ['<Figure topic="lsm" scenario="store" frame="9999" />', /9999.*0 to/],
   ['<Figure topic="lsm" senario="store" />', /senario.*scenario/],
+  ['It takes <5 ms.', /\\</],
+  ['A { opens it.', /\\\{/],
+  ['The set {a b}.', /\\\{/],
+  ['The quorum {a, b}.', /\\\{/],
+  ['The quorum {1, 2}.', /\\\{/],
+  ['![A](./absent.png)', /absent\.png.*content\//],
+  ['![A](/favicon.svg)', /relative/],
+  ['![A](https://example.org/a.png)', /relative/],
   ['<Figur />', /Figur”.*Figure/],
   [`See ${STORE}`, /blank lines/],
   ['A <Point frame="ful">b</Point>', /ful”.*full/],
@@ -144,4 +156,31 @@ test('a pointer before the first figure is reported', async () => {
   await expect(compile(`A <Point frame="full">b</Point>\n\n${STORE}`)).rejects.toThrow(
     /mdx:1: .*<Figure>/,
   );
+});
+
+test('escapes, declared names and existing images are accepted', async () => {
+  const body = 'export const n = 1;\n\n\\<5 \\{a} `{a}` {n} {Math.PI} ![A](../public/favicon.svg)';
+  await expect(compile(body)).resolves.toBeDefined();
+});
+
+test('a figure opens before its first pointer, unless the author chooses a frame', async () => {
+  const { scenario } = resolveFigure({ place: '', topic: 'lsm', scenario: 'recovery' });
+  const open = async (extra: string, label: string) => {
+    const nodes = await compile(
+      `<Figure topic="lsm" scenario="recovery" ${extra} />\n\nA <Point frame="${label}">b</Point>`,
+    );
+    const { attributes } = nodes.find(({ name }) => name === 'Figure')!;
+    return openBeforePointer(
+      scenario,
+      Object.fromEntries(attributes!.map(({ name, value }) => [name, value])),
+    );
+  };
+  // The run's first step appends to the log.
+  expect(await open('', 'logged')).toMatchObject({
+    from: 0,
+    prompt: expect.not.stringMatching(/crash/i),
+  });
+  expect(await open('prompt="Why?"', 'logged')).toMatchObject({ from: 0, prompt: 'Why?' });
+  expect(await open('from="crashed"', 'logged')).toEqual({});
+  expect(await open('', 'recovered')).toEqual({});
 });

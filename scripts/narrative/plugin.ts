@@ -1,7 +1,9 @@
 import type { satteri } from '@astrojs/markdown-satteri';
 import { arrangeNarrative } from './arrange.ts';
 import { ARTICLE_COMPONENTS, PIECE_COMPONENTS, placeComponents } from './components.ts';
+import { checkImages } from './images.ts';
 import { expandArticle, expandPiece } from './short-forms.ts';
+import { checkBraces } from './syntax-errors.ts';
 import type { TreeNode } from './tree.ts';
 
 type PluginEntry = NonNullable<NonNullable<Parameters<typeof satteri>[0]>['hastPlugins']>[number];
@@ -11,14 +13,12 @@ const copyTree = (node: unknown): TreeNode => JSON.parse(JSON.stringify(node));
 
 const ARTICLE_OR_PIECE = /(?<=\/)(?:content\/[^/]+|src\/pieces\/[^/]+\/([^/]+)\/page)\.mdx$/;
 
-function transformArticle(root: TreeNode, file: string): TreeNode[] {
-  placeComponents(root, file, ARTICLE_COMPONENTS);
+function transformArticle(root: TreeNode): TreeNode[] {
   expandArticle(root);
   return arrangeNarrative(root.children!);
 }
 
-function transformPiece(root: TreeNode, file: string, piece: string): TreeNode[] {
-  placeComponents(root, file, PIECE_COMPONENTS);
+function transformPiece(root: TreeNode, piece: string): TreeNode[] {
   expandPiece(root, piece);
   return root.children!;
 }
@@ -32,7 +32,10 @@ export const narrativePlugin: PluginEntry = ({ fileURL }) => {
     options: { position: true },
     before(root, context) {
       const tree = copyTree(root);
-      const children = piece ? transformPiece(tree, file, piece) : transformArticle(tree, file);
+      placeComponents(tree, file, piece ? PIECE_COMPONENTS : ARTICLE_COMPONENTS);
+      checkBraces(tree);
+      checkImages(tree, file);
+      const children = piece ? transformPiece(tree, piece) : transformArticle(tree);
       context.replaceNode(root, { type: 'root', children } as never);
     },
   };

@@ -58,6 +58,20 @@ function connectPointer(pointer: TreeNode, figure: TreeNode | undefined): void {
       checkName(place, `${name} of the figure before it`, getAttribute(pointer, name), [value]);
 }
 
+/** Tells each figure where its first pointer leads, so that it can open before that frame. */
+function noteFirstPointers(root: TreeNode): void {
+  const tags = listNodes(root).filter((node) => node.name === 'Figure' || isPointer(node));
+  for (const [index, tag] of tags.entries()) {
+    const next = tags[index + 1];
+    if (isPointer(tag) || !next || !isPointer(next)) continue;
+    if (getAttribute(next, 'scenario') === getAttribute(tag, 'scenario'))
+      setDefaults(tag, {
+        firstLabel: getAttribute(next, 'frame'),
+        firstQuestion: getAttribute(next, 'question'),
+      });
+  }
+}
+
 /** Gives each figure of an article an ID, and each pointer the names of the figure before it. */
 export function expandArticle(root: TreeNode): void {
   nameFigures(root);
@@ -66,6 +80,7 @@ export function expandArticle(root: TreeNode): void {
     if (node.name === 'Figure') figure = node;
     else if (isPointer(node)) connectPointer(node, figure);
   }
+  noteFirstPointers(root);
 }
 
 /** Connects each pointer of a piece to the main figure, or from `<SecondFigure>` on to that one. */

@@ -26,6 +26,10 @@ export const listNodes = (node: TreeNode): TreeNode[] => [
   ...(node.children ?? []).flatMap(listNodes),
 ];
 
+/** Lists the words of a text's imports and exports, which include the names that they declare. */
+export const listDeclaredWords = (root: TreeNode): string[] =>
+  listNodes(root).flatMap(({ type, value }) => (type === 'mdxjsEsm' ? value!.split(/\W+/) : []));
+
 export const getText = (node: TreeNode): string =>
   listNodes(node)
     .map(({ type, value }) => (type === 'text' ? value : ''))

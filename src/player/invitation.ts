@@ -18,6 +18,8 @@ export interface InvitationOptions {
   readonly frame?: number | string | undefined;
 }
 
+export const DEFAULT_BUTTON_LABEL: string = 'Show what happens';
+
 /** Number of frames before the key frame at which a story starts by default. */
 const LEAD_IN_FRAMES = 4;
 
@@ -40,7 +42,7 @@ export function createInvitation(
   const from = options.from ?? opening?.from;
   return {
     prompt: options.prompt ?? opening?.prompt ?? summary,
-    buttonLabel: options.buttonLabel ?? opening?.buttonLabel ?? 'Show what happens',
+    buttonLabel: options.buttonLabel ?? opening?.buttonLabel ?? DEFAULT_BUTTON_LABEL,
     from: from === undefined ? leadIn.from : resolve(from),
     to: leadIn.to,
   };

@@ -93,8 +93,11 @@ export function parseFields(sources: Readonly<Record<string, string>>): Fields {
   }
   const result = v.safeParse(SCHEMA, Object.assign({}, ...files.map(({ values }) => values)));
   if (result.success) return { data: result.output, locate };
-  const [{ path, input, message }] = result.issues;
+  // An unknown field is often the misnamed one that is missing.
+  const unknown = result.issues.find(({ expected }) => expected === 'never');
+  const { path, input, message } = unknown ?? result.issues[0];
   const keys = (path ?? []).map(({ key }) => key);
-  const problem = input === undefined ? 'is missing' : `is invalid. ${message}`;
+  const problem =
+    input === undefined ? 'is missing' : `is ${unknown ? 'unknown' : 'invalid'}. ${message}`;
   throw new SourceError(locate(...keys), `The field “${keys.join('.')}” ${problem}.`);
 }

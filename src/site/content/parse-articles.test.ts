@@ -52,6 +52,10 @@ test.each<[ContentFiles, RegExp]>([
   [{ 'a.mdx': write('published: soon') }, /a\.mdx:4: .*date/],
   [{ 'a.mdx': write('ending:\n  next: sag') }, /a\.mdx:5: .*saga/],
   [{ 'a.mdx': write(), 'a.yaml': 'sources:\n  - title: A' }, /a\.yaml:2: .*by/],
+  [
+    { 'a.mdx': write('sources:\n  - title: A\n    author: B') },
+    /a\.mdx:6: .*author.*title, by, url/,
+  ],
   [{ 'a.mdx': write(), 'a.yaml': 'title: B' }, /a\.yaml:1: .*a\.mdx:2/],
 ])('%j is reported with its file and line', (files, message) => {
   expect(() => createTable(files)).toThrow(message);
