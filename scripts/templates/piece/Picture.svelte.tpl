@@ -5,8 +5,8 @@ import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import { getStage } from '#player/stage-context.ts';
 import Moves from '#player/controls/Moves.svelte';
+import { getStage } from '#player/stage-context.ts';
 import { getName, type ringEngine } from './engine.ts';
 
 /** The nodes in a row, with the baton below its holder. */
