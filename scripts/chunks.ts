@@ -57,6 +57,7 @@ export const MODULES = {
     'player/feedback-address.ts',
     'player/frame/BranchMenu.svelte',
     'player/frame/branch-title.ts',
+    'player/frame/saved-figure.ts',
     'player/game/',
     'player/job.',
     'player/legend/',

@@ -151,9 +151,18 @@ test('a setting that prevents an action says so, and is compared with the failur
   await expect(figure.root.locator('.compared-caption')).toContainText('Violation');
 
   await test.step('a reload keeps all branches of a piece', async () => {
-    await page.waitForFunction(() => history.state?.figures.piece?.position.includes('Fences'));
+    await page.waitForFunction(() => history.state?.figures.piece?.position?.includes('Fences'));
     await page.reload();
     await expect(figure.tabs).toHaveCount(3);
     await figure.expectFrame(2);
+  });
+
+  await test.step('Undo still works after a reload', async () => {
+    await figure.press('Close this branch');
+    await page.waitForFunction(() => history.state.figures.piece.canUndo);
+    await page.reload();
+    await expect(figure.tabs).toHaveCount(2);
+    await figure.press(UNDO);
+    await expect(figure.tabs).toHaveCount(3);
   });
 });

@@ -138,7 +138,7 @@ for (const viewport of SIZES) {
 
           await figure.press('Back to your run');
           const caption = await figure.caption.textContent();
-          await page.waitForFunction(() => history.state?.figures.doors);
+          await page.waitForFunction(() => history.state?.figures.doors?.position);
           await page.reload();
           await figure.waitUntilReady();
           await expect(figure.root.locator('header')).toContainText('Your run');

@@ -46,7 +46,7 @@ export async function expectRunToSurviveSettings(figure: FigureView): Promise<vo
       const notice = root.querySelector('.caption .setting-note')?.textContent ?? '';
       const hasAction = shown === own || /from frame \d/.test(shown?.textContent ?? '');
       if (!own.isConnected) return [...found, `“${name}” discards the branch`];
-      if (!hasAction && !/cannot happen|new run/.test(notice))
+      if (!hasAction && !/setting prevents|new run/.test(notice))
         found.push(`“${name}” leaves the action out`);
     }
     return found;

@@ -93,7 +93,7 @@ test.each(figures)(
         () => expectUndo(player, () => closeCurrentBranch(player)),
       ];
       for (let i = 0; i < 16; i += 1) pick(moves)();
-      const { timeline } = await loadPosition(savePosition(player), presets);
+      const { timeline } = await loadPosition(savePosition(player.position), presets);
       expect(timeline.branches.map(listActions)).toEqual(player.timeline.branches.map(listActions));
       await expectLinkToReproduce(player, player.timeline.scenario);
     }

@@ -131,7 +131,9 @@ export function replay(input: ReplayInput): Replay {
       else {
         run.rewind(start);
         const label = scenario.engine.describe(before.state, frame.action);
-        const message = `“${label}” cannot happen now. ${run.getRefusal(translate())}`;
+        // The reader may see the message at a later frame, where the reason no longer holds.
+        const reason = `At frame ${start}: ${run.getRefusal(translate())}`;
+        const message = `This setting prevents “${label}”. ${reason}`;
         refusals.push({ message, at: start });
         if (isLiteral) break;
       }

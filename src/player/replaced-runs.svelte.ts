@@ -32,6 +32,16 @@ export class ReplacedRuns {
     return this.#kept.length > 0;
   }
 
+  get latest(): Position | undefined {
+    return this.#kept.at(-1);
+  }
+
+  /** Keeps a run that was replaced before a reload. */
+  adopt(position: Position, canUndo: boolean): void {
+    this.#kept = [position];
+    if (canUndo) this.#replacement = this.#player.timeline;
+  }
+
   /** Whether a run was replaced, and the reader has changed nothing since. */
   get canUndo(): boolean {
     return this.canRestore && this.#replacement === this.#player.timeline;

@@ -1,6 +1,5 @@
 import { type AnyScenario, loadConfig, withCustomConfig } from '#core/engine.ts';
-import { type Branch, computeFrames, type Run } from '#core/timeline.ts';
-import type { Player } from './player.svelte.ts';
+import { type Branch, computeFrames, getBranch, type Run } from '#core/timeline.ts';
 import type { Position } from './replaced-runs.svelte.ts';
 
 /** All branches of a player without their frames, for a reload of the same page. */
@@ -11,8 +10,14 @@ interface SavedPosition extends Omit<Position, 'timeline'> {
   readonly caption: string;
 }
 
+function getCaption({ timeline, branch, frame }: Position): string {
+  const { state, events } = getBranch(timeline, branch).frames[frame]!;
+  return timeline.scenario.engine.caption(state, events);
+}
+
 /** Returns a player's position as JSON. */
-export function savePosition({ position, caption }: Player): string {
+export function savePosition(position: Position): string {
+  const caption = getCaption(position);
   const { timeline, ...selection } = position;
   const branches = timeline.branches.map(({ frames, ...rest }) => ({
     ...rest,
@@ -40,10 +45,7 @@ export async function loadPosition(
     const frames = computeFrames(configure(branch.run), branch.run, shared).slice(0, length);
     branches.push({ ...branch, frames });
   }
-  const { state, events } = branches.find(({ id }) => id === selection.branch)!.frames[
-    selection.frame
-  ]!;
-  if (preset.engine.caption(state, events) !== caption)
-    throw new Error('The saved run has changed.');
-  return { ...selection, timeline: { scenario: configure(main), branches, nextId } };
+  const position = { ...selection, timeline: { scenario: configure(main), branches, nextId } };
+  if (getCaption(position) !== caption) throw new Error('The saved run has changed.');
+  return position;
 }

@@ -164,7 +164,7 @@ i::before {
 }
 .setting-note {
   font-size: 0.85em;
-  font-weight: 600;
+  color: var(--accent);
 }
 .notice {
   color: var(--danger-ink);

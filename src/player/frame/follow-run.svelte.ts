@@ -31,13 +31,6 @@ export async function restoreFromHistory(figure: FigureState): Promise<boolean> 
   const { figures }: Partial<HistoryEntry> = (ownsHistory(figure) && history.state) || {};
   const saved = figures?.[figure.id];
   if (!saved) return false;
-  try {
-    const { loadPosition } = await import('../saved-position.ts');
-    figure.player.show(await loadPosition(saved.position, figure.scenarios));
-    if (saved.followsText) figure.follower.adoptRun();
-    return true;
-  } catch {
-    // The entry may be from another version of the site. The address still applies.
-    return false;
-  }
+  const module = await import('./saved-figure.ts').catch(() => null);
+  return module?.restoreFigure(figure, saved) ?? false;
 }

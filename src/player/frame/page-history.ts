@@ -1,20 +1,14 @@
 import { getPageUrl } from '../page-url.ts';
 import { MAX_KEPT_RUNS, type Position } from '../replaced-runs.svelte.ts';
-import { savePosition } from '../saved-position.ts';
 import { getFrameLink } from '../share/frame-link.ts';
 import type { FigureState } from './figure-state.svelte.ts';
+import { type SavedFigure, saveFigure } from './saved-figure.ts';
 
 /** State of a page's entry in the browser's history. */
 export interface HistoryEntry {
   readonly key: number;
   /** The reader's branches in each figure, by its ID. An address has at most one branch. */
-  readonly figures: Readonly<Record<string, SavedFigure | null>>;
-}
-
-interface SavedFigure {
-  readonly position: string;
-  /** Whether only a choice of the drawing is the reader's, so that the text may move the figure. */
-  readonly followsText: boolean;
+  readonly figures: Readonly<Record<string, SavedFigure>>;
 }
 
 /**
@@ -38,17 +32,10 @@ export class PageHistory {
   }
 
   update(): void {
-    const { player, options, follower, id } = this.#figure;
-    const { branches, scenario } = player.timeline;
-    const isChanged = options.simulator
-      ? branches.length > 1 || scenario.hasCustomConfig
-      : follower.hasOwnRun || player.display.parameter;
-    const saved = isChanged
-      ? { position: savePosition(player), followsText: !follower.hasOwnRun }
-      : null;
+    const { options, id } = this.#figure;
     const entry: HistoryEntry = {
       key: this.#key,
-      figures: { ...history.state?.figures, [id]: saved },
+      figures: { ...history.state?.figures, [id]: saveFigure(this.#figure) },
     };
     history.replaceState(entry, '', options.simulator && this.#getAddress());
   }

@@ -17,6 +17,8 @@ function waitForReader(): Promise<void> {
   if (getPageUrl().search || location.hash || window.parent !== window || window.early.length > 0) {
     return Promise.resolve();
   }
+  // So does a run from before a reload.
+  if (history.state?.figures) return Promise.resolve();
   const listeners = new AbortController();
   const { promise, resolve } = Promise.withResolvers<void>();
   const options = { capture: true, passive: true, signal: listeners.signal };
