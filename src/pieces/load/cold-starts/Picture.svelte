@@ -61,15 +61,17 @@ const describeSettings = ({ sandbox }: typeof config): string[] => [
     </g>
   {/snippet}
   {#snippet overlay()}
-    {#each stage.controller && comparesSandboxes(frame.state) ? SANDBOX_IDS : [] as sandbox, column (sandbox)}
-      <button
-        type="button"
-        class="by-hand"
-        aria-label="Use a {SANDBOXES[sandbox].name}"
-        style:left="{column * 33.6}%"
-        onclick={() => stage.controller?.configure?.({ ...config, sandbox }, { describeSettings })}
-      ></button>
-    {/each}
+    <div class="by-hand">
+      {#each stage.controller && comparesSandboxes(frame.state) ? SANDBOX_IDS : [] as sandbox, column (sandbox)}
+        <button
+          type="button"
+          aria-label="Use a {SANDBOXES[sandbox].name}"
+          style:left="{column * 33.6}%"
+          onclick={() =>
+            stage.controller?.configure?.({ ...config, sandbox }, { describeSettings })}
+        ></button>
+      {/each}
+    </div>
   {/snippet}
   {#snippet panel()}
     <Moves
@@ -85,6 +87,7 @@ const describeSettings = ({ sandbox }: typeof config): string[] => [
         keepWarm: ['Keep warm', POLICIES],
       }}
     />
+    <p>The times are examples.</p>
     <CompareBars
       title="Cold starts in this run"
       {bars}
@@ -92,7 +95,6 @@ const describeSettings = ({ sandbox }: typeof config): string[] => [
       format={(count) => `${count} of ${arrivals.length}`}
       isPending={arrivals.length === 0}
     />
-    <p>The times are examples.</p>
   {/snippet}
   {#snippet legend()}
     <Legend>

@@ -177,7 +177,7 @@ describePicture(() => ({
       ]}
     >
       <LegendItem meaning="over twice the average load">
-        <text class="wrong" y="5" text-anchor="middle">%</text>
+        <text class="wrong" style:fill="var(--danger-ink)" y="5" text-anchor="middle">%</text>
       </LegendItem>
     </Legend>
   {/snippet}
