@@ -67,6 +67,9 @@ describePicture(() => {
     <ConfigMenus
       menus={{ size: ['Table size', SIZES.map((size) => [size, `${size} slots`] as const)] }}
     />
+    <PictureHint isHidden={!isFull(state)}>
+      Press a server beside the balancers to fail or restore it.
+    </PictureHint>
     <CompareBars
       title="Share of slots that moved"
       format={(count) => `${Math.round((100 * count) / state.config.size)}%`}
@@ -77,9 +80,6 @@ describePicture(() => {
         { name: 'Between healthy servers', value: extra, isCurrent: true },
       ]}
     />
-    <PictureHint isHidden={!isFull(state)}>
-      Press a server beside the balancers to fail or restore it.
-    </PictureHint>
   {/snippet}
   {#snippet legend()}
     <Legend outlines={[['dashed', 'skipped: already taken']]}>

@@ -19,6 +19,7 @@ const stage = getStage<typeof workerEngine>();
 const { frame } = $derived(stage);
 const { config, run } = $derived(frame.state);
 const getNow = interpolate(() => frame.state.now);
+const isPending = $derived(clockCourse(frame.state) !== null);
 const now = $derived(getNow());
 
 const MENUS = {
@@ -78,7 +79,7 @@ function toGanttLane({ name, at, work, latency, slices }: Lane, other: Lane) {
   {#snippet panel()}
     <Intervention />
     <ConfigMenus menus={MENUS} />
-    <p>
+    <p class:not-yet={isPending}>
       <strong>Separate test of {formatInteger(LONG_RUN)} requests</strong><br />
       {TEST_SIZES[config.workload]}
     </p>
@@ -91,7 +92,7 @@ function toGanttLane({ name, at, work, latency, slices }: Lane, other: Lane) {
           { name: 'Preemption', value: results[config.quantum][measure] },
         ]}
         format={(value) => `${formatInteger(value)} µs`}
-        isPending={clockCourse(frame.state) !== null}
+        {isPending}
         isCompact
       />
     {/each}

@@ -59,6 +59,10 @@ const ticks = $derived(Array.from({ length: Math.ceil(max / 20) }, (_, i) => 20 
   {#snippet panel()}
     <Moves columns={1} actions={[[{ type: 'add' }, 'Add a task to shard A']]} />
     <ConfigMenus menus={MENUS} />
+    <p>
+      Assumed: a task needs {WORK} µs. Work stealing adds {SYNCHRONIZATION}&nbsp;µs of
+      synchronization to every task, stolen or not.
+    </p>
     <CompareBars
       title="Time to finish all tasks"
       isPending={!isOver(frame.state)}
@@ -68,10 +72,6 @@ const ticks = $derived(Array.from({ length: Math.ceil(max / 20) }, (_, i) => 20 
       ]}
       format={(time) => `${time} µs`}
     />
-    <p>
-      Assumed: a task needs {WORK} µs. Work stealing adds {SYNCHRONIZATION}&nbsp;µs of
-      synchronization to every task, stolen or not.
-    </p>
   {/snippet}
   {#snippet legend()}
     <Legend

@@ -18,6 +18,7 @@ import { countRounds } from './reno.ts';
 const stage = getStage<typeof renoEngine>();
 const { frame } = $derived(stage);
 const { tcp, config } = $derived(frame.state);
+const isPending = $derived(tcp.rounds.length < 3);
 const WINDOWS = configSchema.entries.initialWindow.options.map(
   (size) => [size, formatCount(size, 'packet')] as const,
 );
@@ -46,9 +47,11 @@ describePicture(() => ({
         value: countRounds(1000 * size, config.initialWindow),
       }))}
       format={String}
-      isPending={tcp.rounds.length < 3}
+      {isPending}
     />
-    <div style:margin-top="8px">After the handshake, without loss, at 1,460 bytes per packet.</div>
+    <div class:not-yet={isPending} style:margin-top="8px">
+      After the handshake, without loss, at 1,460 bytes per packet.
+    </div>
   {/snippet}
   {#snippet legend()}
     <Legend>

@@ -164,4 +164,10 @@ p {
   font-size: 14px;
   line-height: 1.3;
 }
+/* The heading appears with its first entry. */
+@media screen and (forced-colors: none) {
+  p:global(:not(:has(+ ul > :not([data-undrawn], [hidden])))) {
+    visibility: hidden;
+  }
+}
 </style>
