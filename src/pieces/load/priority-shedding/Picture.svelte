@@ -69,7 +69,7 @@ describePicture(() => ({
 <Stage height={356}>
   {#snippet picture()}
     <g class="heading">
-      <text y="13">Tiers by priority<tspan class="is-wide-only">, highest first</tspan></text>
+      <text y="13">Tiers by priority<tspan class="is-wide-only">, top first</tspan></text>
       <text x={toPercent(BARS.left)} y="13">Admitted per second</text>
       <text x="100%" y="13" text-anchor="end">Rejected</text>
     </g>

@@ -111,7 +111,7 @@ describePicture(() => ({
     <text class="heading" x="25" y="-3">Balancer {BALANCER_NAMES[balancer]}</text>
     <text class="small" x="6" y="14">
       {#if config.lookup === 'table' && !isGone}
-        <tspan class="is-wide-only">Table (connection→backend):</tspan>
+        <tspan class="is-wide-only">Connection→backend:</tspan>
       {/if}
       {describeTable(balancer)}
     </text>

@@ -149,7 +149,7 @@ describePicture(() => ({
         y="304"
         text-anchor="middle"
       >
-        <tspan class="is-wide-only">DataNode{' '}</tspan>{status}
+        {#if status === 'up'}<tspan class="is-wide-only">DataNode{' '}</tspan>{/if}{status}
       </text>
     {/each}
     {#if copy}
