@@ -42,6 +42,9 @@ g text {
   font-size: 13px;
   text-anchor: middle;
 }
+.neutral rect {
+  stroke: var(--hairline);
+}
 .good rect {
   fill: var(--fresh);
 }

@@ -37,7 +37,7 @@ export const PAINTS: Readonly<Record<Paint, Colours>> = {
   },
   accent: { fill: 'var(--accent-wash)', line: 'var(--accent)', ink: 'var(--accent)' },
   good: { ...tint('fresh', 4), area: 'color-mix(in oklab, var(--green) 30%, var(--well))' },
-  bad: tint('danger', 14),
+  bad: { ...tint('danger', 14), area: 'color-mix(in oklab, var(--danger) 24%, var(--card))' },
   sheet: { fill: 'var(--card)', line: 'var(--hairline)', ink: 'var(--ink)' },
   done: { fill: 'var(--fresh)', line: 'var(--fresh)', ink: 'var(--eye)' },
   failed: { fill: 'var(--danger)', line: 'var(--danger)', ink: 'var(--eye)' },

@@ -78,7 +78,10 @@ const scenes = $derived({ wide: createScene(false), narrow: createScene(true) })
   --sequence-font: clamp(12px, 1.85cqw, 13.5px);
   --clear: transparent;
   --danger-wash: color-mix(in oklab, var(--danger) 16%, var(--card));
-  --fresh-wash: color-mix(in oklab, var(--green) 24%, var(--card));
+  --fresh-wash: light-dark(
+    color-mix(in oklab, var(--green) 45%, var(--card)),
+    color-mix(in oklab, var(--green) 24%, var(--card))
+  );
 }
 .built-scene :global(text.large) {
   font-size: 18px;

@@ -24,7 +24,7 @@ const { frame, controller } = $derived(stage);
 const { config, written, before, received } = $derived(frame.state);
 
 const WIRE_COLUMNS = 10;
-const PART_TONES = { header: 'data', key: 'a', data: 'plain' } as const;
+const PART_TONES = { header: 'data', key: 'b', data: 'plain' } as const;
 
 const bytes = $derived(
   listBytes(frame.state).map((byte, position) => {
@@ -45,7 +45,7 @@ const masking = $derived([
   ),
   data.map(({ frame: { key }, index, position, isCurrent }) =>
     key.length > 0 && position - index <= written
-      ? ({ text: toHex(key[index % 4]!), tone: isCurrent ? 'active' : 'a' } as const)
+      ? ({ text: toHex(key[index % 4]!), tone: isCurrent ? 'active' : 'b' } as const)
       : null,
   ),
   data.map(({ cell }) => cell),
@@ -140,7 +140,7 @@ describePicture(() => ({
       colours={[
         ['active', 'this step'],
         ['calm', 'header'],
-        ['blue', 'masking key'],
+        ['pink', 'masking key'],
         ['card', 'payload'],
       ]}
     >

@@ -4,7 +4,7 @@
     fill="var(--card)"
     stroke="var(--edge)"
   />
-  <path d="M46 32h17v20H46zM65 32h17v20H65zM84 32h17v20H84zM103 32h17v20h-17z" fill="var(--blue)" />
+  <path d="M46 32h17v20H46zM65 32h17v20H65zM84 32h17v20H84zM103 32h17v20h-17z" fill="var(--pink)" />
   <path
     d="M46 60h17v20H46zM65 60h17v20H65zM84 60h17v20H84zM103 60h17v20h-17z"
     fill="var(--active)"

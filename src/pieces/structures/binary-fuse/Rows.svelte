@@ -113,6 +113,7 @@ g text {
 }
 .segment {
   fill: var(--card);
+  stroke: var(--hairline);
 }
 .current {
   fill: var(--active-wash);

@@ -26,7 +26,7 @@ const { register, rank } = $derived(locate(name, config.size));
 const indexBits = $derived(Math.log2(config.size));
 
 function getCell(value: number, index: number) {
-  if (index === register) return { text: value, tone: 'a' } as const;
+  if (index === register) return { text: value, tone: 'b' } as const;
   return { text: value, tone: value === 0 ? 'dashed' : 'data' } as const;
 }
 const rows = $derived(
@@ -63,7 +63,7 @@ describePicture(() => ({
       value={Number(BigInt.asUintN(SHOWN_BITS, hashName(name)))}
       count={SHOWN_BITS}
       y={22}
-      getTone={(bit) => (bit < indexBits ? 'a' : bit < indexBits + rank ? 'active' : 'plain')}
+      getTone={(bit) => (bit < indexBits ? 'b' : bit < indexBits + rank ? 'active' : 'plain')}
     />
     <text x="100%" y="62" text-anchor="end">
       {formatCount(rank - 1, 'zero')}, so <tspan font-weight="700">rank {rank}</tspan>;
@@ -106,7 +106,7 @@ describePicture(() => ({
   {#snippet legend()}
     <Legend
       colours={[
-        ['blue', 'selected register'],
+        ['pink', 'selected register'],
         ['active', 'bits of the rank'],
         ['calm', 'other register in use'],
       ]}

@@ -47,7 +47,7 @@ function toCells(slots: Slots, first: Slots) {
     const isNew = slots === table.slots && previous.slots[i] === null && countTaken(table) < SIZE;
     if (isNew) return { text, tone: 'active' as const };
     if (server === first[i]) return { text, tone: 'data' as const };
-    return { text, tone: first[i] === crashed ? ('a' as const) : ('lost' as const) };
+    return { text, tone: first[i] === crashed ? ('b' as const) : ('lost' as const) };
   });
 }
 
@@ -124,7 +124,7 @@ const getHighestLoad = (slots: Slots) =>
         ['card', 'not tried'],
         ['active', 'just taken'],
         ['calm', 'taken'],
-        ['blue', 'had to move'],
+        ['pink', 'had to move'],
         ['danger', 'disrupted'],
       ]}
       outlines={[['dashed', 'skipped']]}
