@@ -4,8 +4,13 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Glyph from './Glyph.svelte';
 
-/** Legend of the three valencies, followed by further entries. */
-const { children }: { children?: Snippet } = $props();
+/** Legend of the valencies, followed by further entries. */
+interface Props {
+  /** Valency that the figure cannot reach. */
+  without?: 'zero' | 'one';
+  children?: Snippet;
+}
+const { without, children }: Props = $props();
 const MEANINGS = [
   ['zero', '0-valent: only 0 is reachable'],
   ['one', '1-valent: only 1'],
@@ -14,8 +19,8 @@ const MEANINGS = [
 </script>
 
 <Legend>
-  {#each MEANINGS as [valency, meaning] (valency)}
-    <LegendItem {meaning} drawnAs={valency === 'bivalent' ? '.half-zero' : undefined}>
+  {#each MEANINGS.filter(([valency]) => valency !== without) as [valency, meaning] (valency)}
+    <LegendItem {meaning} drawnAs={valency === 'bivalent' ? '.half-zero' : `.${valency}`}>
       <Glyph {valency} x={0} y={0} r={8} />
     </LegendItem>
   {/each}

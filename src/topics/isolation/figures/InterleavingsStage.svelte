@@ -11,4 +11,8 @@ const { setup, database } = $derived(stage.frame.state);
 const { config, outcomes } = $derived(analyzeSetup(setup));
 </script>
 
-<SessionsStage hasVersions={false} grid={createGridView(config, outcomes, database.sendOrder)} />
+<SessionsStage
+  hasVersions={false}
+  canWait={false}
+  grid={createGridView(config, outcomes, database.sendOrder)}
+/>

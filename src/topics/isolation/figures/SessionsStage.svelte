@@ -12,6 +12,7 @@ import type { GridView } from './picture/grid-view.ts';
 /** Two sessions and their row versions, with the isolation levels and the invariant. */
 interface Props {
   hasVersions?: boolean;
+  canWait?: boolean;
   /** Grid of all interleavings. With it, the levels show their counts. */
   grid?: GridView;
   settings?: Snippet | undefined;
@@ -20,13 +21,14 @@ interface Props {
 }
 const stage = getStage<typeof simulatorEngine>();
 const { frame, scenario, controller } = $derived(stage);
-const { hasVersions = true, grid, settings, children }: Props = $props();
+const { hasVersions = true, canWait = true, grid, settings, children }: Props = $props();
 const { setup, database } = $derived(frame.state);
 </script>
 
 <DatabasePicture
   {database}
   {hasVersions}
+  {canWait}
   {grid}
   {settings}
   canRun={(txn) => !scenario.engine.refusalReason(frame.state, { type: 'run', txn })}

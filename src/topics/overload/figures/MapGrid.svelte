@@ -171,10 +171,10 @@ describePicture(() => ({
       <LegendItem meaning="stays overloaded">
         <rect class="stuck" x="-7" y="-6" width="14" height="12" rx="2" />
       </LegendItem>
-      <LegendItem meaning="recovers, unlike with 3 retries alone">
+      <LegendItem meaning="recovers, unlike with 3 retries alone" drawnAs=".top + circle">
         <rect class="top" x="-7" y="-7" width="14" height="14" rx="3" /><circle r="3" />
       </LegendItem>
-      <LegendItem meaning="recovery threshold">
+      <LegendItem meaning="recovery threshold" drawnAs=".threshold">
         <line class="law threshold" y1="-8" y2="8" />
       </LegendItem>
       <LegendItem meaning="tipping point">

@@ -99,7 +99,7 @@ function createCell(member: number, ballot: number): Cell<FastAction> {
       ballot={Math.max(1, latestBallot)}
     />{/snippet}
   {#snippet legend()}
-    <Legend colours={[['well', 'closed by a promise']]}>
+    <Legend colours={[['tint', 'closed by a promise']]}>
       <LegendItem meaning="vote"><Value colour="green" size={16} text="" /></LegendItem>
       <LegendItem meaning="available move">
         <Value colour="green" size={16} text="" state="open" />

@@ -122,7 +122,7 @@ describePicture(() => ({
     </p>
     <p>The protocol is two-phase commit. An outline marks a process that has stepped since C.</p>
   {/snippet}
-  {#snippet legend()}<ValencyLegend />{/snippet}
+  {#snippet legend()}<ValencyLegend without="one" />{/snippet}
 </Stage>
 
 <style>

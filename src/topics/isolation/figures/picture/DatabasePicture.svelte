@@ -31,6 +31,8 @@ import { createVersionsView } from './versions-view.ts';
 interface Props extends Pick<StageParts, 'panel' | 'panelHeight' | 'settings' | 'action'> {
   database: State;
   hasVersions?: boolean;
+  /** Whether a statement can wait for a lock, which the legend then explains. */
+  canWait?: boolean;
   grid?: GridView | undefined;
   /** Whether the picture has a legend, and the arrows that need one. */
   hasLegend?: boolean;
@@ -43,6 +45,7 @@ interface Props extends Pick<StageParts, 'panel' | 'panelHeight' | 'settings' | 
 const {
   database,
   hasVersions = false,
+  canWait = true,
   grid,
   hasLegend = true,
   usesSourceLines = false,
@@ -145,7 +148,9 @@ describePicture(() => ({
   </Stage>
 </div>
 
-{#snippet legend()}<PictureLegend hasSessions {grid} {hasGuards} {hasVersions} />{/snippet}
+{#snippet legend()}
+  <PictureLegend hasSessions {grid} {hasGuards} {hasVersions} {canWait} />
+{/snippet}
 
 <style>
 .setting {

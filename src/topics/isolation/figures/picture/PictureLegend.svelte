@@ -12,8 +12,15 @@ interface Props {
   /** Whether a statement has a condition in a comment. */
   hasGuards?: boolean;
   hasVersions?: boolean;
+  canWait?: boolean;
 }
-const { hasSessions = false, grid, hasGuards = false, hasVersions = false }: Props = $props();
+const {
+  hasSessions = false,
+  grid,
+  hasGuards = false,
+  hasVersions = false,
+  canWait = true,
+}: Props = $props();
 </script>
 
 <Legend colours={hasSessions ? [['active-wash', 'this step']] : []}>
@@ -23,9 +30,11 @@ const { hasSessions = false, grid, hasGuards = false, hasVersions = false }: Pro
         <rect x="-4" y="-4" width="8" height="8" rx="1.5" fill={getTxnColour(txn)} />
       </LegendItem>
     {/each}
-    <LegendItem meaning="waits" drawnAs=".waits" width={9}>
-      <rect x="-4" y="-4" width="8" height="8" rx="1.5" fill="var(--card)" stroke="var(--ink)" />
-    </LegendItem>
+    {#if canWait}
+      <LegendItem meaning="waits" drawnAs=".waits" width={9}>
+        <rect x="-4" y="-4" width="8" height="8" rx="1.5" fill="var(--card)" stroke="var(--ink)" />
+      </LegendItem>
+    {/if}
     <LegendItem meaning="error" width={9}><circle r="4.5" fill="var(--danger)" /></LegendItem>
     {#if hasSessions}
       <LegendItem meaning="matches this run">

@@ -23,7 +23,7 @@ const { hasTimers = false, hasPartitions = false, hasPointers = false }: Props =
     <LegendItem meaning="needed for a majority" shortMeaning="majority" drawnAs=".slots" width={14}>
       <circle class="slot" r="6.5" />
     </LegendItem>
-    <LegendItem meaning="message" drawnAs=".message:not(.compact, .blocked)" width={12}>
+    <LegendItem meaning="message" drawnAs=".message:not(.wide.compact, .blocked)" width={12}>
       <circle class="filled" r="5" />
     </LegendItem>
     <LegendItem meaning="not delivered" shortMeaning="lost" drawnAs=".message.blocked" width={10}>
