@@ -105,7 +105,7 @@ describePicture(() => ({
       colours={[
         ['calm', 'characters'],
         ['danger', 'tombstones'],
-        ['well', 'later edits'],
+        ['tint', 'later edits'],
       ]}
     >
       <LegendItem meaning="now" width={4}><path class="now" d="M0-8V8" /></LegendItem>
@@ -121,7 +121,7 @@ describePicture(() => ({
   font-weight: 400;
 }
 .later {
-  fill: var(--well);
+  fill: var(--tint);
 }
 .tombstones {
   fill: var(--danger);

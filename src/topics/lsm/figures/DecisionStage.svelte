@@ -30,7 +30,7 @@ const heights = $derived(
 const laneY = (i: number) =>
   lanesTop + heights.slice(0, i).reduce((sum, high) => sum + high + 18, 0);
 /** Fraction of the width that a file needs to show its number. */
-const MIN_LABELLED_WIDTH = 0.075;
+const MIN_LABELLED_WIDTH = 0.105;
 
 describePicture(() => ({
   Scores: view.scores.map(

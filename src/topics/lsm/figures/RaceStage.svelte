@@ -275,7 +275,7 @@ symbol {
   font-size: 13px;
 }
 .area {
-  fill: var(--well);
+  fill: var(--tint);
 }
 .curve,
 .alive,

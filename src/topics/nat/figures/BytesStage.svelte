@@ -165,6 +165,9 @@ describePicture(() => ({
 {/snippet}
 
 <style>
+th {
+  border-top: 1px solid var(--rule);
+}
 .byte {
   fill: var(--well);
 }

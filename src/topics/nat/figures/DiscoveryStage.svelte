@@ -116,6 +116,7 @@ provideFacts(() =>
 }
 .findings th {
   width: 134px;
+  border-top: 1px solid var(--rule);
   white-space: nowrap;
 }
 .findings td {

@@ -83,8 +83,10 @@ describePicture(() => ({
   stroke-dasharray: 3 3;
 }
 .box.on {
-  fill: var(--tile);
-  stroke: none;
+  fill: var(--accent-wash);
+  stroke: var(--accent);
+  stroke-dasharray: none;
+  stroke-width: 2;
 }
 .title,
 .description {
@@ -100,6 +102,6 @@ describePicture(() => ({
   font-size: 13px;
 }
 :is(.title, .description).on {
-  fill: var(--eye);
+  fill: var(--accent);
 }
 </style>

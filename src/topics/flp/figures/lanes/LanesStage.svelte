@@ -243,7 +243,7 @@ p {
 }
 path {
   fill: none;
-  stroke: var(--calm);
+  stroke: var(--field-line);
 }
 .early {
   stroke: var(--accent);

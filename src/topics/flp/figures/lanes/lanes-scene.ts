@@ -15,7 +15,7 @@ const PAGE_COLUMNS = 4;
 
 const ARROW_STYLES = {
   plain: { kind: 'request', colour: 'ink' },
-  late: { kind: 'reply', colour: 'calm' },
+  late: { kind: 'reply', colour: 'field-line' },
   'out-of-turn': { kind: 'request', colour: 'accent', isBold: true },
 } as const;
 

@@ -208,6 +208,11 @@ function watch(plan: string) {
   justify-content: space-between;
   gap: 6px 16px;
 }
+@container (width >= 850px) {
+  .controls > :global(.switch) {
+    flex-basis: 520px;
+  }
+}
 @container (width < 640px) {
   .controls > :global(*) {
     flex: 100%;

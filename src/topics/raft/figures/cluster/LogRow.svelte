@@ -104,7 +104,7 @@ const isCompared = (index: number): boolean =>
   color: var(--on-active);
 }
 .crashed .owner {
-  background: var(--well);
+  background: var(--tint);
   color: var(--soft);
 }
 .cells {
