@@ -7,13 +7,14 @@ import { listFiles } from './image.ts';
 import {
   getAnalysis,
   getDisk,
+  getOutcomes,
   getPersistence,
   getVerdict,
   type Item,
   type SaveEvent,
   type SaveState,
 } from './save-state.ts';
-import { type Analysis, readFile, type Verdict } from './verdict.ts';
+import { type Analysis, isDamaged, readFile, type Verdict } from './verdict.ts';
 import { listDirtyItems } from './write-back.ts';
 
 /** Names an operation as the object of a sentence: “block 1”. */
@@ -128,14 +129,37 @@ function describeCall(state: SaveState): string {
   }
 }
 
-function describeWriteBack(state: SaveState, item: Item): string {
+const PART_NAMES: Readonly<Record<Item['part'], string>> = {
+  'block-1': 'block 1',
+  'block-2': 'block 2',
+  inode: 'the inode',
+  entry: 'the directory entry',
+};
+
+/** `others`: items that have reached the disk together with `item`. */
+function describeWriteBack(state: SaveState, item: Item, others: readonly Item[]): string {
   const verdict = getVerdict(state);
-  if (item.part === 'entry' && verdict === 'empty')
+  if (item.part === 'entry' && verdict === 'empty' && others.length === 0)
     return 'The directory entry reached the disk before the data, so a power failure now leaves the file empty.';
-  if (verdict === 'new' && listDirtyItems(state).length === 0)
-    return `The kernel writes back ${describeItem(item)}. Nothing is dirty any more, so the new data is durable.`;
-  const name = { entry: 'the directory entry', inode: 'the inode' }[item.part as string];
-  return `The kernel writes back ${name ?? item.part.replace('-', ' ')}. A power failure now leaves ${describeFinding(state)}.`;
+  const names = new Intl.ListFormat('en-GB').format(
+    others.map((other) =>
+      other.inode === item.inode ? PART_NAMES[other.part] : describeItem(other),
+    ),
+  );
+  const result =
+    verdict === 'new' && listDirtyItems(state).length === 0
+      ? 'Nothing is dirty any more, so the new data is durable.'
+      : `A power failure now leaves ${describeFinding(state)}.`;
+  return `The kernel writes back ${PART_NAMES[item.part]}${names && `, and with it ${names}`}. ${result}`;
+}
+
+/** Explains that a crash state cannot occur, and names the remaining ones if none is corrupt. */
+export function describeRuledOutState(state: SaveState): string {
+  const verdicts = getOutcomes(state).map(({ verdict }) => verdict);
+  const refusal = 'That crash state is no longer possible.';
+  if (verdicts.some(isDamaged)) return refusal;
+  const findings = verdicts.map((verdict) => FINDINGS[verdict === 'new' ? 'new' : 'old']);
+  return `${refusal} A crash leaves ${findings.join(' or ')}.`;
 }
 
 function describeSelection(state: SaveState): string {
@@ -158,7 +182,7 @@ export function captionSave(state: SaveState, [event]: readonly SaveEvent[]): st
     return describeCrashStates(analysis, state.fileSystem);
   if (state.phase === 'cut')
     return `The power fails and the page cache is lost. After the reboot, the program finds ${describeFinding(state)}.`;
-  if (event?.kind === 'write-back') return describeWriteBack(state, event);
+  if (event?.kind === 'write-back') return describeWriteBack(state, event, event.others);
   if (event?.kind === 'arrival')
     return `The kernel writes back ${describeOp(analysis.execution, event.op, event.extent)}. A power failure now leaves ${describeFinding(state)}.`;
   return state.callCount === 0

@@ -5,6 +5,9 @@ import { applyOp, type DiskOp, type Image, listFiles } from './image.ts';
 /** Extent to which an operation is on the disk. `length`: the length without the pages. */
 export type Persistence = 'none' | 'length' | 'whole';
 
+/** Extents by the index of an operation. */
+export type Arrivals = Readonly<Record<number, Persistence>>;
+
 /** Disk that a power cut can leave. */
 export interface CrashState {
   readonly files: Files;
@@ -42,10 +45,14 @@ export const getDiskImage = (execution: Execution, persistence: readonly Persist
   );
 
 /**
- * Lists the disks of a cut after `callCount` calls; some may have equal files. Throws `RangeError`
- * past `MAX_CRASH_STATES`.
+ * Lists the disks of a cut after `callCount` calls that have at least the `arrivals`; some may have
+ * equal files. Throws `RangeError` past `MAX_CRASH_STATES`.
  */
-export function listCrashStatesAt(execution: Execution, callCount: number): readonly CrashState[] {
+export function listCrashStatesAt(
+  execution: Execution,
+  callCount: number,
+  arrivals: Arrivals = {},
+): readonly CrashState[] {
   const ops = execution.ops.filter(({ call }) => call < callCount);
   let states: readonly PartialState[] = [{ image: execution.memories[0]!, persistence: [] }];
   for (const [i, op] of ops.entries()) {
@@ -60,8 +67,8 @@ export function listCrashStatesAt(execution: Execution, callCount: number): read
       const key = JSON.stringify([[...image.names], image.contents, absent]);
       if (!next.has(key)) next.set(key, { image, persistence });
     };
-    const isPending = op.durableAfter >= callCount;
-    if (isPending) for (const state of states) add(state, 'none');
+    const isPending = op.durableAfter >= callCount && arrivals[i] !== 'whole';
+    if (isPending && arrivals[i] !== 'length') for (const state of states) add(state, 'none');
     for (const state of states) {
       if (op.dependencies.some((j) => state.persistence[j] !== 'whole')) continue;
       for (const extent of isPending ? listExtents(op) : WHOLE) add(state, extent);

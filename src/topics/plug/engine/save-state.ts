@@ -1,5 +1,11 @@
 import type { Call } from './calls.ts';
-import { countAcks, getDiskImage, listCrashStatesAt, type Persistence } from './crash-states.ts';
+import {
+  type Arrivals,
+  countAcks,
+  getDiskImage,
+  listCrashStatesAt,
+  type Persistence,
+} from './crash-states.ts';
 import type { FileSystemId } from './file-systems.ts';
 import { type Image, listFiles } from './image.ts';
 import {
@@ -24,7 +30,9 @@ export interface SaveState {
   /** Number of calls that have returned. */
   readonly callCount: number;
   /** Operations that were written back without a sync, by index. */
-  readonly arrivals: Readonly<Record<number, Persistence>>;
+  readonly arrivals: Arrivals;
+  /** Arrivals without the selected crash state, while another selection can still replace it. */
+  readonly beforeSelection?: Arrivals;
   /** `listed`: after the cut, with the disks of all cuts in view. */
   readonly phase: 'running' | 'cut' | 'listed';
 }
@@ -41,7 +49,7 @@ export interface Item {
 export type SaveEvent =
   | { readonly kind: 'call'; readonly name: Call[0] }
   | { readonly kind: 'arrival'; readonly op: number; readonly extent: Persistence }
-  | ({ readonly kind: 'write-back' } & Item)
+  | ({ readonly kind: 'write-back'; readonly others: readonly Item[] } & Item)
   | { readonly kind: 'cut' | 'list' | 'file-system' | 'crash-state' | 'edit' | 'restart' };
 
 const analyses = new WeakMap<Save, Partial<Record<FileSystemId, Analysis>>>();
@@ -71,11 +79,20 @@ export const getPersistence = (state: SaveState): readonly Persistence[] =>
 export const getDisk = (state: SaveState): Image =>
   getDiskImage(getAnalysis(state).execution, getPersistence(state));
 
-/** Lists the outcomes of a power failure after the current call; once they are listed, after any. */
+/** Replaces the arrivals with ones that no later selection can undo. */
+export const withArrivals = (
+  { beforeSelection: _, ...state }: SaveState,
+  arrivals: Arrivals,
+): SaveState => ({ ...state, arrivals });
+
+export const clearSelection = (state: SaveState): SaveState =>
+  withArrivals(state, state.beforeSelection ?? state.arrivals);
+
+/** Lists the outcomes of a power failure after the calls and writeback so far; once listed, at any time. */
 export function getOutcomes(state: SaveState): readonly Outcome[] {
   const { execution, outcomes } = getAnalysis(state);
   if (state.phase === 'listed') return outcomes;
-  const states = listCrashStatesAt(execution, state.callCount);
+  const states = listCrashStatesAt(execution, state.callCount, clearSelection(state).arrivals);
   const distinct = new Map(states.map((each) => [JSON.stringify(each.files), each]));
   return groupStates(state.config, execution, [...distinct.values()]).outcomes;
 }

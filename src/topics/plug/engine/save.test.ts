@@ -87,3 +87,53 @@ test('an edited program may have failing calls, but at most three files', () => 
   const lines = ['open-tmp', 'rename', 'open-tmp', 'rename', 'open-tmp'] as const;
   expect(() => step(finished, { type: 'edit', lines })).toThrow('3 files');
 });
+
+const select = (content: string | null): SaveAction => ({
+  type: 'crash-state',
+  content,
+  keepsWriteback: true,
+});
+const listContents = (state: SaveState) => getOutcomes(state).map(({ content }) => content);
+const synced = step(finished, {
+  type: 'edit',
+  lines: ['open-tmp', 'write-tmp', 'fsync-tmp', 'rename'],
+});
+
+test('a written-back rename cannot be lost, except in a released link', () => {
+  const state = step(synced, { type: 'write-back', inode: 1, part: 'entry' });
+  expect(listContents(state)).toEqual(['nn']);
+  expect(listContents(step(state, { type: 'cut' }))).toEqual(['nn']);
+  expect(() => step(state, select('oo'))).toThrow();
+  expect(readDisk(step(state, { type: 'crash-state', content: 'oo' }))).toBe('oo');
+});
+
+test('no selection undoes a writeback, and a clean cache has one outcome', () => {
+  for (let state of positions) {
+    for (let item = listDirtyItems(state).at(-1); item; item = listDirtyItems(state).at(-1)) {
+      state = step(state, { type: 'write-back', ...item });
+      expect(listContents(state)).toContain(readDisk(state));
+      for (const content of listContents(state))
+        expect(listDirtyItems(step(state, select(content)))).not.toContainEqual(item);
+    }
+    expect(listContents(state)).toEqual([readDisk(state)]);
+  }
+});
+
+test('a selection can be replaced until the program goes on', () => {
+  const selected = step({ ...synced, callCount: 4 }, select('nn'));
+  expect(readDisk(step(selected, select('oo')))).toBe('oo');
+  expect(listContents(step(selected, { type: 'call' }))).toEqual(['nn']);
+});
+
+test('a selection is named after its content, and its refusal names what remains possible', () => {
+  expect(saveEngine.describe(finished, select('00'))).toContain('zeros');
+  expect(saveEngine.refusalReason(synced, select('00'))).toMatch(/old data.*new data/);
+});
+
+test('the caption of a writeback names every item that reaches the disk', () => {
+  const { state, events } = saveEngine.step(
+    { ...synced, fileSystem: 'xfs', callCount: 2 },
+    { type: 'write-back', inode: 1, part: 'block-1' },
+  );
+  expect(saveEngine.caption(state, events)).toMatch(/block 1.*block 2.*inode.*directory entry/);
+});

@@ -1,11 +1,18 @@
 import * as v from 'valibot';
 import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
 import { formatCall } from './calls.ts';
-import { captionSave, describeItem, describeOp } from './captions.ts';
+import {
+  captionSave,
+  describeFinding,
+  describeItem,
+  describeOp,
+  describeRuledOutState,
+} from './captions.ts';
 import { type CrashState, listExtents } from './crash-states.ts';
 import { FILE_SYSTEM_IDS, FILE_SYSTEMS } from './file-systems.ts';
 import { describeEdit, getLines, LINE_IDS, type LineId, MAX_LINES, withLines } from './programs.ts';
 import {
+  clearSelection,
   getAnalysis,
   getOutcomes,
   getPersistence,
@@ -14,9 +21,10 @@ import {
   type SaveConfig,
   type SaveEvent,
   type SaveState,
+  withArrivals,
 } from './save-state.ts';
 import { isDamaged } from './verdict.ts';
-import { countInodes, findArrivals, isDirty } from './write-back.ts';
+import { countInodes, findArrivals, isDirty, listWrittenItems } from './write-back.ts';
 
 /** Engine that steps through one save: system calls, writeback, and the power failure. */
 
@@ -39,6 +47,23 @@ function findCrashState(state: SaveState, content: string | null): CrashState | 
     )[0];
 }
 
+interface Selection {
+  readonly content: string | null;
+  readonly keepsWriteback?: true | undefined;
+}
+
+/** Puts a crash state on the disk; `null` if none has that content. */
+function selectCrashState(
+  state: SaveState,
+  { content, keepsWriteback }: Selection,
+): SaveState | null {
+  const start = keepsWriteback ? clearSelection(state) : withArrivals(state, {});
+  const found = findCrashState(start, content);
+  if (!found) return null;
+  const arrivals = Object.fromEntries(found.persistence.entries());
+  return { ...start, callCount: found.callCount, arrivals, beforeSelection: start.arrivals };
+}
+
 /** Changes the program. A finished one stays finished, and any other resumes at its first changed call. */
 function edit(state: SaveState, lines: readonly LineId[]): SaveState {
   const config = withLines(state.config, lines);
@@ -49,7 +74,7 @@ function edit(state: SaveState, lines: readonly LineId[]): SaveState {
     isListed || state.callCount === calls.length
       ? config.calls.length
       : Math.min(state.callCount, changed < 0 ? Infinity : changed);
-  return { ...state, config, callCount, arrivals: {}, phase: isListed ? 'listed' : 'running' };
+  return { ...withArrivals(state, {}), config, callCount, phase: isListed ? 'listed' : 'running' };
 }
 
 const actions = {
@@ -63,7 +88,7 @@ const actions = {
     label: ({ config, callCount }: SaveState) =>
       `Next system call: ${formatCall(config.calls[callCount]!)}`,
     apply: (state: SaveState) => ({
-      state: { ...state, callCount: state.callCount + 1 },
+      state: { ...withArrivals(state, state.arrivals), callCount: state.callCount + 1 },
       events: [{ kind: 'call', name: state.config.calls[state.callCount]![0] } as const],
     }),
   },
@@ -91,7 +116,7 @@ const actions = {
       label: (state, { op, extent }) =>
         `Write back ${describeOp(getAnalysis(state).execution, op, extent)}`,
       apply: (state, { op, extent }) => ({
-        state: { ...state, arrivals: { ...state.arrivals, [op]: extent } },
+        state: withArrivals(state, { ...state.arrivals, [op]: extent }),
         events: [{ kind: 'arrival', op, extent }],
       }),
     },
@@ -122,7 +147,7 @@ const actions = {
         `Use ${id === 'promise' ? 'the worst-case file system' : FILE_SYSTEMS[id].label}`,
       // Operations are numbered differently on each file system.
       apply: (state, { id }) => ({
-        state: { ...state, fileSystem: id, arrivals: {} },
+        state: { ...withArrivals(state, {}), fileSystem: id },
         events: [{ kind: 'file-system' }],
       }),
     },
@@ -137,26 +162,33 @@ const actions = {
         return isDirty(state, item) ? null : 'That is on the disk already.';
       },
       label: (_, item) => `Write back ${describeItem(item)}`,
-      apply: (state, item) => ({
-        state: { ...state, arrivals: { ...state.arrivals, ...findArrivals(state, item) } },
-        events: [{ kind: 'write-back', ...item }],
-      }),
+      apply(before, item) {
+        const state = withArrivals(before, { ...before.arrivals, ...findArrivals(before, item) });
+        const others = listWrittenItems(before, state).filter(
+          ({ inode, part }) => inode !== item.inode || part !== item.part,
+        );
+        return { state, events: [{ kind: 'write-back', ...item, others }] };
+      },
     },
   ),
   'crash-state': row(
-    { content: v.nullable(v.pipe(v.string(), v.maxLength(2))) },
+    {
+      content: v.nullable(v.pipe(v.string(), v.maxLength(2))),
+      // Released links lack this field, and may select a state that undoes a writeback.
+      keepsWriteback: v.optional(v.literal(true)),
+    },
     {
       candidates: () => [],
-      refusal: (state, { content }) =>
-        findCrashState(state, content)
-          ? null
-          : 'No power failure at this point leaves those contents.',
-      label: () => 'Show the selected crash state',
-      apply(state, { content }) {
-        const { callCount, persistence } = findCrashState(state, content)!;
-        const arrivals = Object.fromEntries(persistence.entries());
-        return { state: { ...state, callCount, arrivals }, events: [{ kind: 'crash-state' }] };
+      refusal: (state, selection) =>
+        selectCrashState(state, selection) ? null : describeRuledOutState(state),
+      label(state, selection) {
+        const selected = selectCrashState(state, selection);
+        return `A crash leaves ${selected ? describeFinding(selected) : 'other contents'}`;
       },
+      apply: (state, selection) => ({
+        state: selectCrashState(state, selection)!,
+        events: [{ kind: 'crash-state' }],
+      }),
     },
   ),
   edit: row(
@@ -177,7 +209,7 @@ const actions = {
     refusal: ({ phase }: SaveState) => (phase === 'running' ? 'The power is still on.' : null),
     label: () => 'Run the program again, from the old file',
     apply: (state: SaveState) => ({
-      state: { ...state, callCount: 0, arrivals: {}, phase: 'running' } as const,
+      state: { ...withArrivals(state, {}), callCount: 0, phase: 'running' } as const,
       events: [{ kind: 'restart' } as const],
     }),
   },

@@ -1,4 +1,4 @@
-import type { Persistence } from './crash-states.ts';
+import type { Arrivals } from './crash-states.ts';
 import { getContent } from './image.ts';
 import {
   getAnalysis,
@@ -10,9 +10,6 @@ import {
 } from './save-state.ts';
 
 /** Writeback of one item of the page cache, in terms of the disk operations that it takes. */
-
-/** Extents by the index of an operation. */
-type Arrivals = Record<number, Persistence>;
 
 /** Lists what has to persist for the disk to have an item as the page cache has it. */
 function findOwnArrivals(state: SaveState, { inode, part }: Item): Arrivals {
@@ -48,7 +45,7 @@ export const isDirty = (state: SaveState, item: Item): boolean =>
 /** Lists the operations of an item, and those that the file system writes before them. */
 export function findArrivals(state: SaveState, item: Item): Arrivals {
   const { ops } = getAnalysis(state).execution;
-  const arrivals = findOwnArrivals(state, item);
+  const arrivals = { ...findOwnArrivals(state, item) };
   // Dependencies have lower indices, so one pass from the end finds them all.
   for (let i = ops.length - 1; i >= 0; i--)
     if (i in arrivals) for (const earlier of ops[i]!.dependencies) arrivals[earlier] = 'whole';
@@ -63,3 +60,13 @@ export const listDirtyItems = (state: SaveState): readonly Item[] =>
   Array.from({ length: countInodes(state) }, (_, inode) => PARTS.map((part) => ({ inode, part })))
     .flat()
     .filter((item) => isDirty(state, item));
+
+/** Lists the items that have reached the disk between two states. An inode counts if its size has changed. */
+export function listWrittenItems(before: SaveState, after: SaveState): readonly Item[] {
+  const getSize = (state: SaveState, { inode }: Item) => getContent(getDisk(state), inode).length;
+  return listDirtyItems(before).filter(
+    (item) =>
+      !isDirty(after, item) ||
+      (item.part === 'inode' && getSize(before, item) !== getSize(after, item)),
+  );
+}

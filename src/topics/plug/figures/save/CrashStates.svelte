@@ -6,6 +6,7 @@ import { getAnalysis, getDisk, getOutcomes, type SaveState } from '../../engine/
 import { readFile } from '../../engine/verdict.ts';
 import ContentTile from '../tiles/ContentTile.svelte';
 import { listTiles, nameContent } from '../tiles/tile-view.ts';
+import { listOmittedContents } from './omitted-contents.ts';
 
 /** Crash states of the current call, grouped by the content of the saved file. */
 interface Props {
@@ -20,10 +21,7 @@ const { save, onselect, action }: Props = $props();
 const tiles = $derived(
   listTiles(getAnalysis({ ...save, fileSystem: 'promise' }).outcomes, getOutcomes(save)),
 );
-/** Outcomes that a tile must not call impossible, although the manual's model may lack them. */
-const recorded = $derived(
-  save.fileSystem === 'ext4' ? getOutcomes({ ...save, fileSystem: 'ext4-recorded' }) : [],
-);
+const omitted = $derived(listOmittedContents(save));
 const count = $derived(sum(tiles, ({ states }) => states.length));
 const onDisk = $derived(readFile(listFiles(getDisk(save)), save.config.file));
 </script>
@@ -49,7 +47,7 @@ const onDisk = $derived(readFile(listFiles(getDisk(save)), save.config.file));
 >
   {#each tiles as { content, verdict, states }, i (content)}
     {@const isOnDisk = content === onDisk}
-    {@const isOmitted = recorded.some((outcome) => outcome.content === content)}
+    {@const isOmitted = omitted.includes(content)}
     <li class:on-disk={isOnDisk} data-content={content} data-states={states.length}>
       <svg class="usual" data-shared-id="tile {content}">
         <ContentTile {content} {verdict} count={states.length} {isOmitted} />

@@ -112,7 +112,7 @@ const previousZones = $derived(
     {:else}
       <CrashStates
         {save}
-        onselect={act && ((content) => act({ type: 'crash-state', content }))}
+        onselect={act && ((content) => act({ type: 'crash-state', content, keepsWriteback: true }))}
         action={isEditable ? powerButton : undefined}
       />
     {/if}
