@@ -3,6 +3,7 @@ import { defineConfig } from 'vitest/config';
 
 /** Tests that need Vite, since they render Svelte components or use its imports. */
 const VITE_TESTS = [
+  'src/pieces/storage/b-tree/play-operation.test.ts',
   'src/catalog/{descriptions,figures,free-play,setting-actions,settings}.test.ts',
   'src/drawing/**/*.test.ts',
   'src/embed/**/*.test.ts',

@@ -19,10 +19,13 @@ import {
   getLetter,
   KEY_FORMAT,
   MAX_FILE_PAGES,
+  MAX_KEY,
   namePage,
   observeScan,
+  SCAN_WIDTH,
 } from './engine.ts';
 import { formatComparison, KEY_HEIGHT, placeLinks, placePages } from './layout.ts';
+import { type Operation, playOperation } from './play-operation.ts';
 import { findOverflow, findPath, hasKey, isLeaf, listLeaves, type Page } from './tree.ts';
 
 /** The tree, with leaves as columns that show how full they are, above the file of its pages. */
@@ -30,6 +33,10 @@ const stage = getStage<typeof bTreeEngine>();
 const { frame, previous, controller } = $derived(stage);
 const { config, root, key, split, file, written } = $derived(frame.state);
 const step = $derived(frame.action?.type);
+
+const format = { ...KEY_FORMAT, limit: `1 to ${MAX_KEY}. Scan reads up to key + ${SCAN_WIDTH}.` };
+const play = (operation: Operation) =>
+  controller && playOperation(controller, frame.state, operation);
 
 const pages = $derived(placePages(root));
 const scan = $derived(observeScan(frame.state));
@@ -175,13 +182,13 @@ describePicture(() => ({
   {#snippet field()}
     <KeyField
       label="Your key"
-      format={KEY_FORMAT}
+      {format}
       example="40"
       isDisabled={!controller}
       buttons={[
-        ['Insert', (key) => controller?.act({ type: 'insert', key })],
-        ['Look up', (key) => controller?.act({ type: 'lookUp', key })],
-        ['Scan', (key) => controller?.act({ type: 'scan', ...createRange(key) })],
+        ['Insert', (key) => play({ type: 'insert', key })],
+        ['Look up', (key) => play({ type: 'lookUp', key })],
+        ['Scan', (key) => play({ type: 'scan', ...createRange(key) })],
       ]}
     />
   {/snippet}

@@ -21,7 +21,7 @@ import {
 
 /** Number of keys that fit in a page. */
 export const CAPACITY = 4;
-const MAX_KEY = 99;
+export const MAX_KEY = 99;
 export const KEY_FORMAT = createNumberFormat(1, MAX_KEY);
 /** Numbers of leaves and of pages in the file that fit in the picture. */
 const MAX_LEAVES = 10;
@@ -133,7 +133,7 @@ function describeScan(state: BTreeState): string {
     : `It needs no new search, and has ${found} so far.`;
 }
 
-const SCAN_WIDTH = 40;
+export const SCAN_WIDTH = 40;
 export const createRange = (from: number) => ({ from, to: Math.min(MAX_KEY, from + SCAN_WIDTH) });
 
 function getPendingAction(state: BTreeState) {
