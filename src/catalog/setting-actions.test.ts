@@ -104,6 +104,27 @@ describe('isolation', () => {
     expect([player.branchId, player.index]).toEqual([0, 5]);
   });
 
+  function setFix(player: Player, fix: string | null): void {
+    const { fix: _, ...config } = player.scenario.config;
+    player.configure({ ...config, ...(fix && { fix }) }, { absorbsSettings: true });
+  }
+
+  test.each([
+    ['21221', 'for-update', [null]],
+    ['121122', 'for-update', [null]],
+    ['121212', null, ['for-update', null]],
+    ['211212', null, ['for-update', null]],
+    ['2112', null, ['for-update', null]],
+  ])('the presses %s with the fix %s keep their order without a fix', (order, first, later) => {
+    const player = open('write-skew');
+    const txns = [...order].map((digit) => Number(digit) - 1);
+    setLevel(player, 'read-committed');
+    setFix(player, first);
+    for (const txn of txns) player.act({ type: 'run', txn });
+    for (const fix of later) setFix(player, fix);
+    expect(player.frame.state.database.sendOrder.slice(0, txns.length)).toEqual(txns);
+  });
+
   test('FOR UPDATE finishes the reader’s run', () => {
     const player = open('write-skew');
     for (const txn of [1, 0, 1, 0, 1, 0]) player.act({ type: 'run', txn });
@@ -125,6 +146,15 @@ test('plug: the power still fails after the rename when an fsync is added before
     callCount: RECIPE.indexOf('rename') + 1,
   });
   expect(player.violation).toBeNull();
+});
+
+test('plug: both fsyncs rule out the selected zeros, and the note says so', () => {
+  const player = open('rename-without-fsync', 4);
+  player.act({ type: 'crash-state', content: '00', keepsWriteback: true });
+  player.act({ type: 'cut' });
+  chooseAction(player, { type: 'edit', lines: RECIPE });
+  expect(player.settingNote).toMatch(/zeros.*new data/);
+  expect([player.frame.state.phase, player.violation]).toEqual(['cut', null]);
 });
 
 test('once: the handler still crashes after the charge when BEGIN is added before it', () => {

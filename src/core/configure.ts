@@ -162,14 +162,33 @@ export function changeConfig(timeline: Timeline, change: ConfigChange): Configur
   };
 }
 
-/** Returns the run to repeat. One that lacks an action gives way to the run that has all actions. */
-function findSource(
+interface Source {
+  readonly source: Branch;
+  readonly frame: number;
+}
+
+/** Returns the run whose presses the shown one repeats, if their order has to be kept; else `null`. */
+function findPressedRun(
   timeline: Timeline,
-  { branch, frame }: ConfigChange,
-): { readonly source: Branch; readonly frame: number } {
+  { branch, frame, isPressed }: ConfigChange,
+): Source | null {
+  const { scenario, branches } = timeline;
+  const shown = getBranch(timeline, branch);
+  const source = branches.find(({ id }) => id === shown.repeats);
+  if (!scenario.keepsPressOrder || !source) return null;
+  const [from, to] = [shown, source].map((each) => listOwnFrames(scenario, each, isPressed).at(-1));
+  if (!from || !to) return null;
+  const last = source.frames.length - 1;
+  if (frame === from) return { source, frame: to };
+  return { source, frame: frame === shown.frames.length - 1 ? last : Math.min(frame, last) };
+}
+
+/** Returns the run to repeat. One that lacks an action gives way to the run that has all actions. */
+function findSource(timeline: Timeline, change: ConfigChange): Source {
+  const { branch, frame } = change;
   const shown = getBranch(timeline, branch);
   const whole = timeline.branches.find(({ id }) => id === shown.stop?.source);
-  if (!whole) return { source: shown, frame };
+  if (!whole) return findPressedRun(timeline, change) ?? { source: shown, frame };
   const { at, frame: seen } = shown.stop!;
   return { source: whole, frame: frame < at ? Math.min(frame, seen) : seen };
 }

@@ -171,6 +171,11 @@ export interface Scenario<Config, State, Action, Event extends LabEvent> {
    */
   readonly isSchedule?: true;
   /**
+   * Whether a press is a decision even if Step would do the same. A setting may delay a press, so
+   * each change of setting starts from the order in which the reader pressed.
+   */
+  readonly keepsPressOrder?: true;
+  /**
    * Returns the action that means in state `to`, under other settings, what `action` meant in state
    * `from`. Needed if an action names something by an ID that depends on the settings.
    */

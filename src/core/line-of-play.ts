@@ -23,10 +23,11 @@ export function listOwnFrames(
   isPressed: PressTest | undefined,
 ): readonly number[] {
   const deviated = new Set(run.deviations.map(({ at }) => at + 1));
-  // A button that only does what Step would do is no decision.
+  // A button that only does what Step would do is usually no decision.
   const isChosen = (frame: AnyFrame) =>
     isPressed?.(frame) &&
-    !isSameValue(frame.action, getConsequence(scenario, frames[frame.index - 1]!));
+    (scenario.keepsPressOrder ||
+      !isSameValue(frame.action, getConsequence(scenario, frames[frame.index - 1]!)));
   return frames
     .filter((frame) => deviated.has(frame.index) || isChosen(frame))
     .filter(({ action }) => !scenario.isAutomatic?.(action))

@@ -128,7 +128,8 @@ export function replay(input: ReplayInput): Replay {
       const start = run.last.index;
       while (run.getRefusal(translate()) !== null && takeConsequence());
       if (run.take(translate(), isDeviation)) repeated.push(run.last.index);
-      else {
+      // A press that only keeps its place in the order is left out without a message, like a step.
+      else if (isDeviation || !scenario.keepsPressOrder) {
         run.rewind(start);
         const label = scenario.engine.describe(before.state, frame.action);
         // The reader may see the message at a later frame, where the reason no longer holds.

@@ -17,6 +17,7 @@ export const defineSettings = (
   comparesLevels: boolean,
 ): Partial<ScenarioOf<typeof simulatorEngine>> => ({
   configSchema: setupSchema,
+  keepsPressOrder: true,
   describeSettings: (setup) => [
     describeSql(setup),
     findSystem(setup.system)!.title,
