@@ -8,7 +8,7 @@ import { type Operation, playOperation } from './play-operation.ts';
 function press(...operations: readonly Operation[]): Player {
   const player = new Player({ scenario: piece.scenarios[0]! });
   onTestFinished(() => player.destroy());
-  const controller = createStageController(player, () => {});
+  const controller = createStageController(player, async () => {});
   for (const operation of operations) playOperation(controller, player.frame.state, operation);
   return player;
 }
