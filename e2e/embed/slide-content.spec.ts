@@ -43,9 +43,12 @@ test('two entries of one colour are both listed', async ({ page }) => {
   await expect(locateEntries(figure).filter({ hasText: /gap|too late/ })).toHaveCount(2);
 });
 
-test('outside a slide the legend is whole', async ({ page }) => {
+test('outside a slide, print has the whole legend', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/crdt/forced-tear/?f=start');
-  await expect(locateEntries(figure).filter({ hasText: 'Dan' })).toHaveCount(1);
+  const undrawn = locateEntries(figure).filter({ hasText: 'Dan' });
+  await expect(undrawn).toHaveCount(0);
+  await page.emulateMedia({ media: 'print' });
+  await expect(undrawn).toHaveCount(1);
 });
 
 test('a slide without room for the tables has the entry that drops a packet', async ({ page }) => {

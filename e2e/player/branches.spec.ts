@@ -92,9 +92,9 @@ test('a what-if can be cancelled, nested and compared, and a preset starts anew'
     const opposite = figure.root.locator('.opposite');
     await expect(opposite.locator('svg.picture').filter({ visible: true }).first()).toBeVisible();
     await expect(opposite).toContainText('Original run');
-    await expect(opposite.locator('.compared-caption')).toHaveText(run.captionAt(fork + 1));
+    await expect(figure.root.locator('.compared-caption')).toHaveText(run.captionAt(fork + 1));
     await figure.press('Step');
-    await expect(opposite.locator('.compared-caption')).toHaveText(run.captionAt(fork + 2));
+    await expect(figure.root.locator('.compared-caption')).toHaveText(run.captionAt(fork + 2));
     await compare.click();
     await expect(opposite).toHaveCount(0);
   });

@@ -38,7 +38,10 @@ export async function listWords(page: Page, id?: string): Promise<readonly Word[
       if (known.has(element)) return known.get(element)!;
       const { scale, opacity, clips } = getEffects(element.parentElement!);
       const style = getComputedStyle(element);
-      const isClipping = element instanceof HTMLElement && style.overflow !== 'visible';
+      // On a slide, only the band's background may leave the figure.
+      const isClipping =
+        element.matches('.figure') ||
+        (element instanceof HTMLElement && style.overflow !== 'visible');
       const effects = {
         scale: scale * (Number.parseFloat(style.scale) || 1) * new DOMMatrix(style.transform).d,
         // `checkVisibility` is true inside an SVG group that is not displayed.

@@ -50,11 +50,10 @@ ul > :global(li[hidden]) {
 }
 /* `growing-legend.ts` marks what no frame has drawn yet. It cannot tell forced colours apart. */
 @media screen and (forced-colors: none) {
-  ul {
-    height: var(--full-height);
+  ul > :global(li:not([data-undrawn])) {
+    translate: var(--legend-shift);
   }
   ul > :global(li[data-undrawn]) {
-    order: 1;
     visibility: hidden;
   }
 }

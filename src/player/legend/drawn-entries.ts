@@ -54,22 +54,26 @@ function listPaints(mark: Element): readonly string[] {
   return [...areas, outline, ...dashes].filter(isPainted);
 }
 
-/** Resolves CSS colours as they apply at an element. */
+/** It is added once, because WebKit restyles a whole article whenever an element is added. */
+let colourProbe: HTMLElement | undefined;
+
+/** Resolves CSS colours as they apply at an element. One with an undefined token is left out. */
 function resolveColours(element: Element, values: readonly string[]): readonly string[] {
-  const probe = element.appendChild(document.createElement('span'));
+  colourProbe ??= document.head.appendChild(document.createElement('template'));
+  const [probe, style] = [colourProbe, getComputedStyle(element)];
+  const lookUp = (_: string, name: string): string => style.getPropertyValue(name) || 'transparent';
+  probe.style.colorScheme = style.colorScheme;
   const colours = values.map((value) => {
-    probe.style.color = value;
+    probe.style.color = value.replace(/var\((.+?)\)/, lookUp);
     return getComputedStyle(probe).color;
   });
-  probe.remove();
   return colours.filter(isPainted);
 }
 
-/** Resolves colour tokens. An undefined token is left out. */
 const resolveTokens = (element: Element, tokens: readonly string[]): readonly string[] =>
   resolveColours(
     element,
-    tokens.map((token) => `var(--${token}, transparent)`),
+    tokens.map((token) => `var(--${token})`),
   );
 
 /** Returns the colour token of an entry whose sample is a plain swatch. */

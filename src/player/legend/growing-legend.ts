@@ -1,22 +1,11 @@
 import { listDrawnEntries, listEntries } from './drawn-entries.ts';
+import { hideEntries } from './hide-entries.ts';
 import { waitForMotion } from './wait-for-motion.ts';
 
 /** Pause before the picture is inspected, which limits the cost during playback and scrubbing. */
 const DELAY_MS = 120;
 /** A picture with more elements would take too long to inspect, so it gets its whole legend. */
 const MAX_ELEMENTS = 2500;
-
-/** Hides entries, which then come last. A legend keeps its height, even if it wraps differently. */
-function hideEntries(entries: readonly HTMLElement[], hidden: readonly HTMLElement[]): void {
-  const legends = [...new Set(entries.map((entry) => entry.parentElement!))];
-  const measure = (): string[] => legends.map((legend) => getComputedStyle(legend).height);
-  for (const legend of legends) legend.style.removeProperty('--full-height');
-  for (const entry of entries) entry.removeAttribute('data-undrawn');
-  const fullHeights = measure();
-  for (const entry of hidden) entry.setAttribute('data-undrawn', '');
-  for (const [i, height] of measure().entries())
-    if (height !== fullHeights[i]) legends[i]!.style.setProperty('--full-height', fullHeights[i]!);
-}
 
 const listNeededEntries = (root: HTMLElement): readonly HTMLElement[] =>
   root.getElementsByTagName('*').length > MAX_ELEMENTS ? listEntries(root) : listDrawnEntries(root);
@@ -38,7 +27,7 @@ export function trimPrerenderedLegend(root: HTMLElement): void {
 export function growLegend(root: HTMLElement, signal: AbortSignal): void {
   /** Texts of the entries, whose elements may be replaced or reused. */
   const seen = new Set<string>();
-  let appliedLayout = '';
+  let appliedTexts = '';
   const changes = new MutationObserver(schedule);
   const resizes = new ResizeObserver(schedule);
 
@@ -47,10 +36,10 @@ export function growLegend(root: HTMLElement, signal: AbortSignal): void {
     const isUnseen = (entry: HTMLElement): boolean => !seen.has(entry.textContent);
     if (entries.some(isUnseen))
       for (const entry of listNeededEntries(root)) seen.add(entry.textContent);
-    const layout = [root.offsetWidth, ...entries.map((entry) => entry.textContent)].join();
+    const texts = entries.map((entry) => entry.textContent).join();
     const isOutdated = entries.some((entry) => isUnseen(entry) !== 'undrawn' in entry.dataset);
-    if (isOutdated || layout !== appliedLayout) hideEntries(entries, entries.filter(isUnseen));
-    appliedLayout = layout;
+    if (isOutdated || texts !== appliedTexts) hideEntries(entries, entries.filter(isUnseen));
+    appliedTexts = texts;
     root.dataset.legend = 'current';
     changes.observe(root, { subtree: true, childList: true, attributes: true });
   }
@@ -60,7 +49,7 @@ export function growLegend(root: HTMLElement, signal: AbortSignal): void {
     changes.disconnect();
     root.dataset.legend = 'pending';
     await new Promise((resume) => setTimeout(resume, DELAY_MS));
-    if (!signal.aborted) await waitForMotion(root);
+    if (!signal.aborted && root.querySelector('[data-undrawn]')) await waitForMotion(root);
     if (!signal.aborted) update();
   }
 

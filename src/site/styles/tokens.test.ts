@@ -43,8 +43,7 @@ const OUTLINES = createPairs(
   GROUNDS,
 );
 const BAND_TEXT = [
-  ...createPairs(['on-band', 'soft', 'mint'], ['band', 'card']),
-  ['danger-ink', 'band'] as const,
+  ...createPairs(['on-band', 'soft', 'mint', 'danger-ink'], ['band', 'card']),
   ['eye', 'mint'] as const,
 ];
 
