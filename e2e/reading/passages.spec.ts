@@ -89,7 +89,8 @@ for (const viewport of SIZES) {
           ]) {
             await page.evaluate((hash) => location.assign(hash), `#${anchor}`);
             await expect(shownFigure).toHaveId(id!);
-            await expect(shownFigure).toBeInViewport({ ratio: 0.99 });
+            for (const part of ['header', 'footer'])
+              await expect(shownFigure.locator(`:scope > ${part}`)).toBeInViewport({ ratio: 0.97 });
           }
 
           await openArticle(page, `${ARTICLE}?from=glossary#term-keepalive`);

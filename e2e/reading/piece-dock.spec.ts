@@ -61,7 +61,7 @@ test('at a zoom of 200% a pressed pointer expands the figure', async ({ page }) 
   expect(await isUncovered(pointer)).toBe(true);
 });
 
-test('on a phone the field precedes the caption, and presets and state follow the bar', async ({
+test('on a phone the field precedes the caption, and state and presets follow the bar', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -73,8 +73,8 @@ test('on a phone the field precedes the caption, and presets and state follow th
     figure.root.getByRole('textbox'),
     figure.caption.locator('..'),
     figure.button('Step'),
-    figure.root.getByRole('combobox', { name: 'Preset' }),
     figure.root.locator('.state').getByRole('table'),
+    figure.root.getByRole('combobox', { name: 'Preset' }),
   ];
   const tops = await Promise.all(parts.map(async (part) => (await part.boundingBox())!.y));
   expect(tops).toEqual(tops.toSorted((a, b) => a - b));

@@ -83,6 +83,7 @@ export async function listWords(page: Page, id?: string): Promise<readonly Word[
       const { clips, ...appearance } = inspect(element);
       if (appearance.opacity === 0) continue;
       const scroller = element.closest('.teaching > .side > .state')?.getBoundingClientRect();
+      const row = element.closest('.teaching .state .choices')?.getBoundingClientRect();
       for (const { 0: text, index } of node.nodeValue!.matchAll(/\S+/g)) {
         range.setStart(node, index);
         range.setEnd(node, index + text.length);
@@ -95,6 +96,8 @@ export async function listWords(page: Page, id?: string): Promise<readonly Word[
           if (left === right || clips.slice(0, -1).some(isOutside)) continue;
           // The state of a teaching figure scrolls, so its edge may cross a row.
           if (scroller && (top < scroller.top || bottom > scroller.bottom)) continue;
+          // So does FLP's row of events on a phone, sideways.
+          if (row && right > row.right) continue;
           const viewport = id ? [] : [new DOMRect(0, 0, innerWidth, innerHeight)];
           const isClipped = [...clips, ...viewport].some(
             (clip) =>

@@ -12,7 +12,7 @@ sharedPageTest('a run without the rule is compared, and then gets the rule', asy
     await figure.press('Compare');
     const opposite = figure.root.locator('.opposite');
     await expect(opposite.locator('.title')).not.toBeEmpty();
-    await expect(opposite.locator('.compared-caption')).toHaveText(mentions('C', 'not', 'E'));
+    await expect(figure.root.locator('.compared-caption')).toHaveText(mentions('C', 'not', 'E'));
     await expect(opposite).toBeInViewport({ ratio: 1 });
     await figure.press('Compare');
     await expect(opposite).toHaveCount(0);

@@ -63,7 +63,7 @@ $effect(() => {
 
 <div
   class="caption dark-band"
-  class:has-notice={player.violation || notice || note || player.refusedAction}
+  class:has-notice={notice || player.refusedAction}
   class:refused={player.refusedAction}
   class:prompting={isPrompting}
 >

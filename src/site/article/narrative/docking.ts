@@ -8,9 +8,9 @@ const getFigure = ({ mount }: Scene): HTMLElement => mount.querySelector(':scope
 
 /** Gives `docked-caption.css` the height of each caption, which grows with a reader's own run. */
 const captionObserver = new ResizeObserver((entries) => {
-  for (const { target, borderBoxSize } of entries) {
+  for (const { target } of entries) {
     const mount = target.closest<HTMLElement>('[data-mount]');
-    mount?.style.setProperty('--caption-height', `${borderBoxSize[0]!.blockSize}px`);
+    mount?.style.setProperty('--caption-height', `${target.clientHeight}px`);
   }
 });
 

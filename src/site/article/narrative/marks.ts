@@ -85,18 +85,7 @@ export const getFoldingCaption = ({ mount }: Scene): HTMLElement | null =>
 /** Returns the height of the window that a scene's figure covers while it follows a passage. */
 function getCover(scene: Scene): number {
   if (!('docked' in scene.dock.dataset)) return 0;
-  const caption = getFoldingCaption(scene);
-  if (!caption) return scene.mount.offsetHeight;
-  // The padding depends on whether a passage is current, which must not move the reading line.
-  const { paddingTop, paddingBottom } = getComputedStyle(caption);
-  const padding = Number.parseFloat(paddingTop) + Number.parseFloat(paddingBottom);
-  return scene.mount.offsetHeight - (caption.clientHeight - padding);
-}
-
-/** In a short text, later marks would already be above the line at the top of a tall window. */
-function getLineLimit({ dock }: Scene): number {
-  const mayBeShort = twoColumns.matches && dock.closest('.padded') !== null;
-  return mayBeShort ? FIRST_LINE_PX + window.scrollY / 2 : Number.POSITIVE_INFINITY;
+  return scene.mount.offsetHeight - (getFoldingCaption(scene)?.clientHeight ?? 0);
 }
 
 function hasPassed({ element, scene, isPassage }: Mark): boolean {

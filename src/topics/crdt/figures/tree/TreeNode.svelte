@@ -28,7 +28,8 @@ const fontSize = $derived(radius + 3);
 {/snippet}
 
 <g class:deleted={isDeleted} style={getAuthorStyle(author)}>
-  {#if mark}{@render outline(`ring ${mark}`, radius + 3)}{/if}
+  <!-- A node keeps its size, so that a mark does not change where its motion starts. -->
+  {@render outline(mark ? `ring ${mark}` : 'unmarked', radius + 3)}
   {@render outline('node', radius - 1)}
   {#if label}<text y={fontSize * 0.33} font-size={fontSize}>{label}</text>{/if}
   {#if isDeleted}
@@ -46,6 +47,9 @@ text {
   font-weight: 700;
   text-anchor: middle;
   fill: var(--own-ink);
+}
+.unmarked {
+  fill: none;
 }
 .ring {
   fill: var(--card);
