@@ -88,6 +88,12 @@ function getCover(scene: Scene): number {
   return scene.mount.offsetHeight - (getFoldingCaption(scene)?.clientHeight ?? 0);
 }
 
+/** In a short text, later marks would already be above the line at the top of a tall window. */
+function getLineLimit({ dock }: Scene): number {
+  const mayBeShort = twoColumns.matches && dock.closest('.padded') !== null;
+  return mayBeShort ? FIRST_LINE_PX + window.scrollY / 2 : Number.POSITIVE_INFINITY;
+}
+
 function hasPassed({ element, scene, isPassage }: Mark): boolean {
   // A dock has no box beside the text, where its figure appears with the introduction.
   const place = twoColumns.matches && element === scene.dock ? scene.start : element;
