@@ -41,6 +41,8 @@ const watchShifts = (page: Page) =>
       for (const { node } of entries.flatMap(({ sources }) => sources)) {
         const element = node instanceof Element ? node : node?.parentElement;
         if (!element || element.closest('.figure > * > *')) continue;
+        // A phone clips this caption, whose height depends on the passage's scenario.
+        if (element.matches('[data-docked] .caption')) continue;
         shifted.add(
           `#${element.closest('.figure')?.id} ${element.localName}.${element.classList[0]}`,
         );

@@ -84,7 +84,8 @@ function installReadingProbe(): void {
     look,
     async read(passage) {
       const figure = passage.closest('[data-docked]')?.querySelector('.figure');
-      const cover = (figure?.clientHeight ?? 0) - (getFoldingCaption(passage)?.clientHeight ?? 0);
+      const folded = Math.min(getFoldingCaption(passage)?.clientHeight ?? 0, 45);
+      const cover = (figure?.clientHeight ?? 0) - folded;
       const line = cover + (cover ? 0.35 : 0.45) * (innerHeight - cover);
       scrollBy(0, getBox(passage).top - line + 8);
       while (!passage.matches('.current')) await nextFrame();

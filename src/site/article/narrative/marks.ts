@@ -31,6 +31,8 @@ const phone = matchMedia('screen and (width < 600px) and (height >= 600px)');
 const LINE_BELOW_FIGURE = 0.35;
 /** Least distance from a docked figure to the line. One notch of a wheel must not hide a passage. */
 const MIN_BELOW_FIGURE_PX = 100;
+/** Two lines. A folded caption counts as no higher, since the next passage's may be that short. */
+const SHORT_CAPTION_PX = 45;
 /** Height of the reading line before a short text is scrolled. */
 const FIRST_LINE_PX = 200;
 
@@ -85,7 +87,8 @@ export const getFoldingCaption = ({ mount }: Scene): HTMLElement | null =>
 /** Returns the height of the window that a scene's figure covers while it follows a passage. */
 function getCover(scene: Scene): number {
   if (!('docked' in scene.dock.dataset)) return 0;
-  return scene.mount.offsetHeight - (getFoldingCaption(scene)?.clientHeight ?? 0);
+  const folded = Math.min(getFoldingCaption(scene)?.clientHeight ?? 0, SHORT_CAPTION_PX);
+  return scene.mount.offsetHeight - folded;
 }
 
 /** In a short text, later marks would already be above the line at the top of a tall window. */
