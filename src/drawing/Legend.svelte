@@ -58,6 +58,7 @@ ul > :global(li[hidden]) {
   }
 }
 i {
+  forced-color-adjust: none;
   flex: none;
   width: 14px;
   height: 14px;

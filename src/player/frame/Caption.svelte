@@ -119,7 +119,7 @@ $effect(() => {
 .caption > :global(.step-by) {
   display: none;
   grid-area: 1 / 2;
-  margin: -4px 0 -4px 16px;
+  margin: -7px 0 -1px 16px;
   --field-line: transparent;
   --card: var(--band);
 }

@@ -27,4 +27,8 @@ label {
   color: var(--soft);
   white-space: nowrap;
 }
+/* The bar would cover a part of an outer ring. */
+select {
+  outline-offset: -2px;
+}
 </style>
