@@ -35,6 +35,16 @@ function listMarks(parent: Element): readonly Element[] {
   });
 }
 
+/** Tests whether `listMarks` of a stage would list an element, without visiting all others. */
+function isMark(element: Element, stage: Element): boolean {
+  if (element.closest(NOT_PICTURE)) return false;
+  for (let each = element; each !== stage; each = each.parentElement!) {
+    const { display, opacity } = getComputedStyle(each);
+    if (display === 'none' || opacity === '0') return false;
+  }
+  return getComputedStyle(element).visibility === 'visible' && !isEmptyShape(element);
+}
+
 const hasOwnText = ({ childNodes }: Element): boolean =>
   [...childNodes].some((node) => node instanceof Text && node.data.trim() !== '');
 
@@ -102,16 +112,13 @@ export const listEntries = (root: Element): readonly HTMLElement[] => [
   ...root.querySelectorAll<HTMLElement>(ENTRIES),
 ];
 
-/** Lists the entries of a figure's legend that its stage draws at the moment. */
-export function listDrawnEntries(root: Element): readonly HTMLElement[] {
-  const marks = [...root.querySelectorAll('.stage')].flatMap(listMarks);
-  const painted = new Set(marks.flatMap(listPaints));
+/** Lists the entries whose sample has a paint of the picture. */
+function listPaintedEntries(root: Element, stages: readonly Element[]): readonly HTMLElement[] {
+  const painted = new Set(stages.flatMap(listMarks).flatMap(listPaints));
   const entries = listEntries(root);
   const samples = entries.map(listSamplePaints);
   const backgrounds = entries[0] ? resolveTokens(entries[0], ['card', 'board']) : [];
   return entries.filter((entry, i) => {
-    const { drawnAs } = entry.dataset;
-    if (drawnAs) return marks.some((mark) => mark.matches(drawnAs));
     const common = new Set([...backgrounds, ...samples.toSpliced(i, 1).flat()]);
     const own = samples[i]!.filter((paint) => !common.has(paint));
     const paints = own.length > 0 && !getToken(entry) ? own : samples[i]!;
@@ -119,6 +126,24 @@ export function listDrawnEntries(root: Element): readonly HTMLElement[] {
       paints.length === 0 || paints.some((paint) => painted.has(paint)) || hasShade(entry, painted)
     );
   });
+}
+
+/** Lists the entries of a figure's legend, or of `candidates`, that its stage draws at the moment. */
+export function listDrawnEntries(
+  root: Element,
+  candidates: readonly HTMLElement[] = listEntries(root),
+): readonly HTMLElement[] {
+  const stages = [...root.querySelectorAll('.stage')];
+  const isSelected = (selector: string): boolean =>
+    stages.some((stage) =>
+      [...stage.querySelectorAll(selector)].some((each) => isMark(each, stage)),
+    );
+  // Reading the paint of every shape costs much more than a selector.
+  const needsPaints = candidates.some(({ dataset }) => !dataset.drawnAs);
+  const painted = needsPaints ? listPaintedEntries(root, stages) : [];
+  return candidates.filter((entry) =>
+    entry.dataset.drawnAs ? isSelected(entry.dataset.drawnAs) : painted.includes(entry),
+  );
 }
 
 /** Hides all entries of a figure's legend but those given. */

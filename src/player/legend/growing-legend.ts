@@ -7,13 +7,17 @@ const DELAY_MS = 120;
 /** A picture with more elements would take too long to inspect, so it gets its whole legend. */
 const MAX_ELEMENTS = 2500;
 
-const listNeededEntries = (root: HTMLElement): readonly HTMLElement[] =>
-  root.getElementsByTagName('*').length > MAX_ELEMENTS ? listEntries(root) : listDrawnEntries(root);
+const listNeededEntries = (
+  root: HTMLElement,
+  entries: readonly HTMLElement[],
+): readonly HTMLElement[] =>
+  root.getElementsByTagName('*').length > MAX_ELEMENTS ? entries : listDrawnEntries(root, entries);
 
 /** Hides the entries that a prerendered figure does not draw, unless the figure has started. */
 export function trimPrerenderedLegend(root: HTMLElement): void {
   if (root.dataset.legend) return;
-  const [entries, needed] = [listEntries(root), listNeededEntries(root)];
+  const entries = listEntries(root);
+  const needed = listNeededEntries(root, entries);
   hideEntries(
     entries,
     entries.filter((entry) => !needed.includes(entry)),
@@ -34,8 +38,8 @@ export function growLegend(root: HTMLElement, signal: AbortSignal): void {
   function update(): void {
     const entries = listEntries(root);
     const isUnseen = (entry: HTMLElement): boolean => !seen.has(entry.textContent);
-    if (entries.some(isUnseen))
-      for (const entry of listNeededEntries(root)) seen.add(entry.textContent);
+    for (const entry of listNeededEntries(root, entries.filter(isUnseen)))
+      seen.add(entry.textContent);
     const texts = entries.map((entry) => entry.textContent).join();
     const isOutdated = entries.some((entry) => isUnseen(entry) !== 'undrawn' in entry.dataset);
     if (isOutdated || texts !== appliedTexts) hideEntries(entries, entries.filter(isUnseen));
