@@ -32,7 +32,7 @@ const groups = $derived(new Set(options.map(([, , group]) => group)));
 async function choose(menu: HTMLSelectElement): Promise<void> {
   await onchange(options.find(([each]) => String(each) === menu.value)![0]);
   await tick();
-  menu.value = selected;
+  if (menu.isConnected) menu.value = selected;
 }
 </script>
 

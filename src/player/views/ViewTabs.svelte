@@ -30,7 +30,8 @@ const { views, pictureName }: { views: ViewState; pictureName: string } = $props
 }
 /* A button is higher than its face, to be a touch target. */
 button {
-  flex: 1 1 auto;
+  flex: 1 0 auto;
+  min-width: 44px;
   height: 44px;
   padding: 0;
   border: 0;
