@@ -7,11 +7,15 @@ const DELAY_MS = 120;
 /** A picture with more elements would take too long to inspect, so it gets its whole legend. */
 const MAX_ELEMENTS = 2500;
 
-const listNeededEntries = (
+function listNeededEntries(
   root: HTMLElement,
   entries: readonly HTMLElement[],
-): readonly HTMLElement[] =>
-  root.getElementsByTagName('*').length > MAX_ELEMENTS ? entries : listDrawnEntries(root, entries);
+): readonly HTMLElement[] {
+  const isTooLarge = root.getElementsByTagName('*').length > MAX_ELEMENTS;
+  // A legend's buttons must not move when another entry appears.
+  const hasButtons = entries.some((entry) => entry.parentElement!.querySelector('button'));
+  return isTooLarge || hasButtons ? entries : listDrawnEntries(root, entries);
+}
 
 /** Hides the entries that a prerendered figure does not draw, unless the figure has started. */
 export function trimPrerenderedLegend(root: HTMLElement): void {
