@@ -3,7 +3,7 @@ import { topics } from '#catalog/topics.ts';
 import { labelFrames, openTimeline } from '#core/timeline.ts';
 import { loadBestResults } from '#player/game/best.ts';
 import { loadQuestions } from '#player/share/saved-questions.ts';
-import { isOnTour, isRead, loadProgress, parseProgress } from '#site/navigation/progress.ts';
+import { isOnSyllabus, isRead, loadProgress, parseProgress } from '#site/navigation/progress.ts';
 import { pageTable } from '#site/navigation/testing/load-pages.ts';
 import { loadRecord } from '#site/today/records.ts';
 import { formatResult, isFinal } from '#site/today/result.ts';
@@ -49,7 +49,7 @@ describe.each(listStored('progress'))('progress that %s has stored', (_, progres
     const linked = parseProgress(progress.browser.address!.split('#')[1]!);
     expect(Object.entries(stored)).toEqual(Object.entries(progress.value));
     expect(Object.entries(linked)).toEqual(Object.entries(progress.value));
-    expect(runInBrowser(progress.browser, isOnTour).result).toBe(true);
+    expect(runInBrowser(progress.browser, isOnSyllabus).result).toBe(true);
   });
 
   test('reading progress names pages, and marks the same ones as read', () => {

@@ -19,7 +19,9 @@ async function loadModules(checkout: string) {
   return {
     ...(await load<typeof import('#player/game/best.ts')>('src/player/game/best.ts')),
     ...(await load<typeof import('#site/course/wins.ts')>('src/site/course/wins.ts')),
-    ...(await load<typeof import('#site/navigation/tour.ts')>('src/site/navigation/tour.ts')),
+    ...(await load<typeof import('#site/navigation/syllabus.ts')>(
+      'src/site/navigation/syllabus.ts',
+    )),
     ...(await load<typeof import('#site/navigation/progress.ts')>(
       'src/site/navigation/progress.ts',
     )),
@@ -35,12 +37,12 @@ export async function record(checkout: string): Promise<string> {
   process.chdir(checkout);
   const code = await loadModules(checkout);
   process.chdir(here);
-  const units = code.listTourUnits(code.pageTable);
+  const units = code.listSyllabusUnits(code.pageTable);
   const read = units.flatMap(({ pages }) => pages.map(({ id }) => id));
   const keys = units.flatMap(({ exercises }) => exercises);
   const won = units.slice(0, -1).flatMap(({ exercises }) => exercises);
   const { result: fragment, browser } = runInBrowser({}, () => {
-    code.joinTour();
+    code.joinSyllabus();
     for (const id of read) code.addProgress({ [id]: [code.END] });
     for (const key of won) code.storeResult(key, { moves: 20, helped: false });
     return code.formatProgress(code.addWins(code.loadProgress(), keys, code.loadBestResults()));

@@ -26,7 +26,7 @@ interface StoredDay extends Stored<DayRecord> {
 export interface RecordedStorage {
   readonly games: Stored<Readonly<Record<string, Result>>>;
   readonly days: readonly StoredDay[];
-  /** Progress of a reader on the tour. The address is the link that `/start/` copies. */
+  /** Progress of a reader on the syllabus. The address is the link that `/start/` copies. */
   readonly progress: Stored<Progress>;
   readonly questions: Stored<readonly PosedQuestion[]> & { readonly key: string };
 }
@@ -111,7 +111,7 @@ function recordDays(code: ReleaseModules): readonly StoredDay[] {
 /** Stores all figures of every page, and the end of every second page. */
 function recordProgress(code: ReleaseModules): RecordedStorage['progress'] {
   const { browser, value } = store(() => {
-    code.joinTour();
+    code.joinSyllabus();
     for (const [i, { id, figures }] of [...code.pageTable.values()].entries()) {
       code.addProgress({ [id]: i % 2 === 0 ? [...figures, code.END] : figures });
     }

@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
+import { listSyllabusUnits } from '#site/navigation/syllabus.ts';
 import { pageTable } from '#site/navigation/testing/load-pages.ts';
-import { listTourUnits } from '#site/navigation/tour.ts';
 import { openArticle, read } from '../support/reading-probe.ts';
 import { denyStorage, expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 
-const units = listTourUnits(pageTable);
+const units = listSyllabusUnits(pageTable);
 const getHref = (id: string) => pageTable.get(id)!.href;
 const currentStop = (page: Page) => page.locator('[aria-current=step]');
 const nextLink = (page: Page) => page.locator('.ending .next-link:visible a');
@@ -24,7 +24,7 @@ async function playStory(page: Page, id: string): Promise<void> {
   }).toPass({ intervals: [0] });
 }
 
-test('the tour records a played figure, resumes after it, and ends in the next stop', async ({
+test('the syllabus records a played figure, resumes after it, and ends in the next stop', async ({
   page,
 }) => {
   await page.goto('/start/');
@@ -38,8 +38,8 @@ test('the tour records a played figure, resumes after it, and ends in the next s
   await expect(currentStop(page).locator('.filled')).toHaveCount(1);
   await page.getByRole('link', { name: /^Continue/ }).click();
   await expect(page).toHaveURL(`${getHref('plug')}#crash`);
-  // A script replaces the ordinary link with the tour's.
-  await expect(page.locator('.ending [data-link=tour]')).toBeVisible();
+  // A script replaces the ordinary link with the syllabus's.
+  await expect(page.locator('.ending [data-link=syllabus]')).toBeVisible();
   await expect(nextLink(page)).toHaveAttribute('href', units[7]!.pages[1]!.href);
   // The page returns to its anchor while figures load.
   await expect(async () => {
@@ -87,7 +87,7 @@ test('a piece is read with its figure, and leads to the next piece', async ({ pa
   await expect(nextLink(page)).toHaveAttribute('href', getHref(pageTable.get('escrow')!.next));
 });
 
-test('without storage the tour works, and shows the place of a link', async ({ page }) => {
+test('without storage the syllabus works, and shows the place of a link', async ({ page }) => {
   await denyStorage(page);
   await page.goto('/start/#b-tree=end');
   await expect(page.getByRole('status')).toContainText('Storage is blocked');
@@ -95,7 +95,9 @@ test('without storage the tour works, and shows the place of a link', async ({ p
   await page.getByRole('link', { name: /^Continue/ }).click();
   await expect(page).toHaveURL(getHref('lsm'));
   await playStory(page, 'opening');
-  await expect(page.locator('.tour-note').locator('[href="/play/plug/save-it/"]')).toBeVisible();
+  await expect(
+    page.locator('.syllabus-note').locator('[href="/play/plug/save-it/"]'),
+  ).toBeVisible();
 });
 
 test.describe('without JavaScript', () => {
@@ -108,7 +110,7 @@ test.describe('without JavaScript', () => {
     for (const { href } of units[0]!.pages) {
       await expect(page).toHaveURL(href);
       await expect(nextLink(page)).toBeVisible();
-      await page.locator('.tour-note span a').press('Enter');
+      await page.locator('.syllabus-note span a').press('Enter');
     }
     await expect(page).toHaveURL('/play/once/mend-it/');
   });

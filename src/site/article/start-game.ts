@@ -2,12 +2,12 @@ import { findGame } from '#catalog/games.ts';
 import Game from '#player/game/Game.svelte';
 import { GamePlayer } from '#player/game/game-player.svelte.ts';
 import { startComponent } from '#player/start-component.ts';
-import { isOnTour } from '../navigation/progress.ts';
+import { isOnSyllabus } from '../navigation/progress.ts';
 
 /** Hydrates the game that `Game.astro` prerendered. */
 const target = document.querySelector<HTMLElement>('[data-game]')!;
-const { figure, id, nextOnTour, ...game } = JSON.parse(target.dataset.game!);
-if (nextOnTour && isOnTour()) game.next = nextOnTour;
+const { figure, id, nextOnSyllabus, ...game } = JSON.parse(target.dataset.game!);
+if (nextOnSyllabus && isOnSyllabus()) game.next = nextOnSyllabus;
 const address = { topic: game.topic, figure, challenge: id };
 const { challenge, spec } = await findGame(address, target.dataset.script);
 startComponent(Game, { target, props: { ...game, spec, player: new GamePlayer(challenge) } });

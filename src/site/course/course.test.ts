@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { formatProgress, parseProgress } from '../navigation/progress.ts';
+import { listSyllabusStops, listSyllabusUnits } from '../navigation/syllabus.ts';
 import { pageTable } from '../navigation/testing/load-pages.ts';
-import { listTourStops, listTourUnits } from '../navigation/tour.ts';
 import { listExercises } from './exercises.ts';
 import { LECTURES, listFigureLinks } from './lectures.ts';
 import { findLinkAfterExercise, findStepAfterPage } from './next-step.ts';
 import { addWins, isWon } from './wins.ts';
 
-const units = listTourUnits(pageTable);
+const units = listSyllabusUnits(pageTable);
 
 test('the course has 34 pages, among them all nine of the released reading path', () => {
-  const ids = listTourStops(pageTable).map(({ id }) => id);
+  const ids = listSyllabusStops(pageTable).map(({ id }) => id);
   const released = 'plug lsm nat replication sync crdt two-phase-commit paxos flp'.split(' ');
   expect(new Set(ids).size).toBe(34);
   expect(ids).toEqual(expect.arrayContaining(released));

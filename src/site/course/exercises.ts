@@ -1,6 +1,6 @@
 import { topics } from '#catalog/topics.ts';
 import type { AnyChallenge } from '#core/challenge.ts';
-import type { TourUnit } from '../navigation/tour.ts';
+import type { SyllabusUnit } from '../navigation/syllabus.ts';
 
 /** Game that ends a unit of the course. */
 export interface Exercise {
@@ -11,7 +11,7 @@ export interface Exercise {
 }
 
 /** Lists those of a unit's exercises that exist. This loads every engine. */
-export const listExercises = (unit: TourUnit): readonly Exercise[] =>
+export const listExercises = (unit: SyllabusUnit): readonly Exercise[] =>
   unit.exercises.flatMap((key) => {
     const [topic, challenge] = key.split('/');
     const game = topics

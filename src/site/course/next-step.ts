@@ -1,5 +1,5 @@
 import type { Page } from '../navigation/pages.ts';
-import type { TourUnit } from '../navigation/tour.ts';
+import type { SyllabusUnit } from '../navigation/syllabus.ts';
 import { listExercises } from './exercises.ts';
 
 /** Page or exercise with which the course continues. */
@@ -15,7 +15,7 @@ export interface NextStep {
 }
 
 /** Finds the step after a page of a unit: the next page, or else the first exercise. */
-export function findStepAfterPage(unit: TourUnit, pageId: string): NextStep {
+export function findStepAfterPage(unit: SyllabusUnit, pageId: string): NextStep {
   const lead = `Unit ${unit.number}, next`;
   const page = unit.pages[unit.pages.findIndex(({ id }) => id === pageId) + 1];
   if (page) {
@@ -36,7 +36,7 @@ export function findStepAfterPage(unit: TourUnit, pageId: string): NextStep {
 
 /** Finds the link after a won game, given as `topic/challenge`; `null` if it is no exercise. */
 export function findLinkAfterExercise(
-  units: readonly TourUnit[],
+  units: readonly SyllabusUnit[],
   key: string,
 ): { readonly label: string; readonly path: string } | null {
   const unit = units.find(({ exercises }) => exercises.includes(key));
@@ -46,5 +46,5 @@ export function findLinkAfterExercise(
   return { label: `Continue with unit ${next.number}: ${next.title}`, path: next.pages[0]!.href };
 }
 
-export const formatUpNext = (unit: TourUnit, page: Page): string =>
+export const formatUpNext = (unit: SyllabusUnit, page: Page): string =>
   `Next in unit ${unit.number}: ${page.name}, ${page.minutes} min`;

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Page } from '../navigation/pages.ts';
+import { listSyllabusStops } from '../navigation/syllabus.ts';
 import { pageTable } from '../navigation/testing/load-pages.ts';
-import { listTourStops } from '../navigation/tour.ts';
 
 /** Patterns for the terms of the field, by the page that introduces them. */
 const TERMS = {
@@ -57,7 +57,7 @@ function listParagraphs({ id, subject, href, piece }: Page): readonly string[] {
     .split('\n\n');
 }
 
-const stops = listTourStops(pageTable);
+const stops = listSyllabusStops(pageTable);
 
 test.each(stops)('$id defines or links the terms that the course introduces later', (page) => {
   const later = stops.slice(stops.indexOf(page) + 1).map(({ id }) => id);

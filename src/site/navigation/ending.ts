@@ -1,5 +1,5 @@
 import { onFrameChange } from '#player/figure-events.ts';
-import { addProgress, END, isOnTour, loadProgress } from './progress.ts';
+import { addProgress, END, isOnSyllabus, loadProgress } from './progress.ts';
 
 /** Records the reader's progress on an article or piece, and selects its next link. */
 /** Time at a passage after which it counts as read, and not as scrolled past. */
@@ -43,8 +43,8 @@ new IntersectionObserver((entries) => {
   recordEnd();
 }).observe(ending);
 
-const tourLink = ending.querySelector<HTMLElement>('[data-link="tour"]');
-if (tourLink && isOnTour()) {
-  tourLink.hidden = false;
+const syllabusLink = ending.querySelector<HTMLElement>('[data-link="syllabus"]');
+if (syllabusLink && isOnSyllabus()) {
+  syllabusLink.hidden = false;
   ending.querySelector<HTMLElement>('[data-link="next"]')!.hidden = true;
 }

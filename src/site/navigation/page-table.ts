@@ -2,7 +2,7 @@ import { type ListedSubject, subjects } from '#catalog/listings.ts';
 import { formatCount } from '#core/format.ts';
 import { allArticles } from '../content/articles.ts';
 import { createPageTable, OTHER_SUBJECT, type Page } from './pages.ts';
-import { listTourStops, listTourUnits, type TourUnit } from './tour.ts';
+import { listSyllabusStops, listSyllabusUnits, type SyllabusUnit } from './syllabus.ts';
 
 /** Subject that has at least one page. */
 export interface SubjectPages extends ListedSubject {
@@ -29,8 +29,8 @@ export const listedSubjects: readonly SubjectPages[] = [...subjects, OTHER_SUBJE
 
 export const pageCountText = `${formatCount(articles.length, 'article', 'articles')} and ${formatCount(pages.length - articles.length, 'short explainer', 'short explainers')}`;
 
-export const tourUnits: readonly TourUnit[] = listTourUnits(table);
-export const tourStops: readonly Page[] = listTourStops(table);
+export const syllabusUnits: readonly SyllabusUnit[] = listSyllabusUnits(table);
+export const syllabusStops: readonly Page[] = listSyllabusStops(table);
 
-const tourHours = Math.round(tourUnits.reduce((sum, { minutes }) => sum + minutes, 0) / 60);
-export const tourSummary = `The course has ${tourUnits.length} units, with about ${tourHours} hours of reading. Each unit ends with a game.`;
+const syllabusHours = Math.round(syllabusUnits.reduce((sum, { minutes }) => sum + minutes, 0) / 60);
+export const syllabusSummary = `The course has ${syllabusUnits.length} units, with about ${syllabusHours} hours of reading. Each unit ends with a game.`;

@@ -3,14 +3,14 @@ import { subjects } from '#catalog/listings.ts';
 import { topics } from '#catalog/topics.ts';
 import { parseOutline } from '../content/outline.ts';
 import { listRelatedPages } from './related-pages.ts';
+import { listSyllabusStops } from './syllabus.ts';
 import { pageTable } from './testing/load-pages.ts';
-import { listTourStops } from './tour.ts';
 
 const pages = [...pageTable.values()];
-const tourStops = listTourStops(pageTable);
+const syllabusStops = listSyllabusStops(pageTable);
 
 test('the course leaves out a part whose page does not exist', () => {
-  const listIds = (table: typeof pageTable) => listTourStops(table).map(({ id }) => id);
+  const listIds = (table: typeof pageTable) => listSyllabusStops(table).map(({ id }) => id);
   const withoutNat = new Map([...pageTable].filter(([id]) => id !== 'nat'));
   expect(listIds(pageTable)).toContain('nat');
   expect(listIds(withoutNat)).toEqual(listIds(pageTable).filter((id) => id !== 'nat'));
@@ -19,7 +19,7 @@ test('the course leaves out a part whose page does not exist', () => {
 test.each(pages)(
   '$id ends with another page, and an article of the course also with a lesson and a game',
   (page) => {
-    if (!page.piece && tourStops.includes(page)) {
+    if (!page.piece && syllabusStops.includes(page)) {
       expect(page.lesson).toMatch(/\.$/);
       const { challenges } = topics.find(({ id }) => id === page.id)!;
       expect(challenges!.map(({ id }) => id)).toContain(page.game);
@@ -62,7 +62,7 @@ test('related pieces are in different subjects, and link to each other', () => {
 test('endings reach every piece and every page of the course from the article on fsync', () => {
   const reached = new Set(['plug']);
   for (const id of reached) reached.add(pageTable.get(id)!.next);
-  const expected = pages.filter((page) => page.piece || tourStops.includes(page));
+  const expected = pages.filter((page) => page.piece || syllabusStops.includes(page));
   expect(expected.map(({ id }) => id).filter((id) => !reached.has(id))).toEqual([]);
 });
 

@@ -49,7 +49,7 @@ test.each([
   ['c=end', 'a'],
   ['c=opening&a=opening', 'a'],
   ['a=end&b=end&c=end', undefined],
-])('with “%s” the tour continues at %s', (text, stop) => {
+])('with “%s” the syllabus continues at %s', (text, stop) => {
   expect(findCurrentStop(parseProgress(text), ['a', 'b', 'c'])).toBe(stop);
 });
 

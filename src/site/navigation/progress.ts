@@ -6,7 +6,7 @@ export const END = 'end';
 
 /** Keys in `localStorage`. Progress is stored in the form of its link. */
 const PROGRESS_KEY = 'progress';
-const TOUR_KEY = 'tour';
+const SYLLABUS_KEY = 'tour';
 const ID = /^[a-z\d-]{1,60}$/;
 
 /** Parses `plug=opening.rename&raft=end`. Entries of another form are ignored. */
@@ -71,13 +71,13 @@ export const loadProgress = (): Progress => parseProgress(readItem(PROGRESS_KEY)
 export const addProgress = (added: Progress): boolean =>
   writeItem(PROGRESS_KEY, formatProgress(mergeProgress(loadProgress(), added)));
 
-export const isOnTour = (): boolean => readItem(TOUR_KEY) !== '';
+export const isOnSyllabus = (): boolean => readItem(SYLLABUS_KEY) !== '';
 
-export function joinTour(): void {
-  writeItem(TOUR_KEY, '1');
+export function joinSyllabus(): void {
+  writeItem(SYLLABUS_KEY, '1');
 }
 
 export function clearProgress(): void {
   writeItem(PROGRESS_KEY, '');
-  writeItem(TOUR_KEY, '');
+  writeItem(SYLLABUS_KEY, '');
 }

@@ -4,21 +4,21 @@ import {
   findCurrentStop,
   findResumeIndex,
   isRead,
-  joinTour,
+  joinSyllabus,
   loadProgress,
   type Progress,
 } from './progress.ts';
 
-/** Marks the stop and figure at which the tour continues, and points its button there. */
-function showTour(tour: HTMLElement, progress: Progress): void {
-  const stops = [...tour.querySelectorAll<HTMLElement>('[data-page]')];
+/** Marks the stop and figure at which the syllabus continues, and points its button there. */
+function showSyllabus(syllabus: HTMLElement, progress: Progress): void {
+  const stops = [...syllabus.querySelectorAll<HTMLElement>('[data-page]')];
   const currentPage = findCurrentStop(
     progress,
     stops.map((stop) => stop.dataset.page!),
   );
   const current = stops.find((stop) => stop.dataset.page === currentPage);
   const hasBegun = stops.some((stop) => progress[stop.dataset.page!]);
-  tour.toggleAttribute('data-finished', !current);
+  syllabus.toggleAttribute('data-finished', !current);
   for (const stop of stops) {
     const figures = stop.dataset.figures!.split(' ');
     const played = (progress[stop.dataset.page!] ?? []).filter((id) => id !== END);
@@ -32,7 +32,7 @@ function showTour(tour: HTMLElement, progress: Progress): void {
       .querySelector('.holes')
       ?.setAttribute('aria-label', `${count} of ${figures.length} figures played`);
     if (stop !== current) continue;
-    const button = tour.querySelector<HTMLAnchorElement>('.resume')!;
+    const button = syllabus.querySelector<HTMLAnchorElement>('.resume')!;
     const pathname = withBase(stop.dataset.href!);
     button.href = resumeIndex > 0 ? `${pathname}#${figures[resumeIndex]}` : pathname;
     button.querySelector('.verb')!.textContent = hasBegun ? 'Continue' : 'Start';
@@ -43,13 +43,13 @@ function showTour(tour: HTMLElement, progress: Progress): void {
 export function showProgress(progress: Progress = loadProgress()): void {
   for (const entry of document.querySelectorAll<HTMLElement>('[data-page]'))
     entry.toggleAttribute('data-read', isRead(progress, entry.dataset.page!));
-  for (const tour of document.querySelectorAll<HTMLElement>('[data-tour]'))
-    showTour(tour, progress);
+  for (const syllabus of document.querySelectorAll<HTMLElement>('[data-syllabus]'))
+    showSyllabus(syllabus, progress);
 }
 
 showProgress();
 // A page from the back/forward cache runs no script again.
 addEventListener('pageshow', ({ persisted }) => persisted && showProgress());
 document.addEventListener('click', ({ target }) => {
-  if ((target as Element).closest('[data-tour] a[href^="/"]')) joinTour();
+  if ((target as Element).closest('[data-syllabus] a[href^="/"]')) joinSyllabus();
 });

@@ -12,7 +12,7 @@ interface UnitPlan {
 }
 
 /** Unit of the course at `/start/`. */
-export interface TourUnit extends Omit<UnitPlan, 'pages'> {
+export interface SyllabusUnit extends Omit<UnitPlan, 'pages'> {
   readonly number: number;
   readonly pages: readonly Page[];
   readonly minutes: number;
@@ -78,7 +78,7 @@ const UNITS: readonly UnitPlan[] = [
 ];
 
 /** Lists the units of the course, with those of their pages that exist. */
-export const listTourUnits = (table: ReadonlyMap<string, Page>): readonly TourUnit[] =>
+export const listSyllabusUnits = (table: ReadonlyMap<string, Page>): readonly SyllabusUnit[] =>
   UNITS.map((unit, i) => {
     const pages = unit.pages.flatMap((id) => table.get(id) ?? []);
     const minutes = pages.reduce((sum, page) => sum + page.minutes, 0);
@@ -86,5 +86,5 @@ export const listTourUnits = (table: ReadonlyMap<string, Page>): readonly TourUn
   });
 
 /** Lists the pages of the course in order. */
-export const listTourStops = (table: ReadonlyMap<string, Page>): readonly Page[] =>
-  listTourUnits(table).flatMap(({ pages }) => pages);
+export const listSyllabusStops = (table: ReadonlyMap<string, Page>): readonly Page[] =>
+  listSyllabusUnits(table).flatMap(({ pages }) => pages);
