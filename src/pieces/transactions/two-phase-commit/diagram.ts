@@ -17,14 +17,36 @@ const NORMAL_RUN = { decision: 6.8, end: 9.6 };
 /** Times from an event to the message that it causes, and to the line that marks its frame. */
 const DELAY = { message: 0.25, now: 0.38 };
 
+/** Splits a frame that delivers a round of messages into one frame per message. */
+function splitRound(frame: CommitFrame, { state: before }: CommitFrame): CommitFrame[] {
+  const { action, state } = frame;
+  const toFrame = (type: 'promise' | 'refuse' | 'hear' | 'learn', participant: number) => ({
+    ...frame,
+    action: { type, participant },
+  });
+  switch (action?.type) {
+    case 'vote-all':
+      return state.sent.map((isYes, i) => toFrame(isYes ? 'promise' : 'refuse', i));
+    case 'hear-all':
+      return before.arrived.flatMap((hasArrived, i) => (hasArrived ? [] : toFrame('hear', i)));
+    case 'learn-all':
+      return before.participants.flatMap((phase, i) =>
+        phase === state.participants[i] ? [] : toFrame('learn', i),
+      );
+    default:
+      return [frame];
+  }
+}
+
 /** Spaces the frames so that a broadcast takes long, and its messages arrive close together. */
 function listMoments(frames: readonly CommitFrame[]): readonly Moment[] {
   let time = 0;
   return frames.map((frame, i) => {
     const type = frame.action?.type;
     const followsBroadcast = i === 1 || frames[i - 1]?.action?.type === 'decide';
-    if (type === 'promise' || type === 'learn') time += followsBroadcast ? 2 : 0.4;
-    else if (type) time += 1;
+    if (type === 'promise' || type === 'refuse' || type === 'learn')
+      time += followsBroadcast ? 2 : 0.4;
+    else if (i > 0) time += 1;
     return { ...frame, time };
   });
 }
@@ -45,29 +67,35 @@ function listMessages(moments: readonly Moment[], participant: number): Sequence
     return cause ? [{ from, to, sentAt: cause.time + DELAY.message, receivedAt }] : [];
   };
   const asked = at('ask');
-  const before = asked && moments[asked.index - 1]!;
+  const before = asked && moments[moments.indexOf(asked) - 1]!;
   const peer = before?.state.participants.findIndex((phase) => phase !== 'promised') ?? 0;
   const label = before?.state.participants.includes('committed') ? 'commit' : 'abort';
+  const noVote = at('hear') && at('refuse');
   return [
     ...send(COORDINATOR, lane, moments[0], at('promise') ?? at('refuse')),
-    ...send(lane, COORDINATOR, at('promise'), at('hear')),
-    ...send(COORDINATOR, lane, at('decide'), at('learn')),
+    ...send(lane, COORDINATOR, at('promise') ?? noVote, at('hear')),
+    ...(noVote ? [] : send(COORDINATOR, lane, at('decide'), at('learn'))),
     ...send(peer + 1, lane, before, asked).map((reply) => ({ ...reply, label })),
   ];
 }
 
-function listNotes({ time: at, action }: Moment): SequenceNote[] {
-  if (!action) return [{ lane: COORDINATOR, at, text: 'prepare' }];
-  if (action.type === 'hear') return [{ lane: COORDINATOR, at, text: 'yes' }];
+function listNotes({ time: at, action, state }: Moment): SequenceNote[] {
+  if (!action || action.type === 'begin') return [{ lane: COORDINATOR, at, text: 'prepare' }];
+  if (action.type === 'hear')
+    return [{ lane: COORDINATOR, at, text: state.sent[action.participant] ? 'yes' : 'no' }];
   if (action.type === 'refuse') return [{ lane: action.participant + 1, at, text: 'abort' }];
   if (action.type !== 'decide') return [];
   return [{ lane: COORDINATOR, at: at + DELAY.message, text: action.decision }];
 }
 
-/** Creates the sequence diagram of a whole branch, as it stands at one of its frames. */
+/** Creates the sequence diagram of a whole transaction, as it stands at a frame of a branch. */
 export function createDiagram(frames: readonly CommitFrame[], index: number): Lifelines {
-  const moments = listMoments(frames);
-  const { state, time } = moments[index]!;
+  const moments = listMoments(
+    frames
+      .filter((frame) => frame.state.finished === frames[index]!.state.finished)
+      .flatMap((frame) => splitRound(frame, frames[frame.index - 1] ?? frame)),
+  );
+  const { state, time } = moments.findLast((moment) => moment.index === index)!;
   const participants = [...state.participants.keys()];
   const end = moments.at(-1)!.time;
   const duration = Math.max(NORMAL_RUN.end, end) + 1;

@@ -8,6 +8,8 @@ interface CommitConfig {
   readonly participants: number;
   /** Whether the coordinator can crash; `TwoPhase.tla` has no failures. */
   readonly canFail: boolean;
+  /** Whether transactions follow one another, and one action can deliver a round of messages. */
+  readonly hasRounds?: true;
 }
 
 /** `promised` is the released name of the prepared state. */
@@ -22,12 +24,19 @@ export interface CommitState {
   readonly arrived: readonly boolean[];
   readonly decision: 'commit' | 'abort' | null;
   readonly hasCrashed: boolean;
+  /** Whether the coordinator has received a no vote, which `TwoPhase.tla` does not send. */
+  readonly hasNoVote?: boolean;
+  /** Number of earlier transactions. Default: 0. */
+  readonly finished?: number;
 }
 
 export const OUTCOMES = { commit: 'committed', abort: 'aborted' } as const;
 const PARTICIPANT = indexFields('participant');
 const CRASHED = 'The coordinator has crashed.';
 const DECIDED = 'The coordinator has already decided.';
+const NO_ROUNDS = 'This run has one transaction, whose messages arrive one at a time.';
+/** Participant that votes no in a round that is not unanimous. */
+const DISSENTER = 1;
 
 export const getName = (participant: number): string => String.fromCharCode(65 + participant);
 
@@ -55,21 +64,32 @@ function describeCrash(state: CommitState): string {
   const fact = `${formatList(inDoubt)} ${inDoubt.length === 1 ? 'is' : 'are'} in doubt`;
   return inferOutcome(state)
     ? `${fact}, but can learn the outcome from another participant.`
-    : `${fact}, so they keep their locks.`;
+    : `${fact}, so they keep their locks until it recovers.`;
 }
+
+const startTransaction = (config: CommitConfig): CommitState => ({
+  config,
+  participants: Array(config.participants).fill('working'),
+  sent: Array(config.participants).fill(false),
+  arrived: Array(config.participants).fill(false),
+  decision: null,
+  hasCrashed: false,
+});
+
+export const isFinished = ({ decision, participants }: CommitState): boolean =>
+  decision !== null && participants.every((phase) => phase === OUTCOMES[decision]);
+
+export const canDecide = ({ arrived, hasNoVote }: CommitState): boolean =>
+  hasNoVote || !arrived.includes(false);
+
+const refuseRound = ({ config, hasCrashed }: CommitState) =>
+  config.hasRounds ? hasCrashed && CRASHED : NO_ROUNDS;
 
 const { row, engine } = createPieceTables<CommitConfig, CommitState>();
 
 /** Links store the types of actions, so these keep their released names. */
 export const commitEngine = engine({
-  init: (config) => ({
-    config,
-    participants: Array(config.participants).fill('working'),
-    sent: Array(config.participants).fill(false),
-    arrived: Array(config.participants).fill(false),
-    decision: null,
-    hasCrashed: false,
-  }),
+  init: startTransaction,
   indexBounds: ({ participants }) => ({ participant: participants.length }),
   introduction: ({ participants }) =>
     `The coordinator asks ${formatList(participants.map((_, i) => getName(i)))} to prepare their parts of one transaction.`,
@@ -127,6 +147,65 @@ export const commitEngine = engine({
       changes: (state, { participant }) => setPhase(state, participant, OUTCOMES[state.decision!]),
       consequence: ({ decision }) => `It ${decision}s and releases its locks.`,
     }),
+    'vote-all': row(
+      { isUnanimous: v.boolean() },
+      {
+        candidates: () => [{ isUnanimous: true }, { isUnanimous: false }],
+        refusals: (state) => [
+          refuseRound(state),
+          state.participants.some((phase) => phase !== 'working') && 'The voting has begun.',
+        ],
+        label: (_, { isUnanimous }) =>
+          isUnanimous
+            ? 'All participants prepare and vote yes'
+            : `${getName(DISSENTER)} cannot prepare, and votes no`,
+        changes({ participants }, { isUnanimous }) {
+          const sent = participants.map((_, i) => isUnanimous || i !== DISSENTER);
+          return { sent, participants: sent.map((isYes) => (isYes ? 'promised' : 'aborted')) };
+        },
+        consequence: (_, { isUnanimous }) =>
+          isUnanimous
+            ? 'Their rows stay locked until they learn the decision.'
+            : 'The others vote yes, and keep their rows locked.',
+      },
+    ),
+    'hear-all': {
+      refusals: (state) => [
+        refuseRound(state),
+        state.decision && DECIDED,
+        state.participants.includes('working') && 'A participant has not voted yet.',
+        canDecide(state) && 'All votes have arrived.',
+      ],
+      label: () => 'The coordinator receives the votes',
+      changes: ({ sent }) => ({ arrived: sent, hasNoVote: sent.includes(false) }),
+      consequence: ({ hasNoVote }) =>
+        hasNoVote ? 'A single no rules out a commit.' : 'All are yes, so it may commit.',
+    },
+    'learn-all': {
+      refusals: (state) => [
+        refuseRound(state),
+        !state.decision && 'The coordinator has not decided yet.',
+        isFinished(state) && 'The transaction has ended.',
+      ],
+      label: () => 'The waiting participants receive the decision',
+      changes: ({ participants, decision }) => ({
+        participants: participants.map(() => OUTCOMES[decision!]),
+      }),
+      consequence: ({ decision }) => `They ${decision} and release their locks.`,
+    },
+    begin: {
+      refusals: (state) => [
+        refuseRound(state),
+        !isFinished(state) && 'This transaction has not ended.',
+      ],
+      label: ({ finished = 0 }) => `Transaction ${finished + 2} begins`,
+      changes: ({ config, finished = 0 }) => ({
+        ...startTransaction(config),
+        hasNoVote: false,
+        finished: finished + 1,
+      }),
+      consequence: () => 'The coordinator again asks every participant to prepare.',
+    },
     /** Crashes the coordinator. Votes and decisions in flight are lost. */
     silence: {
       refusals: ({ config, hasCrashed }) => [(hasCrashed || !config.canFail) && CRASHED],
@@ -157,6 +236,7 @@ export const commitEngine = engine({
   events: {
     promise: { mark: ['a yes vote', 'ink'] },
     learn: { mark: ['locks released', 'fresh'] },
+    'learn-all': { mark: ['locks released', 'fresh'] },
     ask: { mark: ['locks released', 'fresh'] },
     decide: { mark: ['the decision', 'accent'] },
     silence: { mark: ['the crash', 'danger'] },

@@ -16,8 +16,11 @@ const PHASE_TEXTS = {
 };
 
 export function listNodeStates(state: CommitState): readonly NodeState[] {
-  const { participants, arrived, decision, hasCrashed } = state;
-  const votes = `${arrived.filter(Boolean).length} of ${arrived.length} votes`;
+  const { participants, arrived, decision, hasCrashed, hasNoVote } = state;
+  const yesVotes = arrived.filter(Boolean).length;
+  const votes = hasNoVote
+    ? `${yesVotes} yes, ${arrived.length - yesVotes} no`
+    : `${yesVotes} of ${arrived.length} votes`;
   return [
     {
       name: 'Coordinator',

@@ -1,7 +1,7 @@
 import { expect, FigureView, sharedPageTest as test } from '#e2e/support/site.ts';
 
 for (const [path, id] of [
-  ['/pieces/two-phase-commit/', 'piece'],
+  ['/pieces/two-phase-commit/?figure=piece&v=1&f=6', 'piece'],
   ['/embed/pieces/two-phase-commit/?f=6', 'figure'],
 ] as const) {
   test(`a crash at ${path} leaves three participants in doubt, and can be undone`, async ({

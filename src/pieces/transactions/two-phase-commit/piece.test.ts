@@ -35,7 +35,7 @@ test('it has as many states as TLC finds', async () => {
   await expect(serializeComparison(comparison)).toMatchFileSnapshot(file);
 });
 
-const timeline = openTimeline(piece.scenarios[0]!);
+const timeline = openTimeline(piece.scenarios.find(({ id }) => id === 'two-phase-commit-done')!);
 const { frames } = timeline.branches[0]!;
 const CRASH = { type: 'silence' } as const;
 const ASK = { type: 'ask', participant: 1 } as const;
@@ -91,4 +91,31 @@ test.each([...frames.keys()])('the diagram of a crash at frame %i has only past 
     expect(sentAt).toBeLessThan(receivedAt);
     expect(receivedAt).toBeLessThan(lanes[0]!.crash!.at);
   }
+});
+
+const series = openTimeline(piece.scenarios[0]!);
+const seriesFrames = series.branches[0]!.frames;
+
+test.each([
+  ['done', 'committed', ['yes', 'yes', 'yes', 'commit'], 9],
+  ['aborted', 'aborted', ['yes', 'no', 'yes', 'abort'], 8],
+  ['blocked', 'promised', ['yes', 'yes', 'yes'], 6],
+])('at “%s” of the default run, all participants have %s', (label, phase, texts, count) => {
+  const index = labelFrames(series.scenario, seriesFrames)[label]!;
+  expect(seriesFrames[index]!.state).toMatchObject({ participants: Array(3).fill(phase) });
+  const { notes, messages } = createDiagram(seriesFrames, index);
+  const atCoordinator = notes!.filter(({ lane }) => lane === 0).map(({ text }) => text);
+  expect(atCoordinator).toEqual(['prepare', ...texts]);
+  expect(messages).toHaveLength(count);
+});
+
+test('every what-if of the default run keeps agreement, and sends no message back in time', () => {
+  for (const { index, state } of seriesFrames)
+    for (const action of commitEngine.enabled(state)) {
+      const branch = forkBranch(series, 0, index, action).branches.at(-1)!.frames;
+      const end: CommitState = branch.at(-1)!.state;
+      expect(end.participants).not.toEqual(expect.arrayContaining(['committed', 'aborted']));
+      for (const { sentAt, receivedAt } of createDiagram(branch, branch.length - 1).messages)
+        expect(sentAt).toBeLessThan(receivedAt);
+    }
 });

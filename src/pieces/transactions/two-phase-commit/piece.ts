@@ -1,5 +1,6 @@
+import type { EngineAction } from '#core/engine.ts';
 import { definePiece } from '../../kit/piece.ts';
-import { commitEngine } from './engine.ts';
+import { type CommitState, canDecide, commitEngine, isFinished } from './engine.ts';
 import listing from './listing.ts';
 
 const ALL = [0, 1, 2];
@@ -11,11 +12,47 @@ const OPENING = {
   prompt: 'The coordinator has all three yes votes. What happens if it crashes now?',
 };
 
+/** Finishes the current transaction as far as possible. */
+function branchCourse(state: CommitState): EngineAction<typeof commitEngine> | null {
+  if (state.hasCrashed)
+    return commitEngine.enabled(state).find(({ type }) => type === 'ask') ?? null;
+  if (state.decision) return isFinished(state) ? null : { type: 'learn-all' };
+  const participant = state.participants.indexOf('working');
+  if (participant >= 0) return { type: 'promise', participant };
+  if (!canDecide(state)) return { type: 'hear-all' };
+  return { type: 'decide', decision: state.hasNoVote ? 'abort' : 'commit' };
+}
+
 export default definePiece({
   ...listing,
   figureTitle: 'One transaction, three databases',
   engine: commitEngine,
   runs: {
+    'two-phase-commit-outcomes': {
+      title: 'A commit, an abort and a crash',
+      summary: 'One transaction commits, a no vote aborts the next, and a crash blocks the third.',
+      config: { ...CONFIG, hasRounds: true },
+      script: {
+        prepared: [{ type: 'vote-all', isUnanimous: true }],
+        done: [{ type: 'hear-all' }, { type: 'decide', decision: 'commit' }, { type: 'learn-all' }],
+        second: [{ type: 'begin' }],
+        refused: [{ type: 'vote-all', isUnanimous: false }, { type: 'hear-all' }],
+        aborted: [{ type: 'decide', decision: 'abort' }, { type: 'learn-all' }],
+        third: [{ type: 'begin' }],
+        voted: [{ type: 'vote-all', isUnanimous: true }, { type: 'hear-all' }],
+        blocked: [{ type: 'silence' }],
+      },
+      branchCourse,
+      phases: { commit: 0, abort: 'second', crash: 'third' },
+      opening: {
+        from: 0,
+        prompt:
+          'Three databases must all commit or all abort. What if one votes no, or the coordinator crashes?',
+        buttonLabel: 'Run three transactions',
+      },
+      isNarrated: true,
+      poster: 'blocked',
+    },
     'two-phase-commit-done': {
       title: 'Two-phase commit without a failure',
       summary: 'All three participants commit. Crash the coordinator at any frame.',
