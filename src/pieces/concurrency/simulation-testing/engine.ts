@@ -72,6 +72,8 @@ export const replayEngine = createPieceTables<TestConfig, ReplayState, 'failed'>
       label(state) {
         const next = advance(state);
         const step = listSteps(next, next.run).at(-1)!;
+        if (isComplete(next, REAL_CLOCK))
+          return `With a real clock, the last event is “${nameEvent(step.picked)}”`;
         return `${['The number', 'In the replay,'][next.run] ?? 'With a real clock,'} ${formatNumber(step)} picks “${nameEvent(step.picked)}”`;
       },
       changes: advance,

@@ -149,13 +149,15 @@ export function layOutRuns(state: ReplayState, layout: Layout): Shape[] {
     ...Array.from({ length: rows >> 1 }, (_, i) =>
       box([0, TOP + (2 * i + 1) * pitch], [SKETCH_WIDTH[layout], pitch], { paint: 'well' }),
     ),
-    label([2, 10], `Seed ${state.config.seed} gives the random numbers.`, HEADING),
     ...runs.filter((run) => isComplete(state, run)).map((run) => drawVerdict(state, run, layout)),
     ...(isComplete(state, 0) ? drawSeeds(state, layout) : []),
   ];
-  // A phone shows only the current run.
+  // A phone has room for the picks and the current run, or for all runs once they have ended.
+  if (layout === 'narrow' && isComplete(state, REAL_CLOCK))
+    return [...shapes, ...runs.flatMap((run) => drawRun(state, run, 22 + run * 117, pitch))];
   const picks = layout === 'narrow' || state.run === REAL_CLOCK ? state.run : 0;
   shapes.push(
+    label([2, 10], `Seed ${state.config.seed} gives the random numbers.`, HEADING),
     label([2, 27], PICK_NOTES[layout === 'wide' ? state.run : 0]!, {
       anchor: 'start',
       paint: 'soft',

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { getStateAt } from '../../kit/testing/frames.ts';
 import { listSteps, nameEvent, type ReplayState } from './engine.ts';
+import { layOutRuns } from './layout.ts';
 import { countFailures, hasFailed } from './model.ts';
 import piece from './piece.ts';
 
@@ -16,6 +17,13 @@ test('seed 511 fails twice in the same way, and passes with the real clock', () 
   ]);
   expect(runs[1]).toEqual(runs[0]);
   expect(runs.map(hasFailed)).toEqual([true, true, false]);
+});
+
+test.each(['wide', 'narrow'] as const)('the last %s picture shows both failures', (layout) => {
+  const shapes = layOutRuns(getStateAt(piece, 'simulation-testing-replay', 'end'), layout);
+  expect(
+    shapes.filter((shape) => shape.kind === 'card' && shape.lines[0] === '2 seats'),
+  ).toHaveLength(2);
 });
 
 test('300 seeds find the bug, which needs no lost message, and none fails after the fix', () => {
