@@ -6,7 +6,6 @@ import {
   type Handle,
   type Layout,
   label,
-  line,
   machine,
   type Paint,
   type Position,
@@ -133,35 +132,26 @@ function drawDelay(state: CutState, layout: Layout): Shape[] {
   ];
 }
 
-/** Spreads the reads between two events, in the order in which they were asked. */
-function getReadTime({ reads }: CutState, read: Read): number {
-  const peers = reads.filter(({ time }) => time === read.time);
-  return read.time + 0.63 + (0.29 * peers.indexOf(read)) / Math.max(1, peers.length - 1);
-}
+/** Places a read between two events, clear of the text of the versions. */
+const getReadTime = ({ time }: Read): number => time + 0.75;
 
 const getReadNumber = ({ reads, readCount }: CutState, read: Read): number =>
   readCount - reads.length + reads.indexOf(read) + 1;
 
-function locateTag(state: CutState, read: Read, layout: Layout): Position {
-  const [x, y] = locate(getReadTime(state, read), 0, layout);
+function locateTag(read: Read, layout: Layout): Position {
+  const [x, y] = locate(getReadTime(read), 0, layout);
   return layout === 'wide' ? [x, 266] : [105, y];
 }
 
-/** Marks when a read was asked. The last read's tag is also its handle. */
+/** Marks when a read was asked. The tag is also the read's handle. */
 function drawTag(state: CutState, read: Read, layout: Layout): Shape {
-  const isLast = read === state.reads.at(-1);
-  const grip = layout === 'wide' ? ' ↔' : ' ↕';
-  return card(
-    locateTag(state, read, layout),
-    [isLast ? 34 : 18, 16],
-    [`${getReadNumber(state, read)}${isLast ? grip : ''}`],
-    { paint: 'active', isBold: true },
-  );
+  const text = `${getReadNumber(state, read)} ${layout === 'wide' ? '↔' : '↕'}`;
+  return card(locateTag(read, layout), [34, 16], [text], { paint: 'active', isBold: true });
 }
 
-/** Draws a read as a line through the versions that it returns, and a card with its result. */
-function drawRead(state: CutState, read: Read, slot: number, layout: Layout): Shape[] {
-  const { isNew, faults, sum, order } = evaluateRead(state, read);
+/** Draws a read as a line from its tag through the versions that it returns. */
+function drawRead(state: CutState, read: Read, layout: Layout): Shape[] {
+  const { isNew, faults } = evaluateRead(state, read);
   const paint = faults.length > 0 ? 'bad' : 'good';
   // The line bends back in time at each shard whose newest version it skips.
   const skipped = isNew.map((isVisible, shard) =>
@@ -170,13 +160,29 @@ function drawRead(state: CutState, read: Read, slot: number, layout: Layout): Sh
   const points = skipped.map((arrival, shard) => {
     const earlier = arrival < 0 ? Math.max(...skipped) : arrival;
     const time = isNew[shard] || earlier < 0 ? read.time : earlier;
-    return locate(time === read.time ? getReadTime(state, read) : time + 0.7, shard, layout);
+    return locate(getReadTime({ ...read, time }), shard, layout);
   });
-  const isWide = layout === 'wide';
-  const at: Position = isWide ? [206 + slot * 198, 334] : [175, 378];
-  const path = points
-    .map(([x, y]) => (isWide ? `${x} ${y - 20}v40` : `${x - 33} ${y}h66`))
-    .join('L');
+  const [tagX, tagY] = locateTag(read, layout);
+  const path =
+    layout === 'wide'
+      ? `M${points.map(([x, y]) => `${x} ${y - 20}v40`).join('L')}V${tagY}H${tagX}`
+      : `M${tagX} ${tagY}H118V${points[0]![1]}L${points.map(([x, y]) => `${x - 33} ${y}h66`).join('L')}`;
+  return [
+    curve(path, { paint, isBold: true }),
+    ...points.map((point, shard) =>
+      card(point, [15, 15], [`${getReadNumber(state, read)}`], {
+        paint: faults.length > 0 ? 'failed' : 'done',
+        isRound: true,
+        id: `read ${shard}`,
+      }),
+    ),
+  ];
+}
+
+/** Draws a card with a read's result. A phone has room only for that of the last read. */
+function drawResult(state: CutState, read: Read, slot: number, layout: Layout): Shape[] {
+  const { isNew, faults, sum, order } = evaluateRead(state, read);
+  const isLast = read === state.reads.at(-1);
   const contents = isNew[0] ? `all of T1${isNew[2] ? ' and T2' : ''}` : 'no write of T1 or T2';
   const lines = [
     `${getReadNumber(state, read)}. ${read.mode === 'latest' ? 'Latest' : 'Snapshot'}, ${nameMoment(state, read.time)}`,
@@ -184,26 +190,10 @@ function drawRead(state: CutState, read: Read, slot: number, layout: Layout): Sh
     `order: ${order}`,
     ...(faults.length > 0 ? faults : ['Consistent:', contents]),
   ];
-  return [
-    curve(`M${path}`, { paint, isBold: true }),
-    ...points.map((point, shard) =>
-      card(point, [15, 15], [`${getReadNumber(state, read)}`], {
-        paint: faults.length > 0 ? 'failed' : 'done',
-        isRound: true,
-        id: `read ${state.reads.indexOf(read)} ${shard}`,
-        from: `read ${state.reads.indexOf(read) - 1} ${shard}`,
-      }),
-    ),
-    ...(isWide || read === state.reads.at(-1)
-      ? [
-          card(at, [isWide ? 190 : 344, 96], lines, {
-            paint,
-            isBold: true,
-            id: `result ${state.reads.indexOf(read)}`,
-          }),
-        ]
-      : []),
-  ];
+  const paint: Paint = faults.length > 0 ? 'bad' : 'good';
+  const style = { paint, isBold: isLast, id: `result ${slot}` };
+  if (layout === 'wide') return [card([206 + slot * 198, 334], [190, 96], lines, style)];
+  return isLast ? [card([175, 378], [344, 96], lines, style)] : [];
 }
 
 function drawParty([x, y]: Position, name: string, role: string, layout: Layout): Shape[] {
@@ -235,15 +225,10 @@ export function layOutCuts(state: CutState, layout: Layout): Shape[] {
     }),
     ...drawWrites(state, layout),
     ...drawDelay(state, layout),
-    ...state.reads.map((read) =>
-      line(
-        locateTag(state, read, layout),
-        locate(getReadTime(state, read), layout === 'wide' ? 0 : 2.4, layout),
-        { isDashed: true },
-      ),
-    ),
-    ...state.reads.flatMap((read, slot) => drawRead(state, read, slot, layout)),
-    ...state.reads.map((read) => drawTag(state, read, layout)),
+    ...state.reads.flatMap((read, slot) => drawResult(state, read, slot, layout)),
+    ...state.reads
+      .slice(-1)
+      .flatMap((read) => [...drawRead(state, read, layout), drawTag(state, read, layout)]),
   ];
 }
 
@@ -257,7 +242,7 @@ export const listTargets = (state: CutState, layout: Layout): Target<object>[] =
 export const listHandles = (state: CutState, layout: Layout): Handle[] =>
   state.reads.slice(-1).map((read) => ({
     name: 'Time of the last read',
-    at: locate(getReadTime(state, read), layout === 'wide' ? 1.2 : 0.8, layout),
+    at: locate(getReadTime(read), layout === 'wide' ? 1.2 : 0.8, layout),
     size: layout === 'wide' ? [34, 186] : [260, 26],
     value: read.time,
     min: 0,

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { getStateAt } from '../../kit/testing/frames.ts';
 import { type CutState, evaluateRead } from './engine.ts';
+import { layOutCuts } from './layout.ts';
 import piece from './piece.ts';
 
 const end = getStateAt<CutState>(piece, 'causal-snapshot-cut', 'end');
@@ -21,3 +22,10 @@ test.each(['012', '021', '102', '120', '201', '210'])(
     }
   },
 );
+
+test.each(['wide', 'narrow'] as const)('the %s picture marks only the last read', (layout) => {
+  const dots = layOutCuts(end, layout).flatMap((shape) =>
+    shape.kind === 'card' && shape.isRound ? shape.lines : [],
+  );
+  expect(dots).toEqual(['3', '3', '3']);
+});
