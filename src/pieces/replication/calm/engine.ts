@@ -4,11 +4,19 @@ import { createPieceTables, indexFields } from '../../kit/tables.ts';
 
 export const configSchema = v.object({
   checkout: v.picklist(['eager', 'coordinate', 'manifest']),
-  updates: v.picklist(['items', 'quantity']),
+  updates: v.picklist(['items', 'quantity', 'dependent']),
 });
 type CartConfig = v.InferOutput<typeof configSchema>;
 
-const UPDATES = {
+interface Update {
+  readonly text: string;
+  readonly item: string;
+  readonly isRemoval: boolean;
+  /** Index of the update that a replica must have applied before it admits this one. */
+  readonly dependency?: number;
+}
+
+const UPDATES: Readonly<Record<CartConfig['updates'], readonly Update[]>> = {
   items: [
     { text: '+book', item: 'book', isRemoval: false },
     { text: '−book', item: 'book', isRemoval: true },
@@ -18,14 +26,18 @@ const UPDATES = {
     { text: 'set 2', item: '2 pens', isRemoval: false },
     { text: 'set 3', item: '3 pens', isRemoval: false },
   ],
+  dependent: [
+    { text: 'set 2', item: '2 pens', isRemoval: false },
+    { text: 'set 3', item: '3 pens', isRemoval: false, dependency: 0 },
+  ],
 };
 
 export interface CartState {
   readonly config: CartConfig;
   /** Number of updates that replica B has accepted. */
   readonly sent: number;
-  /** What has reached replica A: updates by their index, the checkout, and B's confirmation. */
-  readonly log: readonly (number | 'checkout' | 'confirmation')[];
+  /** What has reached replica A: admitted updates by their index, and the other messages. */
+  readonly log: readonly (number | 'checkout' | 'confirmation' | 'rejected')[];
   /** Number of fixes that have been shown after a checkout that did not wait. */
   readonly fixesShown: number;
 }
@@ -34,6 +46,11 @@ export const getUpdates = ({ config }: CartState) => UPDATES[config.updates];
 export const listInFlight = ({ sent, log }: CartState): number[] =>
   range(sent).filter((update) => !log.includes(update));
 export const formatItems = (items: readonly string[]): string => items.join(', ') || 'nothing';
+
+function lacksDependency(state: CartState, update: number): boolean {
+  const dependency = getUpdates(state)[update]?.dependency;
+  return dependency !== undefined && !state.log.includes(dependency);
+}
 
 /** Answers both queries from a log. */
 export function query(state: CartState, log = state.log) {
@@ -44,7 +61,7 @@ export function query(state: CartState, log = state.log) {
   const kept = added.filter(
     (item) => !updates.some((each) => each.isRemoval && each.item === item),
   );
-  return { added, cart: state.config.updates === 'quantity' ? added.slice(-1) : kept.toSorted() };
+  return { added, cart: state.config.updates === 'items' ? kept.toSorted() : added.slice(-1) };
 }
 
 export const getCartAtB = (state: CartState): string[] => query(state, range(state.sent)).cart;
@@ -77,6 +94,8 @@ function explainEntry(state: CartState): string {
   const shipment = findShipment(state);
   const cart = formatItems(query(state).cart);
   const missing = listInFlight(state).length;
+  if (log.at(-1) === 'rejected')
+    return 'A lacks its dependency, set 2, and rejects it. B sends it again.';
   if (shipment?.at === log.length - 1)
     return config.checkout === 'eager'
       ? `A does not wait, and ships its cart: ${cart}.`
@@ -89,6 +108,8 @@ function explainEntry(state: CartState): string {
     return 'These updates do not commute: in another order, they leave the replicas different.';
   if (shipment?.items.some((item) => !query(state).cart.includes(item)))
     return 'It shipped too early: “in the cart” can shrink, but “ever added” stays true.';
+  if (missing === 0 && config.updates === 'dependent' && sent > 1)
+    return `A has its dependency, and admits it. Both carts have ${cart}.`;
   return `A’s cart now has: ${cart}.`;
 }
 
@@ -111,9 +132,14 @@ export const cartEngine = engine({
     deliver: row(indexFields('update'), {
       refusals: (state, { update }) => [
         !listInFlight(state).includes(update) && 'That update is not in transit.',
+        lacksDependency(state, update) &&
+          state.log.includes('rejected') &&
+          'A would reject that update again.',
       ],
       label: (state, { update }) => `Replica A receives ${getUpdates(state)[update]?.text}`,
-      changes: ({ log }, { update }) => ({ log: [...log, update] }),
+      changes: (state, { update }) => ({
+        log: [...state.log, lacksDependency(state, update) ? 'rejected' : update],
+      }),
       consequence: explainEntry,
     }),
     checkout: {

@@ -162,6 +162,13 @@ function drawMessages(state: CartState, layout: Layout): Shape[] {
           arrow(asked, [x, yA + 15], { paint: 'accent' }),
           card([x, yA], size, ['no more'], { paint: 'accent' }),
         ];
+      if (entry === 'rejected') {
+        const update = updates.findIndex(({ dependency }) => dependency !== undefined);
+        return [
+          arrow([locateSent(update, layout)[0], yB - 12], [x, yA + 16], { paint: 'bad' }),
+          card([x, yA], size, ['rejected'], { paint: 'bad' }),
+        ];
+      }
       const paint = i === state.log.length - 1 ? 'active' : 'plain';
       return [
         arrow([locateSent(entry, layout)[0], yB - 12], [x, yA + 16], { paint }),
@@ -211,6 +218,15 @@ function drawDelay(state: CartState, layout: Layout): Shape[] {
   ];
 }
 
+function drawDependencies(state: CartState, layout: Layout): Shape[] {
+  const updates = getUpdates(state);
+  return updates.slice(0, state.sent).flatMap(({ dependency }, update) => {
+    if (dependency === undefined) return [];
+    const [x, y] = locateSent(update, layout);
+    return [label([x, y + 24], `depends on ${updates[dependency]!.text}`)];
+  });
+}
+
 function drawFixes(state: CartState, layout: Layout): Shape[] {
   if (!isComplete(state)) return [];
   const { checkout } = state.config;
@@ -224,6 +240,7 @@ export const layOutCart = (state: CartState, layout: Layout): Shape[] => [
   ...drawReplicas(state, layout),
   ...drawDelay(state, layout),
   ...drawMessages(state, layout),
+  ...drawDependencies(state, layout),
   ...drawFixes(state, layout),
 ];
 

@@ -9,7 +9,7 @@ const listing: PieceListing = {
   description:
     'The CALM theorem says that only monotonic problems can be solved consistently without coordination. Deliver cart updates in any order and see why.',
   words:
-    'CALM theorem, consistency as logical monotonicity, monotonic query, coordination-free, coordination avoidance, replicas give different answers, result changes after late message',
+    'CALM theorem, consistency as logical monotonicity, monotonic query, coordination-free, coordination avoidance, Cuttlefish, replicas give different answers, result changes after late message',
   published: '2026-12-27',
   order: 34,
   topic: 'replication',

@@ -32,3 +32,10 @@ test('a late removal shrinks only the cart', () => {
 test('the older quantity wins if it arrives last', () => {
   expect(query(getStateAt(piece, 'calm-quantity', 'end')).cart).toEqual(['2 pens']);
 });
+
+test('an update is admitted only after its dependency, so the newer quantity wins', () => {
+  expect(query(getStateAt(piece, 'calm-admission', 'rejected')).cart).toEqual([]);
+  const end = getStateAt<CartState>(piece, 'calm-admission', 'end');
+  expect(end.log).toEqual(['rejected', 0, 1]);
+  expect(query(end).cart).toEqual(['3 pens']);
+});

@@ -13,10 +13,12 @@ import listing from './listing.ts';
 import second from './second/runs.ts';
 
 type AtFrame = { readonly state: CartState };
-const ARRIVALS = { items: [0, 2, 'checkout', 1], quantity: [1, 0] } as const;
+const ARRIVALS = { items: [0, 2, 'checkout', 1], quantity: [1, 0], dependent: [0, 1] } as const;
 
 function course(state: CartState): EngineAction<typeof cartEngine> | null {
   if (state.sent < getUpdates(state).length) return { type: 'accept' };
+  if (state.config.updates === 'dependent' && state.log.length === 0)
+    return { type: 'deliver', update: 1 };
   const next = ARRIVALS[state.config.updates].find((entry) => !state.log.includes(entry));
   if (next === 'checkout') return { type: 'checkout' };
   if (next !== undefined) return { type: 'deliver', update: next };
@@ -78,12 +80,19 @@ export default definePiece({
       summary: 'Two replicas set a quantity in different orders, and end up different.',
       config: { checkout: 'eager', updates: 'quantity' },
     },
+    'calm-admission': {
+      ...RUN,
+      title: 'Cuttlefish’s admission rule',
+      summary: 'A replica rejects an update until it has applied that update’s dependency.',
+      config: { checkout: 'eager', updates: 'dependent' },
+      labels: { ...RUN.labels, rejected: ({ state }) => state.log.includes('rejected') },
+    },
   },
   check: {
     coverage: 'none',
     result:
       'A test tries all 24 orders of the three updates and the checkout. Without waiting, four different shipments are possible. With either fix, only the pen is shipped.',
     limits:
-      'The figures are examples of the theorem, not a proof. No message is lost, and no replica fails.',
+      'The figures are examples of the theorem, not a proof. No message is lost, and no replica fails. Cuttlefish was not run. Its preset models only the check of dependencies, exactly instead of with a Bloom filter, and the resending is our own.',
   },
 });
