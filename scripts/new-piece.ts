@@ -60,6 +60,7 @@ export function newPiece(root: string, name: string, givenTitle?: string): Scaff
     order: String(getNextOrder(root, subject)),
     TITLE: toStringLiteral(title),
     NAME: toStringLiteral(title.split(':')[0]!),
+    HEADWORD: title.split(':')[0]!.replaceAll('"', ''),
     DESCRIPTION: toStringLiteral(`${title} (replace this by a summary of at most 160 characters).`),
     WORDS: toStringLiteral(title.split(/[,:]/)[0]!),
   });

@@ -45,6 +45,7 @@ export function newTopic(root: string, id: string, title: string = toTitle(id)):
     name: toCamelCase(id),
     Name: toPascalCase(id),
     TITLE_CODE: toStringLiteral(title),
+    HEADWORD: title.replaceAll('"', ''),
     TITLE_YAML: JSON.stringify(title),
     order: String(nextOrder(root)),
     date: new Date().toISOString().slice(0, 10),

@@ -115,8 +115,8 @@ test('the glossary has each term once, and capitals only in names', () => {
   const terms = html.match(/(?<=<dt[^>]*><a[^>]*>)[^<]+/g)!;
   expect(new Set(terms.map((term) => term.toLowerCase())).size).toBe(terms.length);
   const raftTerms = ['quorum', 'split brain', 'PreVote', 'ReadIndex', 'learner', 'no-op', 'fsync'];
-  const names = ['Bloom filter', 'Lamport timestamp', 'Fugue', 'Eg-walker', 'WebRTC', 'Lemma 1'];
-  const sentenceStarts = ['filtering', 'read amplification'];
+  const names = ['Bloom filter', 'Lamport timestamp', 'Fugue', 'Eg-walker', 'WebRTC', 'Paxos'];
+  const sentenceStarts = ['hole punching', 'write amplification'];
   expect(terms).toEqual(expect.arrayContaining([...raftTerms, ...names, ...sentenceStarts]));
 });
 

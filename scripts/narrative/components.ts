@@ -23,7 +23,10 @@ const STORY = [
 ];
 const LAYOUT = ['keeps', 'controls', 'heights', 'hidesSolution', 'hasProofBadge'];
 const TARGET = ['scenario', 'topic', 'figureId'];
-const SHARED: Components = { Point: ['frame', 'show', ...TARGET], Term: ['definition'] };
+const SHARED: Components = {
+  Point: ['frame', 'show', ...TARGET],
+  Term: ['definition', 'headword'],
+};
 
 export const ARTICLE_COMPONENTS: Components = {
   Figure: ['topic', 'scenario', 'figure', 'id', ...STORY, ...LAYOUT],

@@ -6,7 +6,7 @@ order: __order__
 published: __date__
 ---
 
-Open with the moment where intuition fails. This draft has a bounded buffer in it, so that there is something to run: replace it by your own engine.
+Open with the moment where intuition fails, and define the <Term headword="__HEADWORD__" definition="One sentence for the glossary.">subject</Term>. This draft has a bounded buffer in it, so that there is something to run: replace it by your own engine.
 
 <Figure topic="__id__" scenario="uneven" from={0} frame="full" prompt="A producer makes items faster than a consumer takes them." buttonLabel="Fill the buffer" />
 

@@ -5,7 +5,7 @@ source:
   url: https://example.org/
 ---
 
-Define the **subject** here, in about two sentences. Name each *party* that the figure shows.
+Define the <Term headword="__HEADWORD__" definition="One sentence for the glossary.">subject</Term> here, in about two sentences. Name each *party* that the figure shows.
 
 <Figure />
 

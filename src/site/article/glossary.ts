@@ -1,24 +1,20 @@
+import { readFileSync } from 'node:fs';
 import { slug } from 'github-slugger';
-import { pieces } from '#catalog/pieces.ts';
+import { pieceListings } from '#catalog/listings.ts';
 import { allArticles } from '../content/articles.ts';
 import { maskExamples } from '../content/outline.ts';
-import { getPieceText } from './piece-texts.ts';
-
-/** Definition that an article or piece gives with `Term.astro`, with the page's short title. */
-interface TermDefinition {
-  readonly term: string;
-  readonly definition: string;
-  readonly href: string;
-  readonly article: string;
-}
+import type { Definition } from '../search/catalog.ts';
 
 /** Term with its definition on each page that has one. */
 export interface GlossaryEntry {
   readonly term: string;
-  readonly definitions: readonly TermDefinition[];
+  readonly definitions: readonly Definition[];
 }
 
-const TERM = /<Term definition="([^"]+)">([^<]+)<\/Term>/g;
+const TERM = /<Term((?:\s+\w+="[^"]*")+)\s*>([^<]+)<\/Term>/g;
+
+const readAttribute = (attributes: string, name: string): string | undefined =>
+  new RegExp(`\\s${name}="([^"]*)"`).exec(attributes)?.[1];
 
 /** Removes a term's article and its capital, unless the body has that capital in mid-sentence. */
 function toHeadword(term: string, body: string): string {
@@ -36,10 +32,10 @@ function listSources() {
       title: data.title,
       body,
     })),
-    ...pieces.map((piece) => ({
+    ...pieceListings.map((piece) => ({
       path: `/pieces/${piece.id}/`,
       title: piece.name,
-      body: getPieceText(piece),
+      body: readFileSync(`src/pieces/${piece.subject}/${piece.id}/page.mdx`, 'utf8'),
     })),
   ];
 }
@@ -47,10 +43,11 @@ function listSources() {
 export function buildGlossary(): readonly GlossaryEntry[] {
   const definitions = listSources()
     .flatMap(({ path, title, body }) =>
-      [...maskExamples(body).matchAll(TERM)].map(([, definition, term]) => ({
-        term: toHeadword(term!, body),
-        definition: definition!,
-        href: `${path}#term-${slug(term!)}`,
+      [...maskExamples(body).matchAll(TERM)].map(([, attributes, text]) => ({
+        term: readAttribute(attributes!, 'headword') ?? toHeadword(text!, body),
+        variant: readAttribute(attributes!, 'headword') && text,
+        definition: readAttribute(attributes!, 'definition') ?? '',
+        href: `${path}#term-${slug(text!)}`,
         article: title.split(':')[0]!,
       })),
     )
@@ -58,3 +55,10 @@ export function buildGlossary(): readonly GlossaryEntry[] {
   const groups = Map.groupBy(definitions, ({ term }) => term.toLowerCase());
   return [...groups.values()].map((group) => ({ term: group[0]!.term, definitions: group }));
 }
+
+/** Lists the names of an entry: its headword, its forms in the texts, and those after “Also called”. */
+export const listNames = ({ term, definitions }: GlossaryEntry): readonly string[] => [
+  term,
+  ...definitions.flatMap(({ variant }) => variant ?? []),
+  ...definitions.flatMap(({ definition }) => definition.match(/(?<=also called )[^.]+/gi) ?? []),
+];

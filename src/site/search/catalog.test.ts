@@ -23,6 +23,8 @@ test.each([
   ['retry', 'retries', 'retried'],
   ['lose', 'lost', 'loss'],
   ['stop', 'stopped', 'stops'],
+  ['serializable', 'serializability', 'serialisable'],
+  ['idempotent', 'idempotence', 'idempotency'],
   ['elect', 'election', 'electing'],
 ])('inflections of %s share a stem', (...words) => {
   expect(new Set(words.map(toStem)).size).toBe(1);

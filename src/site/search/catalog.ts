@@ -21,6 +21,8 @@ export interface CatalogPage {
 
 export interface Definition {
   readonly term: string;
+  /** The term as its page writes it, if the glossary has another headword. */
+  readonly variant?: string | undefined;
   readonly definition: string;
   readonly href: string;
   /** Short title of the defining article. */

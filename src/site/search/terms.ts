@@ -41,6 +41,9 @@ export function toStem(word: string): string {
   return toBaseForm(word)
     .replace(/(?<=..)ie[sd]$/, 'y')
     .replace(/(?<=..[^su])s$/, '')
+    .replace(/(?<=...)is(?=ab|ation)/, 'iz')
+    .replace(/(?<=...)bility$/, 'ble')
+    .replace(/(?<=.{5})enc[ey]$/, 'ent')
     .replace(/(?<=...)(ing|ed)$|(?<=.{4}t)ion$/, '')
     .replace(/(?<=...)e$/, '')
     .replace(/(?<=..)([a-z])\1$/, '$1');

@@ -9,7 +9,7 @@ const listing: PieceListing = {
   description:
     'Two-phase locking (2PL) step by step: shared and exclusive locks, lock queues, the wait-for graph, deadlock detection and wound-wait.',
   words:
-    'two-phase locking, 2PL, wound-wait, shared lock, exclusive lock, lock queue, deadlock_timeout',
+    'two-phase locking, 2PL, wait-for graph, wound-wait, shared lock, exclusive lock, lock queue, deadlock_timeout',
   published: '2026-12-31',
   order: 0,
   topic: 'isolation',
