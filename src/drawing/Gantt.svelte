@@ -14,6 +14,8 @@ interface Props {
     /** Result at the right edge of the picture, such as a latency. */
     readonly note?: string;
     readonly isNoteWrong?: boolean;
+    /** Work that is still to come, which is outlined until `now` leaves the start of the span. */
+    readonly planned?: readonly { readonly from: number; readonly to: number }[];
     readonly bars: readonly {
       readonly from: number;
       readonly to: number;
@@ -62,7 +64,7 @@ describePicture((mark) => {
 });
 </script>
 
-{#each lanes as { name, note, isNoteWrong, bars }, lane (lane)}
+{#each lanes as { name, note, isNoteWrong, planned = [], bars }, lane (lane)}
   {@const top = y + lane * pitch}
   {@const middle = top + barHeight / 2}
   <text y={middle + 4.5}>{name}</text>
@@ -109,6 +111,16 @@ describePicture((mark) => {
       {/if}
     {/if}
   {/each}
+  {#each now === span.min ? planned : [] as { from, to }, i (i)}
+    <rect
+      class="planned"
+      x={toPercent(locate(span, from))}
+      y={top + 1}
+      width={toPercent(locate(span, to) - locate(span, from))}
+      height={barHeight - 2}
+      rx="2"
+    />
+  {/each}
   {#if note}
     <text class="note" class:wrong={isNoteWrong} x="100%" y={middle + 4.5}>{note}</text>
   {/if}
@@ -129,6 +141,11 @@ text {
 .bar {
   stroke: var(--edge);
   stroke-width: 0.75;
+}
+.planned {
+  fill: var(--card);
+  stroke: var(--edge);
+  stroke-dasharray: 4 3;
 }
 .hatched {
   stroke: var(--danger);

@@ -12,6 +12,7 @@ import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
 import SketchButtons from '../../kit/SketchButtons.svelte';
+import { layOutWithPreview } from '../../kit/sketch-preview.ts';
 import type { generalsEngine } from './engine.ts';
 import { describeTraitors, HEIGHT, layOutGenerals, listTargets } from './layout.ts';
 import {
@@ -26,6 +27,7 @@ import {
   NAMES,
   ROUND,
 } from './model.ts';
+import { PREVIEW } from './preview.ts';
 
 /** The generals' messages and each loyal lieutenant's inbox, beside those of earlier runs. */
 const stage = getStage<typeof generalsEngine>();
@@ -74,7 +76,12 @@ describePicture(() => ({
   {#snippet picture()}
     <TwoLayouts>
       {#snippet children(layout)}
-        <Sketch shapes={layOutGenerals(frame.state, layout)} {layout} />
+        <Sketch
+          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
+            layOutGenerals(state, layout),
+          )}
+          {layout}
+        />
       {/snippet}
     </TwoLayouts>
   {/snippet}

@@ -11,8 +11,10 @@ import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
 import SketchButtons from '../../kit/SketchButtons.svelte';
+import { layOutWithPreview } from '../../kit/sketch-preview.ts';
 import { getQuorums, isLearned, MODES, type raceEngine } from './engine.ts';
 import { layOutRace, listTargets, TITLES } from './layout.ts';
+import { PREVIEW } from './preview.ts';
 
 const stage = getStage<typeof raceEngine>();
 const { state } = $derived(stage.frame);
@@ -31,7 +33,12 @@ describePicture(() => ({
   {#snippet picture()}
     <TwoLayouts>
       {#snippet children(layout)}
-        <Sketch shapes={layOutRace(state, layout)} {layout} />
+        <Sketch
+          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
+            layOutRace(state, layout),
+          )}
+          {layout}
+        />
       {/snippet}
     </TwoLayouts>
   {/snippet}

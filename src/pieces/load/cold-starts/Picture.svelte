@@ -9,10 +9,12 @@ import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { layOutWithPreview } from '../../kit/sketch-preview.ts';
 import { countAlive, type platformEngine } from './engine.ts';
 import { layOutPlatform } from './layout.ts';
 import { comparesSandboxes } from './layout-stacks.ts';
 import { assignRequests, countCold, SANDBOX_IDS, SANDBOXES } from './model.ts';
+import { PREVIEW } from './preview.ts';
 
 /** The instances of one function over time, and the layers that a new instance needs. */
 const stage = getStage<typeof platformEngine>();
@@ -55,7 +57,12 @@ const describeSettings = ({ sandbox }: typeof config): string[] => [
     <g>
       <TwoLayouts>
         {#snippet children(layout)}
-          <Sketch shapes={layOutPlatform(frame.state, layout)} {layout} />
+          <Sketch
+            shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
+              layOutPlatform(state, layout),
+            )}
+            {layout}
+          />
         {/snippet}
       </TwoLayouts>
     </g>

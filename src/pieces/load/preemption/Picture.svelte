@@ -52,6 +52,7 @@ function toGanttLane({ name, at, work, latency, slices }: Lane, other: Lane) {
     name: `${name} needs ${work} µs`,
     note: isDone ? `${latency} µs` : '',
     isNoteWrong: latency > other.latency,
+    planned: [{ from: at, to: at + work }],
     bars: slices.flatMap(([from, to], i) => [
       { from: slices[i - 1]?.[1] ?? at, to: from, tone: 'hatched' as const },
       { from, to, tone: isDone ? ('done' as const) : ('active' as const) },

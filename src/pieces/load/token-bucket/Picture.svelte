@@ -112,8 +112,15 @@ describePicture(() => ({
     <text class="name" y={CLIENT_Y + 6}>Client sends</text>
     <text class="small" y={CLIENT_Y + 22}>40 per second</text>
     <rect class="well" x={getX(0)} y={CLIENT_Y} width={getWidth(0, SPAN.max)} height="18" rx="3" />
-    {#each run.bucket.filter(({ at }) => at <= now) as { at } (at)}
-      <rect class="sent" x={getX(at)} y={CLIENT_Y + 3} width="0.4%" height="12" />
+    {#each run.bucket as { at } (at)}
+      <rect
+        class="sent"
+        class:later={at > now}
+        x={getX(at)}
+        y={CLIENT_Y + 3}
+        width="0.4%"
+        height="12"
+      />
     {/each}
 
     {#each ROWS as { kind, name, y } (kind)}
@@ -205,6 +212,9 @@ describePicture(() => ({
 }
 .sent {
   fill: var(--soft);
+}
+.later {
+  opacity: 0.3;
 }
 .pail {
   fill: none;

@@ -68,6 +68,10 @@ const audio = $derived(
     <svg x={getX(packet)} {y} overflow="visible"><path d="M-4-4 4 4M4-4-4 4" /></svg>
   {:else}<circle cx={getX(packet)} cy={y} r="3.5" />{/if}
 {/each}
+{#each PACKETS.slice(known) as packet (packet)}
+  <circle class="later" cx={getX(packet)} cy={getY(EXTRA_DELAYS_MS[packet]!)} r="3" />
+{/each}
+{#if played === 0}<text class="small" x={getX(0)} y={TOP_PX + 12}>rings: still to come</text>{/if}
 <SpanAxis span={SPAN} y={ZERO_PX + 8} ticks={[1, 10, 20, 30]} title="Packet number" />
 <text class="heading" y="256">Audio played</text>
 <LetterRow title={null} cells={audio} y={263} height={24} left={SPAN.left} />
@@ -82,6 +86,10 @@ const audio = $derived(
 }
 circle {
   fill: var(--ink);
+}
+.later {
+  fill: none;
+  stroke: var(--edge);
 }
 path {
   stroke: var(--danger);

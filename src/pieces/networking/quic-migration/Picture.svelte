@@ -10,9 +10,11 @@ import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
+import { layOutWithPreview } from '../../kit/sketch-preview.ts';
 import { downloadEngine } from './engine.ts';
 import { HEIGHT, layOutDownloads } from './layout.ts';
 import { countMegabytes, listMessages, PROTOCOLS, STEP } from './model.ts';
+import { PREVIEW } from './preview.ts';
 
 /** The same download over TCP and over QUIC, with the server's connections. */
 const stage = getStage<typeof downloadEngine>();
@@ -35,7 +37,12 @@ describePicture(() =>
   {#snippet picture()}
     <TwoLayouts>
       {#snippet children(layout)}
-        <Sketch shapes={layOutDownloads(frame.state, layout)} {layout} />
+        <Sketch
+          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
+            layOutDownloads(state, layout),
+          )}
+          {layout}
+        />
       {/snippet}
     </TwoLayouts>
   {/snippet}

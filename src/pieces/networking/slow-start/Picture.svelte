@@ -10,8 +10,10 @@ import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { layOutWithPreview } from '../../kit/sketch-preview.ts';
 import { configSchema, renoEngine } from './engine.ts';
 import { HEIGHT, layOutConnection } from './layout.ts';
+import { PREVIEW } from './preview.ts';
 import { countRounds } from './reno.ts';
 
 /** Packets and ACKs in flight, above the window of each round. */
@@ -33,7 +35,12 @@ describePicture(() => ({
   {#snippet picture()}
     <TwoLayouts>
       {#snippet children(layout)}
-        <Sketch shapes={layOutConnection(frame.state, layout)} {layout} />
+        <Sketch
+          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
+            layOutConnection(state, layout),
+          )}
+          {layout}
+        />
       {/snippet}
     </TwoLayouts>
   {/snippet}

@@ -8,8 +8,10 @@ import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { layOutWithPreview } from '../../kit/sketch-preview.ts';
 import { exchangeEngine } from './engine.ts';
 import { getDigits, HEIGHT, layOutExchange } from './layout.ts';
+import { PREVIEW } from './preview.ts';
 import { SECRETS } from './protocol.ts';
 
 /** Four key pairs, the secrets between them, and the fields that those secrets encrypt. */
@@ -37,7 +39,12 @@ describePicture(() => ({
   {#snippet picture()}
     <TwoLayouts>
       {#snippet children(layout)}
-        <Sketch shapes={layOutExchange(frame.state, layout)} {layout} />
+        <Sketch
+          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
+            layOutExchange(state, layout),
+          )}
+          {layout}
+        />
       {/snippet}
     </TwoLayouts>
   {/snippet}

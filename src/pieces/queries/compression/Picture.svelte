@@ -91,7 +91,7 @@ describePicture(() => ({
       <g style:--outline={isThin(lane.seconds) ? TONES[lane.bars[0]?.tone ?? 'data'].fill : null}>
         <Gantt
           title={null}
-          lanes={[{ name: '', bars: lane.bars }]}
+          lanes={[{ name: '', bars: lane.bars, planned: lane.planned }]}
           {span}
           {y}
           height={34}

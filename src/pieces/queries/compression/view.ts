@@ -18,6 +18,7 @@ import {
 } from './model.ts';
 
 const TICK_STEPS = [0.2, 0.5, 1, 2, 5, 20];
+const PREVIEWED_BLOCKS = 3;
 const MAX_TICKS = 6;
 
 /** Returns a time axis that fits the run on one core, so that it stays when cores are added. */
@@ -68,6 +69,7 @@ export function listLanes(state: TransferState, now: number) {
       pace: describePace(stageTimes[stage]!),
       seconds: stageTimes[stage]!,
       isBottleneck: stage === findBottleneck(stageTimes),
+      planned: run.stages[stage]!.slice(0, PREVIEWED_BLOCKS),
       bars: listBars(run.stages[stage]!, now, name === 'Decompress' ? 'done' : 'data'),
     })),
     {
@@ -76,6 +78,7 @@ export function listLanes(state: TransferState, now: number) {
       pace: describePace(run.plain[0]!.to),
       seconds: run.plain[0]!.to,
       isBottleneck: false,
+      planned: run.plain.slice(0, PREVIEWED_BLOCKS),
       bars: listBars(run.plain, now, 'done'),
     },
   ];

@@ -8,8 +8,10 @@ import SketchKey from '#drawing/sketch/SketchKey.svelte';
 import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { layOutWithPreview } from '../../kit/sketch-preview.ts';
 import { type blocksEngine, type Counts, findWrongTotal, getPackage } from './engine.ts';
 import { layOutView } from './layout.ts';
+import { PREVIEW } from './preview.ts';
 
 /** The path of an inserted block into the source, and through the view into the target. */
 const stage = getStage<typeof blocksEngine>();
@@ -29,7 +31,12 @@ describePicture(() => ({
   {#snippet picture()}
     <TwoLayouts>
       {#snippet children(layout)}
-        <Sketch shapes={layOutView(state, layout)} {layout} />
+        <Sketch
+          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
+            layOutView(state, layout),
+          )}
+          {layout}
+        />
       {/snippet}
     </TwoLayouts>
   {/snippet}

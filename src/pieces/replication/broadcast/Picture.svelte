@@ -8,6 +8,7 @@ import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
 import SceneStage from '../../kit/SceneStage.svelte';
+import { addPreview } from '../../kit/scene-preview.ts';
 import type { broadcastEngine, State } from './engine.ts';
 import { layOutChat } from './layout.ts';
 import {
@@ -23,6 +24,7 @@ import {
   quote,
   summarize,
 } from './model.ts';
+import { PREVIEW } from './preview.ts';
 
 /** The messages of the chat over time, above the screens that each order produces. */
 const stage = getStage<typeof broadcastEngine>();
@@ -59,7 +61,7 @@ describePicture(() => ({
 </script>
 
 <SceneStage
-  layOut={(scene) => layOutChat(scene, frame.state)}
+  layOut={addPreview(stage, PREVIEW, (scene, { state }) => layOutChat(scene, state))}
   heights={config.isGame ? [270, 292] : undefined}
   isPanelBrief={config.isGame}
 >

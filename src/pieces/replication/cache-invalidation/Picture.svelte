@@ -8,10 +8,11 @@ import { getStage } from '#player/stage-context.ts';
 import RoundMoves from '../../kit/RoundMoves.svelte';
 import { listRoundFrames } from '../../kit/rounds.ts';
 import SceneStage from '../../kit/SceneStage.svelte';
-import type { SceneBuilder } from '../../kit/scene-builder.ts';
+import { addPreview } from '../../kit/scene-preview.ts';
 import { type cacheEngine, staysStale } from './engine.ts';
 import { getCacheContent, getName, HEIGHT, layOutCaches } from './layout.ts';
 import { countStaleOrders, ORDERS } from './orders.ts';
+import { PREVIEW } from './preview.ts';
 
 const stage = getStage<typeof cacheEngine>();
 const { frame, frames, controller } = $derived(stage);
@@ -41,7 +42,9 @@ describePicture(() => ({
   heights={[HEIGHT, HEIGHT]}
   panelWidth={290}
   isPanelBrief={config.game !== undefined}
-  layOut={(scene: SceneBuilder) => layOutCaches(scene, history, chosen)}
+  layOut={addPreview(stage, PREVIEW, (scene, { index }) =>
+    layOutCaches(scene, listRoundFrames(frames, index), chosen),
+  )}
   onpress={controller && choose}
 >
   {#snippet panel()}

@@ -11,6 +11,7 @@ import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
 import SketchButtons from '../../kit/SketchButtons.svelte';
+import { layOutWithPreview } from '../../kit/sketch-preview.ts';
 import {
   type cartEngine,
   findShipment,
@@ -22,6 +23,7 @@ import {
   query,
 } from './engine.ts';
 import { layOutCart, listTargets } from './layout.ts';
+import { PREVIEW } from './preview.ts';
 import Shipments from './Shipments.svelte';
 
 const stage = getStage<typeof cartEngine>();
@@ -40,7 +42,12 @@ describePicture(() => ({
   {#snippet picture()}
     <TwoLayouts>
       {#snippet children(layout)}
-        <Sketch shapes={layOutCart(state, layout)} {layout} />
+        <Sketch
+          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
+            layOutCart(state, layout),
+          )}
+          {layout}
+        />
       {/snippet}
     </TwoLayouts>
   {/snippet}

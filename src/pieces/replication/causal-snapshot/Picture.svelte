@@ -12,8 +12,10 @@ import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
 import SketchButtons from '../../kit/SketchButtons.svelte';
 import SketchHandles from '../../kit/SketchHandles.svelte';
+import { layOutWithPreview } from '../../kit/sketch-preview.ts';
 import { cutEngine, evaluateRead, formatProgress, listProgress, SHARDS } from './engine.ts';
 import { layOutCuts, listHandles, listTargets } from './layout.ts';
+import { PREVIEW } from './preview.ts';
 
 const stage = getStage<typeof cutEngine>();
 const current = $derived(stage.frame.state);
@@ -39,7 +41,12 @@ describePicture(() => ({
   {#snippet picture()}
     <TwoLayouts>
       {#snippet children(layout)}
-        <Sketch shapes={layOutCuts(shown, layout)} {layout} />
+        <Sketch
+          shapes={layOutWithPreview(stage, PREVIEW, layout, (frame) =>
+            layOutCuts(frame === stage.frame ? shown : frame.state, layout),
+          )}
+          {layout}
+        />
       {/snippet}
     </TwoLayouts>
   {/snippet}

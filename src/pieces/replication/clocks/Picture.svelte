@@ -8,6 +8,7 @@ import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { findPreviewFrame, PREVIEW_NOTE } from '../../kit/preview.ts';
 import ClockTable from './ClockTable.svelte';
 import { type clockEngine, findPath, getInputs, MAX_EVENTS, NAMES, nameEvent } from './piece.ts';
 
@@ -16,6 +17,7 @@ const stage = getStage<typeof clockEngine>();
 const { frame, scenario, controller } = $derived(stage);
 const { events, inTransit, compared } = $derived(frame.state);
 const path = $derived((compared && findPath(events, ...compared)) ?? []);
+const planned = $derived(findPreviewFrame(stage, MAX_EVENTS)?.state.events ?? []);
 
 const getX = (index: number) => toPercent(0.12 + (0.88 * (index + 0.5)) / MAX_EVENTS);
 const getY = (machine: number) => 21 + 64 * machine;
@@ -85,6 +87,25 @@ describePicture(() => ({
       </svg>
       <line class="lifeline" x1="12%" x2="100%" y1={getY(machine)} y2={getY(machine)} />
     {/each}
+    {#each planned as { machine, causes }, i (i)}
+      {#each new Set(causes) as cause (cause)}
+        <line
+          class="planned"
+          x1={getX(cause)}
+          y1={getY(planned[cause]!.machine)}
+          x2={getX(i)}
+          y2={getY(machine)}
+          marker-end="url(#clock-step)"
+        />
+      {/each}
+    {/each}
+    {#each planned as { machine }, i (i)}
+      <circle class="planned" cx={getX(i)} cy={getY(machine)} r="15" />
+      <text class="small number" x={getX(i)} y={getY(machine) + 5}>?</text>
+    {/each}
+    {#if planned.length > 0}<text class="small" x="99%" y={getY(2) + 32} text-anchor="end">
+        {PREVIEW_NOTE}
+      </text>{/if}
     {#each events as { machine, causes }, i (i)}
       {#each new Set(causes) as cause (cause)}
         {@const kind = events[cause]!.machine === machine ? 'step' : 'message'}
@@ -166,6 +187,10 @@ marker.message {
 }
 .pending {
   stroke-dasharray: 3 4;
+}
+.planned {
+  stroke: var(--edge);
+  stroke-dasharray: 4 3;
 }
 .lifeline {
   stroke: var(--edge);

@@ -12,8 +12,10 @@ import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
 import SketchHandles from '../../kit/SketchHandles.svelte';
+import { layOutWithPreview } from '../../kit/sketch-preview.ts';
 import { listArrived, streamEngine } from './engine.ts';
 import { layOutStream, listDraggable, listHandles } from './layout.ts';
+import { PREVIEW } from './preview.ts';
 import { formatWindow, listResults, processEvents, WAITS } from './windows.ts';
 
 const stage = getStage<typeof streamEngine>();
@@ -53,7 +55,12 @@ describePicture(() => ({
   {#snippet picture()}
     <TwoLayouts>
       {#snippet children(layout)}
-        <Sketch shapes={layOutStream(shown, layout)} {layout} />
+        <Sketch
+          shapes={layOutWithPreview(stage, PREVIEW, layout, (frame) =>
+            layOutStream(frame === stage.frame ? shown : frame.state, layout),
+          )}
+          {layout}
+        />
       {/snippet}
     </TwoLayouts>
   {/snippet}

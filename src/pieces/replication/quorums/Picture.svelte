@@ -10,11 +10,13 @@ import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
 import SketchButtons from '../../kit/SketchButtons.svelte';
+import { layOutWithPreview } from '../../kit/sketch-preview.ts';
 import { placeColumns } from './columns.ts';
 import type { QuorumAction, quorumEngine } from './engine.ts';
 import { layOutHistory, listTargets } from './layout.ts';
 import { FALLBACKS, listHinted, NODE_NAMES, REPLICAS } from './model.ts';
 import OverlapTable from './OverlapTable.svelte';
+import { PREVIEW } from './preview.ts';
 
 /** The versions of one key on its replicas over time, with the quorum of each read and write. */
 const stage = getStage<typeof quorumEngine>();
@@ -52,7 +54,9 @@ describePicture(() => ({
     <TwoLayouts>
       {#snippet children(layout)}
         <Sketch
-          shapes={layOutHistory(placeColumns(history, layout), hasFallbacks, layout)}
+          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ index }) =>
+            layOutHistory(placeColumns(frames.slice(0, index + 1), layout), hasFallbacks, layout),
+          )}
           {layout}
         />
       {/snippet}

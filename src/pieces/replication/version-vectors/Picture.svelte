@@ -9,7 +9,9 @@ import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { layOutWithPreview } from '../../kit/sketch-preview.ts';
 import { type CartAction, type cartEngine, REPLICA_NAMES } from './engine.ts';
+import { PREVIEW } from './preview.ts';
 import { layOutTimestamps } from './timestamp-layout.ts';
 import VectorTable from './VectorTable.svelte';
 import { layOutVectors } from './vector-layout.ts';
@@ -48,8 +50,13 @@ describePicture(() => ({
   {#snippet picture()}
     <TwoLayouts>
       {#snippet children(layout)}
-        <Sketch shapes={layOutVectors(frame.state, layout)} {layout} />
-        <Sketch shapes={layOutTimestamps(frame.state, layout)} {layout} />
+        <Sketch
+          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) => [
+            ...layOutVectors(state, layout),
+            ...layOutTimestamps(state, layout),
+          ])}
+          {layout}
+        />
       {/snippet}
     </TwoLayouts>
   {/snippet}

@@ -8,10 +8,12 @@ import { getStage } from '#player/stage-context.ts';
 import RoundMoves from '../../kit/RoundMoves.svelte';
 import { listRoundFrames } from '../../kit/rounds.ts';
 import SceneStage from '../../kit/SceneStage.svelte';
+import { addPreview } from '../../kit/scene-preview.ts';
 import { getSum, type WalState } from './database.ts';
 import type { walEngine } from './engine.ts';
 import { formatRecord, hasCommitted, PAGES } from './log.ts';
 import { layOutNarrow } from './narrow-layout.ts';
+import { PREVIEW } from './preview.ts';
 import { HEIGHT } from './view.ts';
 import { layOutWide } from './wide-layout.ts';
 
@@ -46,8 +48,9 @@ describePicture(() => ({
   heights={[HEIGHT, HEIGHT]}
   panelWidth={280}
   isPanelBrief={config.isGame}
-  layOut={(scene) =>
-    (scene.isWide ? layOutWide : layOutNarrow)(scene, listRoundFrames(frames, frame.index))}
+  layOut={addPreview(stage, PREVIEW, (scene, { index }) =>
+    (scene.isWide ? layOutWide : layOutNarrow)(scene, listRoundFrames(frames, index)),
+  )}
 >
   {#snippet panel()}
     <Moves

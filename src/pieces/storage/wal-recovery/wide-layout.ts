@@ -137,11 +137,7 @@ function drawResults(scene: SceneBuilder, frames: Frames): void {
 function drawLog(scene: SceneBuilder, frames: Frames): void {
   const { original, added } = listRecords(frames);
   scene.label([0, LOG_Y], 'Log', { anchor: 'start' });
-  scene.box(
-    [LEFT, LOG_Y - 29, CRASH_X - LEFT, 58],
-    PAINTS.well,
-    original.length > 0 ? '' : 'no records yet',
-  );
+  scene.box([LEFT, LOG_Y - 29, CRASH_X - LEFT, 58], PAINTS.well);
   if (original.length > 0) scene.label([LEFT - 0.7, LOG_Y - 38], 'LSN', { ...NOTE, anchor: 'end' });
   for (const [records, getX, width] of [
     [original, getSlotX, SLOT - 0.3],

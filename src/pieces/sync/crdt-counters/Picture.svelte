@@ -5,9 +5,11 @@ import Legend from '#drawing/Legend.svelte';
 import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
 import SceneStage from '../../kit/SceneStage.svelte';
+import { addPreview } from '../../kit/scene-preview.ts';
 import { formatValue, NAMES } from './crdt.ts';
 import { type CounterState, type counterEngine, isSet, mergeAll } from './engine.ts';
 import { HEIGHT, layOutReplicas } from './layout.ts';
+import { PREVIEW } from './preview.ts';
 
 const stage = getStage<typeof counterEngine>();
 const { frame, frames, previous } = $derived(stage);
@@ -56,7 +58,9 @@ describePicture(() => ({
 <SceneStage
   heights={[HEIGHT, HEIGHT]}
   isPanelBrief={isGame}
-  layOut={(scene) => layOutReplicas(scene, frames.slice(0, frame.index + 1))}
+  layOut={addPreview(stage, PREVIEW, (scene, { index }) =>
+    layOutReplicas(scene, frames.slice(0, index + 1)),
+  )}
 >
   {#snippet panel()}
     <Moves actions={isGame ? SENDS : [...updates, ...SENDS.slice(0, NAMES.length)]} />

@@ -10,16 +10,18 @@ import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
+import { layOutWithPreview } from '../../kit/sketch-preview.ts';
 import type { lockEngine } from './engine.ts';
 import { HEIGHT, layOutLocking } from './layout.ts';
 import { getName, isQueued, listLive, listPrecedences, listWaits, TRANSACTIONS } from './model.ts';
 import Programs from './Programs.svelte';
+import { PREVIEW } from './preview.ts';
 
 /** The holders and queues of three locks, the wait-for graph, and the locks over time. */
 const stage = getStage<typeof lockEngine>();
 const { frame, frames, scenario } = $derived(stage);
 const locks = $derived(frame.state);
-const history = $derived(frames.slice(0, frame.index + 1).map(({ state }) => state));
+const listStates = (last: number) => frames.slice(0, last + 1).map(({ state }) => state);
 
 const ACTIONS = TRANSACTIONS.map(
   (transaction) => [{ type: 'run', transaction }, getName(transaction)] as const,
@@ -46,7 +48,12 @@ describePicture(() => ({
   {#snippet picture()}
     <TwoLayouts>
       {#snippet children(layout)}
-        <Sketch shapes={layOutLocking(history, layout)} {layout} />
+        <Sketch
+          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ index }) =>
+            layOutLocking(listStates(index), layout),
+          )}
+          {layout}
+        />
       {/snippet}
     </TwoLayouts>
   {/snippet}

@@ -9,6 +9,7 @@ import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { layOutWithPreview } from '../../kit/sketch-preview.ts';
 import {
   CONFLICT,
   type CounterState,
@@ -19,6 +20,7 @@ import {
   listPlainWrites,
 } from './engine.ts';
 import { layOutCounter } from './layout.ts';
+import { PREVIEW } from './preview.ts';
 
 /** Two transactions and the document between them, over time. */
 const stage = getStage<typeof counterEngine>();
@@ -45,7 +47,12 @@ describePicture(() => ({
   {#snippet picture()}
     <TwoLayouts>
       {#snippet children(layout)}
-        <Sketch shapes={layOutCounter(frame.state, layout)} {layout} />
+        <Sketch
+          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
+            layOutCounter(state, layout),
+          )}
+          {layout}
+        />
       {/snippet}
     </TwoLayouts>
   {/snippet}

@@ -1,0 +1,8 @@
+import type { SketchPreview } from '../../kit/sketch-preview.ts';
+
+/** The messages of classic Paxos. */
+export const PREVIEW: SketchPreview = {
+  steps: 3,
+  includes: ({ kind, paint }) => kind !== 'label' && paint !== 'data',
+  noteAt: { wide: [190, 347], narrow: [220, 347] },
+};

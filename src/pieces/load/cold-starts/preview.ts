@@ -1,0 +1,8 @@
+import type { SketchPreview } from '../../kit/sketch-preview.ts';
+
+/** The arrivals of the requests, and the first cold start. */
+export const PREVIEW: SketchPreview = {
+  steps: 9,
+  includes: ({ kind, paint, id = '' }) => kind === 'card' && (!paint || id === 'e 0 0'),
+  noteAt: { wide: [440, 12], narrow: [260, 12] },
+};

@@ -1,0 +1,9 @@
+import type { SketchPreview } from '../../kit/sketch-preview.ts';
+
+/** The updates and the checkout, without the queries’ results. */
+export const PREVIEW: SketchPreview = {
+  steps: 7,
+  includes: ({ kind, paint }) =>
+    kind === 'arrow' || (kind === 'card' && paint !== 'data' && paint !== 'bad'),
+  noteAt: { wide: [350, 290], narrow: [175, 320] },
+};

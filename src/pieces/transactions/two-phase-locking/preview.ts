@@ -1,0 +1,8 @@
+import type { SketchPreview } from '../../kit/sketch-preview.ts';
+
+/** The first locks, and the first wait. */
+export const PREVIEW: SketchPreview = {
+  steps: 3,
+  includes: ({ id = '' }) => /^(request|holds|waits) /.test(id),
+  noteAt: { wide: [560, 300], narrow: [270, 360] },
+};

@@ -1,0 +1,8 @@
+import type { SketchPreview } from '../../kit/sketch-preview.ts';
+
+/** Both reads and the first write. */
+export const PREVIEW: SketchPreview = {
+  steps: 3,
+  includes: ({ kind, id = '' }) => kind === 'arrow' || id.startsWith('operation'),
+  noteAt: { wide: [350, 310], narrow: [175, 385] },
+};
