@@ -66,6 +66,7 @@ export const MODULES = {
     'player/room.ts',
     'player/saved-position.ts',
     'player/share/',
+    'player/sketch/',
     'player/slide/',
     'player/talk/',
     'player/views/RulesButton.svelte',

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { describePicture } from './description.svelte.ts';
+import { TONES, type Tone } from './paints.ts';
 import { toPercent } from './percent.ts';
-import { TONES, type Tone } from './tones.ts';
 
 /** Pages or slots in a row or a grid. A phone has room for 12 columns of two characters. */
 interface Props {

@@ -1,8 +1,8 @@
 <script lang="ts">
 import { describePicture } from './description.svelte.ts';
+import { TONES, type Tone } from './paints.ts';
 import { toPercent } from './percent.ts';
 import { locate, type Span } from './span.ts';
-import { TONES, type Tone } from './tones.ts';
 
 /** Lanes of bars over time, drawn up to `now`. Put a `SpanAxis` with the same span below them. */
 interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { describePicture } from './description.svelte.ts';
+import { TONES, type Tone } from './paints.ts';
 import { toPercent } from './percent.ts';
-import { TONES, type Tone } from './tones.ts';
 
 /** Row of narrow cells that stay in place. A phone has room for 23 cells of one character. */
 interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { describePicture } from './description.svelte.ts';
+import { TONES, type Tone } from './paints.ts';
 import { toPercent } from './percent.ts';
-import { TONES, type Tone } from './tones.ts';
 
 /** Queue whose oldest item is on the right. Items beyond its cells are counted as “+n”. */
 interface Props {

@@ -1,8 +1,8 @@
 <script lang="ts">
 import { describePicture } from './description.svelte.ts';
 import Machine from './Machine.svelte';
+import { TONES, type Tone } from './paints.ts';
 import { toPercent } from './percent.ts';
-import { TONES, type Tone } from './tones.ts';
 
 /** Machine with a grid of labelled blocks, which become dashed outlines after a crash. */
 interface Props {

@@ -1,5 +1,5 @@
+import { TONES } from '../paints.ts';
 import { toPercent } from '../percent.ts';
-import { TONES } from '../tones.ts';
 import { type LadderLane, type LadderStep, layOutPage, type PlacedEntry } from './ladder.ts';
 import type { Scene, Text } from './scene.ts';
 

@@ -1,4 +1,4 @@
-import type { Tone } from '../tones.ts';
+import type { Tone } from '../paints.ts';
 
 /** Party of a ladder diagram. Its edges are fractions of the picture's width. */
 export interface LadderLane {

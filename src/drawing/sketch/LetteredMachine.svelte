@@ -1,7 +1,7 @@
 <script lang="ts">
 import Machine from '../Machine.svelte';
-import { PAINTS } from './paints.ts';
-import type { Paint } from './sketch.ts';
+import type { Paint } from '../paints.ts';
+import { PAINTS } from '../paints.ts';
 
 /** Small machine in the colour of its identity, centred at the origin. */
 interface Props {

@@ -1,6 +1,6 @@
 <script lang="ts">
 import LegendItem from '../LegendItem.svelte';
-import { PAINTS } from './paints.ts';
+import { PAINTS } from '../paints.ts';
 import type { Paint } from './sketch.ts';
 
 /** Entry of a legend for the cards of one paint. */

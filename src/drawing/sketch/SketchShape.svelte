@@ -1,7 +1,7 @@
 <script lang="ts">
+import { PAINTS } from '../paints.ts';
 import { toPercent } from '../percent.ts';
 import LetteredMachine from './LetteredMachine.svelte';
-import { PAINTS } from './paints.ts';
 import { type Layout, type Shape, SKETCH_WIDTH } from './sketch.ts';
 
 interface Props {
@@ -42,7 +42,7 @@ const outline = $derived({
     y={shape.at[1]}
     dy="0.35em"
     text-anchor={shape.anchor ?? 'middle'}
-    style:fill={colours.ink}
+    style:fill={colours.label}
   >
     {shape.text}
   </text>
@@ -68,7 +68,7 @@ const outline = $derived({
         dy="0.35em"
         text-anchor="middle"
         text-decoration={shape.isStruck ? 'line-through' : undefined}
-        style:fill={colours.onFill ?? colours.ink}
+        style:fill={colours.ink}
       >
         {text}
       </text>

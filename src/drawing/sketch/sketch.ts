@@ -1,22 +1,6 @@
-/** Fill, outline and text colour of a shape. The letters are identities, such as servers. */
-export type Paint =
-  | 'plain'
-  | 'soft'
-  | 'well'
-  | 'data'
-  | 'dark'
-  | 'active'
-  | 'accent'
-  | 'good'
-  | 'bad'
-  | 'sheet'
-  | 'done'
-  | 'failed'
-  | 'a'
-  | 'b'
-  | 'c'
-  | 'd'
-  | 'e';
+import type { Paint } from '../paints.ts';
+
+export type { Paint };
 
 export type Layout = 'wide' | 'narrow';
 export type Position = readonly [x: number, y: number];

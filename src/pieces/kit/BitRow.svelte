@@ -1,7 +1,7 @@
 <script lang="ts">
 import { describePicture } from '#drawing/description.svelte.ts';
+import { TONES, type Tone } from '#drawing/paints.ts';
 import { toPercent } from '#drawing/percent.ts';
-import { TONES, type Tone } from '#drawing/tones.ts';
 
 /** The lowest bits of a hash across the picture, with bit 0 on the right. */
 interface Props {

@@ -1,10 +1,10 @@
 <script lang="ts">
 import { describePicture } from '#drawing/description.svelte.ts';
+import { TONES } from '#drawing/paints.ts';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import SpanAxis from '#drawing/SpanAxis.svelte';
 import { locate } from '#drawing/span.ts';
-import { TONES } from '#drawing/tones.ts';
 import { describeStatus } from './engine.ts';
 import {
   type Cpu,

@@ -1,9 +1,9 @@
 <script lang="ts">
 import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
+import { TONES } from '#drawing/paints.ts';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
-import { TONES } from '#drawing/tones.ts';
 import { type EcmpState, getFate } from './engine.ts';
 import { BACKENDS, BALANCER_NAMES, BALANCERS, getBackend } from './model.ts';
 

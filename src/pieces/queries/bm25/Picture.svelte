@@ -1,9 +1,9 @@
 <script lang="ts">
 import { describePicture } from '#drawing/description.svelte.ts';
+import { TONES } from '#drawing/paints.ts';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
-import { TONES } from '#drawing/tones.ts';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { getStage } from '#player/stage-context.ts';
 import KeyField from '../../kit/KeyField.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { describePicture } from '#drawing/description.svelte.ts';
+import { TONES } from '#drawing/paints.ts';
 import { toPercent } from '#drawing/percent.ts';
-import { TONES } from '#drawing/tones.ts';
 import type { BoxRow } from './view.ts';
 
 /** Titled rows of boxes, 100 px high. Boxes of the same entry line up across all bands. */

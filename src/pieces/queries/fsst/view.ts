@@ -1,4 +1,4 @@
-import type { Tone } from '#drawing/tones.ts';
+import type { Tone } from '#drawing/paints.ts';
 import { findNewcomer, getLines, MAX_LINE_LENGTH, showSpaces, type Training } from './engine.ts';
 import { ESCAPE, encode, tokenize } from './model.ts';
 

@@ -2,9 +2,9 @@
 import { describePicture } from '#drawing/description.svelte.ts';
 import Gantt from '#drawing/Gantt.svelte';
 import Machine from '#drawing/Machine.svelte';
+import { TONES, type Tone } from '#drawing/paints.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { locate } from '#drawing/span.ts';
-import { TONES, type Tone } from '#drawing/tones.ts';
 import { isMap, nameTask, WORKERS } from './job.ts';
 import { type Attempt, hasCrashed, isStraggler, type Job } from './model.ts';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
 import { describePicture } from '#drawing/description.svelte.ts';
+import { TONES, type Tone } from '#drawing/paints.ts';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
-import { TONES, type Tone } from '#drawing/tones.ts';
 import { countWord, getWord, INPUTS, isMap, MAPS, nameTask, REDUCES, WORKERS } from './job.ts';
 import { findAttempts, getTotal, type Job } from './model.ts';
 import { layOutShuffle } from './shuffle.ts';

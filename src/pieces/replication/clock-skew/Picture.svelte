@@ -1,15 +1,13 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import LegendItem from '#drawing/LegendItem.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
-import SceneStage from '../../kit/SceneStage.svelte';
+import { drawClocks, WEDGE } from './draw.ts';
 import type { skewEngine } from './engine.ts';
-import { layOutClocks, WEDGE_FILL } from './layout.ts';
 import {
   A,
   B,
@@ -63,7 +61,15 @@ describePicture(() => {
 });
 </script>
 
-<SceneStage layOut={(scene) => layOutClocks(scene, frame.state)}>
+<SketchStage
+  draw={(canvas) => drawClocks(canvas, frame.state)}
+  height={400}
+  narrowHeight={460}
+  keys={[
+    { paint: 'active', meaning: 'this step' },
+    { ...WEDGE, sample: 'shade', meaning: 'a write here is lost' },
+  ]}
+>
   {#snippet panel()}
     <Moves
       actions={[
@@ -86,11 +92,4 @@ describePicture(() => {
     />
     <StateTable rows={listRows(frame.state)} previous={listRows(previous.state)} />
   {/snippet}
-  {#snippet legend()}
-    <Legend colours={[['active', 'this step']]}>
-      <LegendItem meaning="a write here is lost">
-        <path d="M-7-8V8H9z" style:fill={WEDGE_FILL} style:stroke="var(--danger)" />
-      </LegendItem>
-    </Legend>
-  {/snippet}
-</SceneStage>
+</SketchStage>

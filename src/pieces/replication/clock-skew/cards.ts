@@ -1,4 +1,7 @@
-import { type Box, PAINTS, type SceneBuilder } from '../../kit/scene-builder.ts';
+import { type Box, columns, rows } from '#drawing/sketch/boxes.ts';
+import type { Canvas } from '#drawing/sketch/canvas.ts';
+import { card, type Drawing, label } from '#drawing/sketch/shapes.ts';
+import { bold, firstThatFits, type Text } from '#drawing/sketch/text.ts';
 import {
   computeExchange,
   findStored,
@@ -10,50 +13,7 @@ import {
   type Write,
 } from './model.ts';
 
-function addCard(
-  scene: SceneBuilder,
-  box: Box,
-  colour: string,
-  [title, ...lines]: readonly string[],
-): void {
-  const [x, top] = [box[0] + 1.5, box[1]];
-  const pitch = scene.pick(23, 17);
-  scene.box(box, PAINTS.card);
-  scene.text([x, top + pitch], title!, { anchor: 'start', colour });
-  lines.forEach((line, i) => {
-    scene.text([x, top + pitch * (i + 2)], line, { anchor: 'start', isLight: true });
-  });
-}
-
-function addOffset(scene: SceneBuilder, { config, ntp }: State): void {
-  if (ntp?.phase !== 'stepped') return;
-  const { t1, t2, t3, t4, offset } = computeExchange(config, ntp.start);
-  addCard(scene, scene.pick([54, 316, 46, 82], [0, 400, 100, 59]), 'ink', [
-    `NTP steps B’s clock from ${t4} to ${t4 + offset}`,
-    `((${t2} − ${t1}) + (${t3} − ${t4})) / 2 = ${offset}`.replace('-', '−'),
-    `The messages took ${config.outward} and ${ROUND_TRIP - config.outward} ms.`,
-  ]);
-}
-
-function addComparison(scene: SceneBuilder, state: State, write: Write, column: number): void {
-  const stored = findStored(state, write.time)!;
-  const [stamp, rival] = [getStamp(state, write), getStamp(state, stored)];
-  const comparison = `${stamp} ${'<=>'[Math.sign(stamp - rival) + 1]} ${rival}`;
-  const gap = `${write.time - stored.time} ms`;
-  const isLoss = isLost(state, write);
-  addCard(
-    scene,
-    scene.pick([column * 27, 316, 26, 82], [column * 50.5, 354, 49.5, 42]),
-    isLoss ? 'danger-ink' : 'fresh-ink',
-    [
-      `${nameWrite(state, write)} is ${isLoss ? 'lost' : 'kept'}`,
-      ...scene.pick(
-        [`${gap} after ${nameWrite(state, stored)}`, `stamp ${comparison}`],
-        [`${gap} later, ${comparison}`],
-      ),
-    ],
-  );
-}
+const GAP = 5;
 
 /** Finds the latest write that was kept, or the latest that was lost. */
 function findExample(state: State, isLoss: boolean): Write | undefined {
@@ -63,14 +23,50 @@ function findExample(state: State, isLoss: boolean): Write | undefined {
   return writes.find((each) => state.writes.indexOf(each) === state.current) ?? writes.at(-1);
 }
 
-/** Adds the calculations below the rulers. */
-export function addCards(scene: SceneBuilder, state: State): void {
+function explainOffset({ config }: State, start: number): Text {
+  const { t1, t2, t3, t4, offset } = computeExchange(config, start);
+  return [
+    bold(`NTP steps B’s clock from ${t4} to ${t4 + offset}`),
+    `((${t2} − ${t1}) + (${t3} − ${t4})) / 2 = ${offset}`.replace('-', '−'),
+    `The messages took ${config.outward} and ${ROUND_TRIP - config.outward} ms.`,
+  ];
+}
+
+function explainWrite(state: State, write: Write): Text {
+  const stored = findStored(state, write.time)!;
+  const [stamp, rival] = [getStamp(state, write), getStamp(state, stored)];
+  const comparison = `${stamp} ${'<=>'[Math.sign(stamp - rival) + 1]} ${rival}`;
+  const [name, gap] = [nameWrite(state, write), `${write.time - stored.time} ms`];
+  const title = isLost(state, write)
+    ? bold(`${name} is lost`, 'bad')
+    : bold(`${name} is kept`, 'good');
+  return firstThatFits(
+    [title, `${gap} after ${nameWrite(state, stored)}`, `stamp ${comparison}`],
+    [title, `${gap} later, ${comparison}`],
+  );
+}
+
+/** Draws the calculations below the rulers. */
+export function drawCards({ pick }: Canvas, area: Box, state: State): Drawing {
+  const { examples, offset } = pick(
+    columns(area, { examples: '1fr', offset: 322 }, GAP),
+    rows(area, { examples: 42, offset: '1fr' }, GAP),
+  );
+  const boxes = columns(examples, 2, GAP);
+  const style = { outline: 'clear', anchor: 'start', lineHeight: pick(23, 17) } as const;
   const writes = [false, true]
     .flatMap((isLoss) => findExample(state, isLoss) ?? [])
     .sort((a, b) => a.time - b.time);
-  for (const [column, write] of writes.entries())
-    scene.group({ id: `card ${nameWrite(state, write)}` }, () =>
-      addComparison(scene, state, write, column),
-    );
-  addOffset(scene, state);
+  return [
+    writes.length === 0 &&
+      !state.ntp &&
+      label(area, bold('Does the newest write always win?'), { isLarge: true }),
+    writes.map((write, i) =>
+      card(boxes[i]!, explainWrite(state, write), {
+        ...style,
+        id: `card ${nameWrite(state, write)}`,
+      }),
+    ),
+    state.ntp?.phase === 'stepped' && card(offset, explainOffset(state, state.ntp.start), style),
+  ];
 }

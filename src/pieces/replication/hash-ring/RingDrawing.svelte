@@ -1,6 +1,6 @@
 <script lang="ts">
+import { PAINTS } from '#drawing/paints.ts';
 import LetteredMachine from '#drawing/sketch/LetteredMachine.svelte';
-import { PAINTS } from '#drawing/sketch/paints.ts';
 import type { Layout } from '#drawing/sketch/sketch.ts';
 import { KEY_LABELS, KEYS, listArcs, SERVER_NAMES } from './ring.ts';
 import {
@@ -124,11 +124,11 @@ const hasMachines = $derived(shown.pointCount === 1);
 
   {#each KEY_LABELS as text, key (key)}
     {@const isSought = shown.focus === 'lookup' && shown.key === key}
-    {@const { fill, line, ink, onFill } =
+    {@const { fill, line, ink } =
       PAINTS[moved.includes(key) ? 'active' : isSought ? 'accent' : 'plain']}
     <g transform="translate({placeKey(key, radius)})">
       <circle r="11.5" style:fill style:stroke={line} stroke-width={isSought ? 3 : 1} />
-      <text class="heading" dy="0.35em" style:fill={onFill ?? ink}>{text}</text>
+      <text class="heading" dy="0.35em" style:fill={ink}>{text}</text>
     </g>
   {/each}
 

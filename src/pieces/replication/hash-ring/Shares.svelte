@@ -1,6 +1,6 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
-import { PAINTS } from '#drawing/sketch/paints.ts';
+import { PAINTS } from '#drawing/paints.ts';
 import { createRing, getLargestShare, getShare, POINT_COUNTS, SERVER_NAMES } from './ring.ts';
 import { SERVER_PAINTS, traceShare } from './ring-layout.ts';
 
@@ -19,7 +19,7 @@ const current = $derived(createRing(servers, pointCount));
 <div class="shares">
   {#each servers as server (server)}
     <span>
-      <b style:color={PAINTS[SERVER_PAINTS[server]!].ink}>{SERVER_NAMES[server]}</b>
+      <b style:color={PAINTS[SERVER_PAINTS[server]!].label}>{SERVER_NAMES[server]}</b>
       {Math.round(getShare(current, server))}%
     </span>
   {/each}

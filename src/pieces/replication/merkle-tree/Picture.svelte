@@ -3,16 +3,11 @@ import { formatCount } from '#core/format.ts';
 import CompareBars from '#drawing/CompareBars.svelte';
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
-import SketchButtons from '../../kit/SketchButtons.svelte';
+import { drawTree } from './draw.ts';
 import { LEAF_SIZES, listStaleKeys, type TreeState, type treeEngine } from './engine.ts';
-import { layOutTree, listTargets } from './layout.ts';
 import { formatEntry, KEY_COUNT, KEY_NAMES, nameRange } from './tree.ts';
 
 /** The Merkle trees of two replicas, drawn as one, and the cost of comparing them. */
@@ -64,25 +59,18 @@ describePicture(() => ({
   />
 {/snippet}
 
-<Stage height={376} narrowHeight={440} panel={config.isGame ? undefined : costs}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOutTree(frame.state, previous.state, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
-  {#snippet overlay()}
-    <SketchButtons listTargets={(layout) => listTargets(frame.state, layout)} />
-  {/snippet}
-  {#snippet legend()}
-    <Legend outlines={config.isGame ? [] : [['dashed', 'not compared']]}>
-      <SketchKey paint="good" meaning="equal" />
-      <SketchKey paint="bad" meaning="differs" />
-      <SketchKey paint="active" meaning={config.isGame ? 'could be stale' : 'new'} />
-    </Legend>
-  {/snippet}
-</Stage>
+<SketchStage
+  draw={(canvas) => drawTree(canvas, frame.state, previous.state)}
+  height={376}
+  narrowHeight={440}
+  keys={[
+    !config.isGame && { paint: 'soft', isDashed: true, meaning: 'not compared' },
+    { paint: 'good', meaning: 'equal' },
+    { paint: 'bad', meaning: 'differs' },
+    { paint: 'active', meaning: config.isGame ? 'could be stale' : 'new' },
+  ]}
+  panel={config.isGame ? undefined : costs}
+/>
 
 <style>
 p {

@@ -1,7 +1,7 @@
 <script lang="ts">
+import { TONES } from '#drawing/paints.ts';
 import { toPercent } from '#drawing/percent.ts';
 import type { Span } from '#drawing/span.ts';
-import { TONES } from '#drawing/tones.ts';
 import type { listLanes } from './view.ts';
 
 /** Lanes that are too low for a `Gantt`. All bars of one tone are one path, which is cut off at `now`. */

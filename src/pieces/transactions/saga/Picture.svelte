@@ -1,16 +1,12 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ActionMenu from '#player/controls/ActionMenu.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { describeServices, drawSaga } from './draw.ts';
 import type { sagaEngine } from './engine.ts';
-import { describeServices, HEIGHT, layOutSaga } from './layout.ts';
 import {
   CUSTOMERS,
   FAILURES,
@@ -48,14 +44,16 @@ describePicture(() => {
 });
 </script>
 
-<Stage height={HEIGHT}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOutSaga(frame.state, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
+<SketchStage
+  draw={(canvas) => drawSaga(canvas, frame.state)}
+  height={380}
+  keys={[
+    { paint: 'done', meaning: 'Ann’s step' },
+    { paint: 'good', meaning: 'compensation' },
+    { paint: 'data', meaning: 'data' },
+    { paint: 'active', meaning: 'this step' },
+  ]}
+>
   {#snippet panel()}
     {#if config.failsByHand}
       <Moves actions={[...STEPS, [{ type: 'fail' }, 'Fail Ann’s step']]} />
@@ -94,12 +92,4 @@ describePicture(() => {
       previous={listRows((previous ?? frame).state.log)}
     />
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="done" meaning="Ann’s step" />
-      <SketchKey paint="good" meaning="compensation" />
-      <SketchKey paint="data" meaning="data" />
-      <SketchKey paint="active" meaning="this step" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

@@ -1,11 +1,11 @@
 <script lang="ts">
 import { describePicture } from '#drawing/description.svelte.ts';
 import Gantt from '#drawing/Gantt.svelte';
+import type { Tone } from '#drawing/paints.ts';
 import { toPercent } from '#drawing/percent.ts';
 import SpanAxis from '#drawing/SpanAxis.svelte';
 import type { Layout } from '#drawing/sketch/sketch.ts';
 import { locate } from '#drawing/span.ts';
-import type { Tone } from '#drawing/tones.ts';
 import Signals from '../Signals.svelte';
 import { getBackoffNote, getRowTop, getSpan, LANE, ROW, STATES_END, Y } from './layout.ts';
 import { type BackoffRun, getDeadline, getPeriod, JOB_STATES, type JobState } from './model.ts';

@@ -1,0 +1,49 @@
+import { PAINTS } from '../../paints.ts';
+import type { Box } from '../boxes.ts';
+import type { Sketch } from '../canvas.ts';
+import { type Shape, ungroup } from '../shapes.ts';
+import { fitsIn, type PlacedLine, placeText } from '../text.ts';
+
+/** Letters do not fill their advance width or their font's height, so bounds may cross this far. */
+const TOLERANCE = 1.5;
+
+const overlap = (a: Box, b: Box): boolean =>
+  Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > TOLERANCE &&
+  Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > TOLERANCE;
+
+const formatBox = ({ x, y, width, height }: Box): string =>
+  `(x ${x.toFixed()} to ${(x + width).toFixed()}, y ${y.toFixed()} to ${(y + height).toFixed()})`;
+const quote = ({ text, bounds }: PlacedLine): string => `“${text}” ${formatBox(bounds)}`;
+
+/** Returns the box in which a shape hides what is behind it. */
+function findCover(shape: Shape): Box | null {
+  if (shape.kind !== 'card' && shape.kind !== 'rectangle') return null;
+  return PAINTS[shape.paint ?? 'plain'].fill === 'none' ? null : shape.box;
+}
+
+/** Lists a sketch's clipped and overlapping text. A card may hide a line, but not a part of one. */
+export function listTextFaults({ canvas, shapes }: Sketch): readonly string[] {
+  const faults: string[] = [];
+  let visible: PlacedLine[] = [];
+  for (const shape of ungroup(shapes)) {
+    const cover = findCover(shape);
+    if (cover) {
+      const covered = visible.filter(({ bounds }) => overlap(bounds, cover));
+      for (const line of covered)
+        if (!fitsIn(line.bounds, cover, TOLERANCE))
+          faults.push(`${quote(line)} is partly behind a box ${formatBox(cover)}`);
+      visible = visible.filter((line) => !covered.includes(line));
+    }
+    if (!('text' in shape)) continue;
+    for (const line of placeText(shape, canvas.layout)) {
+      if (!fitsIn(line.bounds, canvas, TOLERANCE)) faults.push(`${quote(line)} leaves the picture`);
+      else if (!fitsIn(line.bounds, shape.box, TOLERANCE))
+        faults.push(`${quote(line)} leaves its box ${formatBox(shape.box)}`);
+      for (const other of visible)
+        if (overlap(line.bounds, other.bounds))
+          faults.push(`${quote(line)} overlaps ${quote(other)}`);
+      visible.push(line);
+    }
+  }
+  return faults;
+}
