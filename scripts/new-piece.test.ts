@@ -7,6 +7,8 @@ import { parse } from 'yaml';
 import type { ListedPiece } from '#catalog/pieces.ts';
 import { findViolation } from '#core/engine.ts';
 import { computeFrames, createMainRun, labelFrames } from '#core/timeline.ts';
+import { createSketch } from '#drawing/sketch/canvas.ts';
+import { listTextFaults } from '#drawing/sketch/testing/faults.ts';
 import { parseFrontMatter } from '#pieces/kit/front-matter.ts';
 import { newPiece } from './new-piece.ts';
 import { InvalidRequest } from './scaffold.ts';
@@ -78,6 +80,18 @@ test('its components compile without a warning, and its files are formatted', ()
     { encoding: 'utf8' },
   );
   expect(status, stdout + stderr).toBe(0);
+});
+
+test.each(['draw.ts', 'Picture.svelte'])('the guide to drawing shows its %s', (name) => {
+  expect(readFileSync(join(project, 'src', 'drawing', 'README.md'), 'utf8')).toContain(read(name));
+});
+
+test.each(['wide', 'narrow'] as const)('its text fits the %s layout', async (layout) => {
+  const { drawRing } = await import(/* @vite-ignore */ join(root, FOLDER, 'draw.ts'));
+  const state = { nodes: 3, holder: 2, beeps: [2, 1, 0] };
+  expect(listTextFaults(createSketch((canvas) => drawRing(canvas, state), layout, 210))).toEqual(
+    [],
+  );
 });
 
 test.each([

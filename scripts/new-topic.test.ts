@@ -61,7 +61,7 @@ describe('a new topic', () => {
     const config = ts.readConfigFile(join(project, 'tsconfig.json'), ts.sys.readFile);
     const { options } = ts.parseJsonConfigFileContent(config.config, ts.sys, project);
     const folder = join(root, 'src', 'topics', 'raft-log');
-    const files = ['topic.ts', join('engine', 'engine.test.ts')];
+    const files = ['topic.ts', join('figures', 'draw.ts'), join('engine', 'engine.test.ts')];
     const program = ts.createProgram(
       files.map((name) => join(folder, name)),
       options,
