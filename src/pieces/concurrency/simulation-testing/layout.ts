@@ -112,10 +112,10 @@ function drawRun(state: ReplayState, run: number, client: number, pitch: number)
         }),
       );
   }
-  if (run === REAL_CLOCK && isComplete(state, run) && steps.length * pitch < 190)
+  if (run === REAL_CLOCK && isComplete(state, run) && steps.length * pitch < 168)
     shapes.push(
       card(
-        [middle, BOTTOM - 60],
+        [middle, BOTTOM - 82],
         [118, 62],
         ['Until the timer', 'is due, no number', 'picks “time out”.'],
         {

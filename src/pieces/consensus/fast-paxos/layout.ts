@@ -154,7 +154,7 @@ export function layOutRace(state: RaceState, layout: Layout): Shape[] {
     label([2, 130], 'Acceptors', { anchor: 'start', paint: 'soft' }),
     ...MODES.filter((mode) => layout === 'wide' && !shown.includes(mode)).map((mode) => {
       const { left, width } = getPanel(mode, layout);
-      return card([left + width / 2, 192], [width, 382], [TITLES[mode], 'not run yet'], {
+      return card([left + width / 2, 192], [width, 382], [`Later: ${TITLES[mode]}`], {
         paint: 'soft',
         isDashed: true,
       });

@@ -89,7 +89,7 @@ describePicture(() => ({
           />
         </LegendItem>
       {/each}
-      <LegendItem meaning="lost">
+      <LegendItem meaning="lost" drawnAs="circle[style*=danger]">
         <circle r="8" style:fill="var(--danger)" />
         <path d="M-3-3 3 3M3-3-3 3" style:stroke="var(--eye)" stroke-width="1.5" />
       </LegendItem>
