@@ -49,7 +49,8 @@ const NTP_CLEARANCE_MS = EXCHANGE_TIME / 2 + 3 * NOTE_RADIUS_MS;
 function drawNode({ isNarrow }: Canvas, lane: Lane, state: State, node: number): Drawing {
   const name = bold(`Node ${NAMES[node]}`, lane.paint);
   const skew = describeSkew(node === A ? 0 : getSkew(state));
-  const cause = node === B && state.ntp?.phase === 'stepped' && !isNarrow ? ['after NTP'] : [];
+  // The empty line keeps the others in place until NTP has run.
+  const cause = node === B && !isNarrow ? [state.ntp?.phase === 'stepped' ? 'after NTP' : ''] : [];
   return [
     machine(lane.machine, '', { id: NAMES[node], width: 32 }),
     label(centre(lane.name), [name, skew, ...cause], { paint: 'soft' }),
