@@ -2,7 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { allArticles } from '#site/content/articles.ts';
+import { isTitleOf } from '#site/search/catalog.ts';
 import { type SearchIndex, search } from '#site/search/results.ts';
+import { parseTerms } from '#site/search/terms.ts';
 
 /** Sentences, with the page that has to come first. */
 const SENTENCES = {
@@ -56,7 +58,9 @@ test('each search word finds its page, behind no page that lacks it', async ({ b
   const faults: object[] = [];
   for (const { url, words } of pages)
     for (const word of words) {
-      const owners = pages.filter((page) => page.words.includes(word)).map((page) => page.url);
+      const owners = pages
+        .filter((page) => page.words.includes(word) || isTitleOf(page, parseTerms(word)))
+        .map((page) => page.url);
       const { pages: hits, correction, missingWords, isCovered } = await search(index, word);
       const urls = hits.map((page) => page.url);
       const isFound = urls.includes(url) && owners.includes(urls[0]!);
@@ -64,6 +68,16 @@ test('each search word finds its page, behind no page that lacks it', async ({ b
         faults.push({ word, url, urls, correction, missingWords });
     }
   expect(faults).toEqual([]);
+});
+
+test('a page’s name finds that page first, and its definition before others', async ({
+  baseURL,
+}) => {
+  const index = await openIndex(baseURL!);
+  for (const { name, url } of index.catalog.pages)
+    if (name) expect.soft((await search(index, name)).pages[0]?.url, name).toBe(url);
+  const { definitions } = await search(index, 'two-phase commit');
+  expect(definitions[0]!.href).toContain('/pieces/two-phase-commit/');
 });
 
 test('sentences lead to their page first, and terms to their definition', async ({ baseURL }) => {
@@ -84,6 +98,10 @@ test('tools are found by name, and a topic’s name finds its article first', as
     'lsm simulator': '/simulators/lsm/',
     'write a consensus protocol': '/simulators/flp/write/',
     'cache invalidation': '/pieces/cache-invalidation/',
+    ACID: '/articles/isolation-levels/',
+    serializability: '/articles/isolation-levels/',
+    linearizable: '/pieces/linearizable/',
+    'waits-for graph': '/pieces/two-phase-locking/',
     ARIES: '/pieces/wal-recovery/',
     'RPC timeout': '/pieces/two-generals/',
     NTP: '/pieces/clock-skew/',

@@ -6,7 +6,9 @@ import { expect, test as isolatedTest, sharedPageTest as test } from '../support
 const FIRST_SEARCH_TIMEOUT = { timeout: 15_000 };
 const MAX_SEARCH_FILES = 40;
 
-test('results are definition, article, piece, and at most four figures', async ({ page }) => {
+test('results are definitions, the exact title, other pages, and at most four figures', async ({
+  page,
+}) => {
   const indexAllowed = Promise.withResolvers<void>();
   await page.route('**/search-catalog.json', async (route) => {
     await indexAllowed.promise;
@@ -33,8 +35,10 @@ test('results are definition, article, piece, and at most four figures', async (
     .locator('.results a')
     .evaluateAll((all) => all.map((link) => link.getAttribute('href')));
   const kinds = links.map((href) => (href!.includes('#term-') ? 'term' : href!.split('/')[1]));
-  // Articles that a piece outscores clearly follow it.
-  expect(kinds.join(' ')).toMatch(/^(term )+(articles )+(pieces )+(articles )*embed( embed){0,3}$/);
+  // The piece of this title is first. Articles that it outscores clearly follow the other pieces.
+  expect(kinds.join(' ')).toMatch(
+    /^(term )+pieces (articles )*(pieces )*(articles )*embed( embed){0,3}$/,
+  );
   await page.goto('/search/?q=tombstone');
   await page.locator('.places a[href*="causal-trees"]', { hasText: /^Tombstones/ }).click();
   await expect(page).toHaveURL(/causal-trees-vs-fugue\/#/);

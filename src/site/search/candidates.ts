@@ -1,4 +1,4 @@
-import { type Catalog, type CatalogPage, matchPage } from './catalog.ts';
+import { type Catalog, type CatalogPage, isTitleOf, matchPage } from './catalog.ts';
 import type { TextHit, TextMatch } from './full-text.ts';
 import { splitWords, type Term } from './terms.ts';
 
@@ -11,6 +11,7 @@ export interface Candidate {
 
 export interface RankedCandidate extends Candidate {
   readonly score: number;
+  readonly isTitle: boolean;
   /** Whether the query is one of the page's search phrases. */
   readonly isListed: boolean;
 }
@@ -55,9 +56,15 @@ function rank(candidates: readonly Candidate[], terms: readonly Term[], query: s
       ...candidate,
       score:
         sumProducts(candidate.weights, idf) * (candidate.page.kind === 'tool' ? TOOL_WEIGHT : 1),
+      isTitle: isTitleOf(candidate.page, terms),
       isListed: candidate.page.words.some((phrase) => splitWords(phrase).join() === typed),
     }))
-    .sort((a, b) => Number(b.isListed) - Number(a.isListed) || b.score - a.score);
+    .sort(
+      (a, b) =>
+        Number(b.isTitle) - Number(a.isTitle) ||
+        Number(b.isListed) - Number(a.isListed) ||
+        b.score - a.score,
+    );
   return { ranked, idf };
 }
 

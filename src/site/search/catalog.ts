@@ -13,6 +13,8 @@ export interface CatalogPage {
   readonly kind: 'article' | 'piece' | 'tool';
   readonly url: string;
   readonly title: string;
+  /** Subject of an article or piece, as lists show it. */
+  readonly name?: string | undefined;
   readonly description: string;
   /** Search phrases that lead to the page. */
   readonly words: readonly string[];
@@ -75,15 +77,27 @@ export const listPhrases = ({ title, words }: CatalogSection): string[] => [
 /** Weights each query term by all that the catalog has on a page. */
 export function matchPage(page: CatalogPage, terms: readonly Term[]): number[] {
   const words = matchPhrases(page.words, terms);
-  const head = matchPhrases([...page.title.split(':'), page.description], terms);
+  const head = matchPhrases([page.name ?? '', ...page.title.split(':'), page.description], terms);
   const sections = matchPhrases(page.sections.flatMap(listPhrases), terms);
   return words.map((weight, at) => weight + head[at]! + SECTION_WEIGHT * sections[at]!);
 }
 
+function isSamePhrase(phrase: string | undefined, terms: readonly Term[]): boolean {
+  const stems = listStems(phrase ?? '');
+  return stems.length === terms.length && terms.every(({ stem }, at) => stem === stems[at]);
+}
+
+/** Tests whether a query is a page's name, its title, or the title's part before the colon. */
+export const isTitleOf = ({ kind, name, title }: CatalogPage, terms: readonly Term[]): boolean =>
+  kind !== 'tool' && [name, title, title.split(':')[0]].some((each) => isSamePhrase(each, terms));
+
+export const isDefinitionOf = ({ term, variant }: Definition, terms: readonly Term[]): boolean =>
+  isSamePhrase(term, terms) || isSamePhrase(variant, terms);
+
 /** Returns the definitions of the queried term, or else of longer terms that contain it. */
 export function findDefinitions({ definitions }: Catalog, terms: readonly Term[]): Definition[] {
   const containing = definitions.filter(({ term }) => matchPhrases([term], terms).every(Boolean));
-  const exact = containing.filter(({ term }) => parseTerms(term).length === terms.length);
+  const exact = definitions.filter((definition) => isDefinitionOf(definition, terms));
   return (exact.length > 0 ? exact : containing).slice(0, MAX_DEFINITIONS);
 }
 

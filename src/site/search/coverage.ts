@@ -19,7 +19,7 @@ export function isAbout(page: CatalogPage, terms: readonly Term[]): boolean {
   const phrases = [...page.words, ...page.sections.flatMap(listPhrases)]
     .map(parseTerms)
     .filter((phrase) => includesAll(terms, phrase));
-  return includesAll([...parseTerms(page.title), ...phrases.flat()], terms);
+  return includesAll([...parseTerms(`${page.title} ${page.name ?? ''}`), ...phrases.flat()], terms);
 }
 
 /** Only plurals are equated, because stems would equate “sharding” with a parity “shard”. */

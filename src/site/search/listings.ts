@@ -18,10 +18,11 @@ export function getListings(): readonly Listing[] {
   const articles = allArticles.toSorted((a, b) => a.data.order - b.data.order);
   return [
     ...articles.map(
-      ({ slug: id, data }): Listing => ({
+      ({ slug: id, data, mainOf }): Listing => ({
         kind: 'article',
         url: `/articles/${id}/`,
         title: data.searchTitle ?? data.title,
+        name: mainOf?.title,
         description: data.description,
         published: data.published,
         words: splitPhrases(data.words),
@@ -37,6 +38,7 @@ export function getListings(): readonly Listing[] {
         kind: 'piece',
         url: `/pieces/${piece.id}/`,
         title: piece.title,
+        name: piece.name,
         description: piece.description,
         published: new Date(piece.published),
         words: splitPhrases(piece.words),

@@ -11,6 +11,7 @@ import {
   type Definition,
   findDefinitions,
   findNearestPhrase,
+  isDefinitionOf,
   listPhrases,
   matchPage,
   matchPhrases,
@@ -48,7 +49,7 @@ export interface SearchResults {
   /** Words of the query that the first page lacks. */
   readonly missingWords: readonly string[];
   readonly definitions: readonly Definition[];
-  /** Articles, then pieces and tools, then articles that one of those outscores clearly. */
+  /** An exact title, articles, pieces and tools, then articles that those outscore clearly. */
   readonly pages: readonly PageHit[];
   readonly figures: readonly Hit[];
 }
@@ -120,11 +121,12 @@ function quoteMatch({ page, text }: Candidate, termWeights: readonly number[]): 
   return excerpt.some(({ isMatch }) => isMatch) ? excerpt : [];
 }
 
-/** Selects the best candidates, articles first. A page that lists the very query always stays. */
+/** Selects the best candidates: an exact title, then articles. A page that lists the query stays. */
 function selectPages(ranked: readonly RankedCandidate[]): Candidate[] {
   const [best] = ranked;
   if (!best) return [];
-  const getGroup = ({ page, score, isListed }: RankedCandidate): number => {
+  const getGroup = ({ page, score, isTitle, isListed }: RankedCandidate): number => {
+    if (isTitle) return -1;
     if (page.kind !== 'article') return 1;
     const isClose = !best.isListed && score >= MIN_SCORE_BEFORE_PIECE * best.score;
     return best.page.kind === 'article' || isListed || isClose ? 0 : 2;
@@ -156,7 +158,7 @@ async function searchAsTyped(index: SearchIndex, query: string): Promise<SearchR
   };
   const definitions = findDefinitions(catalog, terms).sort((a, b) => getRank(a) - getRank(b));
   const isCovered =
-    definitions.some(({ term }) => parseTerms(term).length === terms.length) ||
+    definitions.some((definition) => isDefinitionOf(definition, terms)) ||
     (selected[0] !== undefined && isAbout(selected[0].page, terms));
   return {
     correction: null,

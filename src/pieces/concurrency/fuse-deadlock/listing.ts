@@ -9,7 +9,7 @@ const listing: PieceListing = {
   description:
     'A FUSE deadlock, step by step: a lookup holds a directory’s lock while it waits for the daemon, and the daemon’s cache invalidation needs that lock.',
   words:
-    'FUSE deadlock, wait-for graph, uninterruptible sleep, process stuck in D state, fuse_lowlevel_notify_inval_entry, inode lock, ls hangs on a FUSE mount',
+    'FUSE deadlock, uninterruptible sleep, process stuck in D state, fuse_lowlevel_notify_inval_entry, inode lock, ls hangs on a FUSE mount',
   published: '2026-12-28',
   order: 8,
 };
