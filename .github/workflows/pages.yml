@@ -41,6 +41,7 @@ jobs:
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
           PUBLIC_FEEDBACK_EMAIL: ${{ vars.FEEDBACK_EMAIL }}
+          PUBLIC_SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
