@@ -3,7 +3,9 @@ import { topics } from '#catalog/topics.ts';
 import { labelFrames, openTimeline } from '#core/timeline.ts';
 import { loadBestResults } from '#player/game/best.ts';
 import { loadQuestions } from '#player/share/saved-questions.ts';
+import { addLinked, addReading, findPlace } from '#site/navigation/place.ts';
 import { isOnSyllabus, isRead, loadProgress, parseProgress } from '#site/navigation/progress.ts';
+import { listSteps, listSyllabusUnits } from '#site/navigation/syllabus.ts';
 import { pageTable } from '#site/navigation/testing/load-pages.ts';
 import { loadRecord } from '#site/today/records.ts';
 import { formatResult, isFinal } from '#site/today/result.ts';
@@ -50,6 +52,20 @@ describe.each(listStored('progress'))('progress that %s has stored', (_, progres
     expect(Object.entries(stored)).toEqual(Object.entries(progress.value));
     expect(Object.entries(linked)).toEqual(Object.entries(progress.value));
     expect(runInBrowser(progress.browser, isOnSyllabus).result).toBe(true);
+  });
+
+  test('the last used page of the course is the place, after a detour and from a link', () => {
+    const steps = listSteps(listSyllabusUnits(pageTable));
+    const place = Object.keys(progress.value).findLast((page) => steps.includes(page));
+    const stored = runInBrowser(progress.browser, loadProgress).result;
+    const linked = parseProgress(progress.browser.address!.split('#')[1]!);
+    expect(place).toBeDefined();
+    for (const each of [
+      stored,
+      addReading(stored, { saga: ['end'] }, steps),
+      addLinked({ place: ['saga'] }, linked, steps),
+    ])
+      expect(findPlace(each, steps)).toBe(place);
   });
 
   test('reading progress names pages, and marks the same ones as read', () => {

@@ -43,7 +43,8 @@ export async function record(checkout: string): Promise<string> {
   const won = units.slice(0, -1).flatMap(({ exercises }) => exercises);
   const { result: fragment, browser } = runInBrowser({}, () => {
     code.joinSyllabus();
-    for (const id of read) code.addProgress({ [id]: [code.END] });
+    for (const id of read)
+      code.storeProgress(code.mergeProgress(code.loadProgress(), { [id]: [code.END] }));
     for (const key of won) code.storeResult(key, { moves: 20, helped: false });
     return code.formatProgress(code.addWins(code.loadProgress(), keys, code.loadBestResults()));
   });
@@ -51,6 +52,6 @@ export async function record(checkout: string): Promise<string> {
     read,
     exercises: Object.fromEntries(keys.map((key) => [key, won.includes(key)])),
     own: { ...browser, address: `/start/#${fragment}` },
-    imported: runInBrowser({}, () => code.addProgress(code.parseProgress(fragment))).browser,
+    imported: runInBrowser({}, () => code.storeProgress(code.parseProgress(fragment))).browser,
   } satisfies RecordedCourse);
 }

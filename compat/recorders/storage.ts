@@ -113,7 +113,11 @@ function recordProgress(code: ReleaseModules): RecordedStorage['progress'] {
   const { browser, value } = store(() => {
     code.joinSyllabus();
     for (const [i, { id, figures }] of [...code.pageTable.values()].entries()) {
-      code.addProgress({ [id]: i % 2 === 0 ? [...figures, code.END] : figures });
+      code.storeProgress(
+        code.mergeProgress(code.loadProgress(), {
+          [id]: i % 2 === 0 ? [...figures, code.END] : figures,
+        }),
+      );
     }
   }, code.loadProgress);
   return { browser: { ...browser, address: `/start/#${code.formatProgress(value)}` }, value };

@@ -54,7 +54,15 @@ for (const { viewport } of SCREENS) {
       for (const element of seen) expect(await isWhole(element), String(element)).toBe(true);
       const header = page.locator('.site-head');
       expect(await header.evaluate((e) => e.scrollWidth <= e.clientWidth)).toBe(true);
-      for (const name of ['Topics', 'Simulators', 'Slides', 'Games', 'Your case', 'Search'])
+      for (const name of [
+        'Course',
+        'Topics',
+        'Simulators',
+        'Slides',
+        'Games',
+        'Your case',
+        'Search',
+      ])
         expect(await isWhole(header.getByRole('link', { name })), name).toBe(true);
 
       await figure.waitUntilReady();

@@ -30,7 +30,7 @@ test('the syllabus records a played figure, resumes after it, and ends in the ne
   await page.goto('/start/');
   await page.locator('[data-page=plug] a').click();
   await new FigureView(page, 'opening').waitUntilReady();
-  expect(await loadStored(page)).toBeNull();
+  expect(await loadStored(page)).toBe('place=plug');
   await playStory(page, 'opening');
   await expect.poll(() => loadStored(page)).toBe('plug=opening');
 
@@ -80,11 +80,18 @@ test('a link carries the place to another browser, which can forget it', async (
   await expect(page.locator('.holes .filled, [data-read]')).toHaveCount(0);
 });
 
-test('a piece is read with its figure, and leads to the next piece', async ({ page }) => {
-  await page.goto(getHref('escrow'));
-  await playStory(page, 'piece');
-  await expect.poll(() => loadStored(page)).toBe('escrow=piece.end');
-  await expect(nextLink(page)).toHaveAttribute('href', getHref(pageTable.get('escrow')!.next));
+test('a piece is read at the end of its run, and a visit does not begin the course', async ({
+  page,
+}) => {
+  await page.goto(getHref('quorums'));
+  const figure = new FigureView(page, 'piece');
+  await figure.waitUntilReady();
+  await expect(page.getByRole('link', { name: 'Unit 4, page 2 of 6' })).toBeInViewport();
+  await figure.root.press('ArrowRight');
+  await expect.poll(() => loadStored(page)).toBe('quorums=piece&place=none');
+  await figure.root.press('End');
+  await expect.poll(() => loadStored(page)).toBe('quorums=piece.end&place=none');
+  await expect(nextLink(page)).toHaveAttribute('href', getHref(pageTable.get('quorums')!.next));
 });
 
 test('without storage the syllabus works, and shows the place of a link', async ({ page }) => {
@@ -105,7 +112,10 @@ test.describe('without JavaScript', () => {
 
   test('the keyboard leads from the home page through a unit to its exercise', async ({ page }) => {
     await page.goto('/');
-    await page.getByRole('link', { name: 'Course', exact: true }).press('Enter');
+    await page
+      .locator('.site-head')
+      .getByRole('link', { name: 'Course', exact: true })
+      .press('Enter');
     await page.getByRole('link', { name: 'Start', exact: true }).press('Enter');
     for (const { href } of units[0]!.pages) {
       await expect(page).toHaveURL(href);
@@ -136,7 +146,8 @@ test('a won exercise completes its unit, leads to the next, and travels in the l
   const card = page.locator('[data-exercise="pieces/numbers-that-lie"]');
   const complete = page.locator('[data-complete]');
   await page.goto(`/start/#${units[1]!.pages.map(({ id }) => `${id}=end`).join('&')}`);
-  await expect(currentStop(page)).toHaveAttribute('data-page', 'replication');
+  await expect(currentStop(page)).toHaveAttribute('data-opens', 'unit-2');
+  await expect(page.locator('.resume')).toHaveAttribute('href', `/play/${units[1]!.exercises[0]}/`);
   await expect(complete).toHaveCount(0);
   await card.click();
   await page.locator('.game[data-running]').getByRole('button', { name: 'Show me' }).click();

@@ -95,6 +95,7 @@ $effect(() => {
     index: player.index,
     labels: player.currentLabels,
     isAway: follower.isAway,
+    isAtEnd: player.branchId === 0 && player.index === player.last,
   });
 });
 </script>

@@ -9,6 +9,8 @@ export interface FrameChange {
   readonly labels: readonly string[];
   /** Whether the reader has moved the figure away from the frame that the text asked for. */
   readonly isAway: boolean;
+  /** Whether the frame is the last of the main line. */
+  readonly isAtEnd: boolean;
 }
 
 const FRAME_EVENT = 'lockstep:frame';

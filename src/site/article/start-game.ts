@@ -2,12 +2,16 @@ import { findGame } from '#catalog/games.ts';
 import Game from '#player/game/Game.svelte';
 import { GamePlayer } from '#player/game/game-player.svelte.ts';
 import { startComponent } from '#player/start-component.ts';
+import { followCourseLinks } from '../navigation/place.ts';
 import { isOnSyllabus } from '../navigation/progress.ts';
 
 /** Hydrates the game that `Game.astro` prerendered. */
 const target = document.querySelector<HTMLElement>('[data-game]')!;
 const { figure, id, nextOnSyllabus, ...game } = JSON.parse(target.dataset.game!);
-if (nextOnSyllabus && isOnSyllabus()) game.next = nextOnSyllabus;
+if (nextOnSyllabus && isOnSyllabus()) {
+  game.next = nextOnSyllabus;
+  followCourseLinks(({ href }) => (href.endsWith(game.next.path) ? game.next.place : undefined));
+}
 const address = { topic: game.topic, figure, challenge: id };
 const { challenge, spec } = await findGame(address, target.dataset.script);
 startComponent(Game, { target, props: { ...game, spec, player: new GamePlayer(challenge) } });

@@ -39,6 +39,7 @@ export const LECTURES: Readonly<Record<string, Figures>> = {
   Consensus: {
     'Paxos with two proposers': 'second-proposer',
     'Raft election and failover': 'raft-failover',
+    'ZooKeeper’s ZAB': 'zab',
     'FLP impossibility': 'be-the-adversary',
     'Fencing tokens': 'fencing-tokens',
   },
@@ -58,6 +59,7 @@ export const LECTURES: Readonly<Record<string, Figures>> = {
     MapReduce: 'mapreduce',
     'HDFS replication': 'hdfs-replication',
     'Kafka partitions': 'kafka-partitions',
+    'Watermarks and late events': 'maxwait',
   },
   'Storage and recovery': {
     'ARIES recovery': 'wal-recovery',

@@ -1,4 +1,5 @@
 import type { Page } from '../navigation/pages.ts';
+import { getExerciseStep } from '../navigation/place.ts';
 import type { SyllabusUnit } from '../navigation/syllabus.ts';
 import { listExercises } from './exercises.ts';
 
@@ -8,6 +9,8 @@ export interface NextStep {
   readonly lead: string;
   /** ID of the page whose thumbnail is shown. */
   readonly id: string;
+  /** The student's place after opening the step. */
+  readonly place: string;
   readonly href: string;
   readonly title: string;
   readonly reason: string;
@@ -20,13 +23,22 @@ export function findStepAfterPage(unit: SyllabusUnit, pageId: string): NextStep 
   const page = unit.pages[unit.pages.findIndex(({ id }) => id === pageId) + 1];
   if (page) {
     const { id, href, title, piece, tagline } = page;
-    return { lead, id, href, title, reason: piece?.question ?? tagline, isExercise: false };
+    return {
+      lead,
+      id,
+      place: id,
+      href,
+      title,
+      reason: piece?.question ?? tagline,
+      isExercise: false,
+    };
   }
   const { href, game } = listExercises(unit)[0]!;
   const { title, goal: reason } = game;
   return {
     lead: `Unit ${unit.number}, exercise`,
     id: unit.picture,
+    place: getExerciseStep(unit.number),
     href,
     title,
     reason,
@@ -38,12 +50,13 @@ export function findStepAfterPage(unit: SyllabusUnit, pageId: string): NextStep 
 export function findLinkAfterExercise(
   units: readonly SyllabusUnit[],
   key: string,
-): { readonly label: string; readonly path: string } | null {
+): { readonly label: string; readonly path: string; readonly place?: string } | null {
   const unit = units.find(({ exercises }) => exercises.includes(key));
   if (!unit) return null;
   const next = units[unit.number];
   if (!next) return { label: 'This was the last unit. See your progress', path: '/start/' };
-  return { label: `Continue with unit ${next.number}: ${next.title}`, path: next.pages[0]!.href };
+  const { id, href } = next.pages[0]!;
+  return { label: `Continue with unit ${next.number}: ${next.title}`, path: href, place: id };
 }
 
 export const formatUpNext = (unit: SyllabusUnit, page: Page): string =>

@@ -1,15 +1,22 @@
 import { loadBestResults } from '#player/game/best.ts';
 import { isRead, type Progress } from '../navigation/progress.ts';
 import { showProgress } from '../navigation/show-progress.ts';
+import { showPlace } from './show-place.ts';
 import { formatWin, isWon } from './wins.ts';
 
 const findAll = (selector: string, root: ParentNode = document): readonly HTMLElement[] => [
   ...root.querySelectorAll<HTMLElement>(selector),
 ];
 
-/** Lists the exercises of the page, as `topic/challenge`. */
-export const listExerciseKeys = (): readonly string[] =>
-  findAll('[data-exercise]').map(({ dataset }) => dataset.exercise!);
+function showPlayedFigures(progress: Progress): void {
+  for (const row of findAll('[data-figures]')) {
+    const figures = row.dataset.figures!.split(' ');
+    const played = figures.filter((id) => progress[row.dataset.page!]?.includes(id));
+    for (const [i, hole] of findAll('.holes i', row).entries())
+      hole.classList.toggle('filled', played.includes(figures[i]!));
+    row.querySelector('.holes')!.ariaLabel = `${played.length} of ${figures.length} figures played`;
+  }
+}
 
 function showExercises(progress: Progress): void {
   const results = loadBestResults();
@@ -28,20 +35,17 @@ function showSummary(progress: Progress): void {
     mark.classList.toggle('current', mark.dataset.mark === current?.dataset.page);
   }
   document.querySelector('#read-count')!.textContent = String(findAll('[data-mark].read').length);
-  const [open] = findAll('[data-unit]:not([data-complete])');
-  const ending = open
-    ? `Win an exercise of unit ${open.dataset.unit} to complete it.`
-    : 'You have completed the course.';
-  document.querySelector('#up-next')!.textContent = current?.dataset.next ?? ending;
+  document.querySelector('#up-next')!.textContent =
+    current?.dataset.next ?? 'You have completed the course.';
 }
 
 /** Shows progress on `/start/`. A unit is complete with all its pages and one exercise. */
 export function showUnits(progress: Progress): void {
   showProgress(progress);
+  showPlace(progress);
+  showPlayedFigures(progress);
   showExercises(progress);
-  for (const unit of findAll('[data-unit]')) {
-    const isAllRead = findAll('[data-page]:not([data-read])', unit).length === 0;
-    unit.toggleAttribute('data-complete', isAllRead && findAll('[data-won]', unit).length > 0);
-  }
+  for (const unit of findAll('[data-unit]'))
+    unit.toggleAttribute('data-complete', !unit.querySelector('[data-href]:not([data-done])'));
   showSummary(progress);
 }

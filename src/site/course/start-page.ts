@@ -1,27 +1,25 @@
-import { loadBestResults } from '#player/game/best.ts';
+import { addLinked } from '../navigation/place.ts';
 import {
-  addProgress,
   clearProgress,
   formatProgress,
   loadProgress,
-  mergeProgress,
   type Progress,
   parseProgress,
+  storeProgress,
 } from '../navigation/progress.ts';
-import { listExerciseKeys, showUnits } from './show-units.ts';
-import { addWins } from './wins.ts';
+import { addOwnWins, steps } from './show-place.ts';
+import { showUnits } from './show-units.ts';
 
 /** Import, export and deletion of progress on `/start/`. */
 const status = document.querySelector<HTMLElement>('#place')!;
 /** Progress from the URL that could not be stored. */
 let unstored: Progress = {};
-const getProgress = (): Progress =>
-  addWins(mergeProgress(loadProgress(), unstored), listExerciseKeys(), loadBestResults());
+const getProgress = (): Progress => addOwnWins(addLinked(loadProgress(), unstored, steps));
 
 function importLink(): void {
   const linked = parseProgress(location.hash.slice(1));
-  if (!addProgress(linked)) {
-    unstored = mergeProgress(unstored, linked);
+  if (!storeProgress(addLinked(loadProgress(), linked, steps))) {
+    unstored = addLinked(unstored, linked, steps);
     status.textContent = 'Storage is blocked in this browser, so new progress is not saved.';
   } else if (Object.keys(linked).length > 0) {
     history.replaceState(null, '', location.pathname);

@@ -32,5 +32,8 @@ export const pageCountText = `${formatCount(articles.length, 'article', 'article
 export const syllabusUnits: readonly SyllabusUnit[] = listSyllabusUnits(table);
 export const syllabusStops: readonly Page[] = listSyllabusStops(table);
 
+export const findUnit = (pageId: string): SyllabusUnit | undefined =>
+  syllabusUnits.find((unit) => unit.pages.some(({ id }) => id === pageId));
+
 const syllabusHours = Math.round(syllabusUnits.reduce((sum, { minutes }) => sum + minutes, 0) / 60);
 export const syllabusSummary = `The course has ${syllabusUnits.length} units, with about ${syllabusHours} hours of reading. Each unit ends with a game.`;

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import {
-  findCurrentStop,
   findResumeIndex,
   formatProgress,
   isRead,
@@ -39,18 +38,6 @@ test.each([
   [['c'], 2],
 ])('after %j reading resumes at figure %i', (played, index) => {
   expect(findResumeIndex(played, ['a', 'b', 'c'])).toBe(index);
-});
-
-test.each([
-  ['', 'a'],
-  ['other=end', 'a'],
-  ['b=opening', 'b'],
-  ['b=end', 'c'],
-  ['c=end', 'a'],
-  ['c=opening&a=opening', 'a'],
-  ['a=end&b=end&c=end', undefined],
-])('with “%s” the syllabus continues at %s', (text, stop) => {
-  expect(findCurrentStop(parseProgress(text), ['a', 'b', 'c'])).toBe(stop);
 });
 
 test('the page that was added to becomes the most recent', () => {

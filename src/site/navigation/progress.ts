@@ -35,13 +35,6 @@ export function mergeProgress(a: Progress, b: Progress): Progress {
 export const isRead = (progress: Progress, page: string): boolean =>
   progress[page]?.includes(END) ?? false;
 
-/** Finds the first unread stop from the most recently used one on, wrapping around. */
-export function findCurrentStop(progress: Progress, stops: readonly string[]): string | undefined {
-  const recent = Object.keys(progress).findLast((page) => stops.includes(page));
-  const start = recent ? stops.indexOf(recent) : 0;
-  return [...stops.slice(start), ...stops].find((page) => !isRead(progress, page));
-}
-
 /** Index of the figure to continue at: the one after the last played, or else the last. */
 export const findResumeIndex = (played: readonly string[], figures: readonly string[]): number =>
   Math.min(figures.findLastIndex((id) => played.includes(id)) + 1, figures.length - 1);
@@ -67,9 +60,9 @@ function writeItem(key: string, value: string): boolean {
 
 export const loadProgress = (): Progress => parseProgress(readItem(PROGRESS_KEY));
 
-/** Adds to the stored progress. Returns whether storage is available. */
-export const addProgress = (added: Progress): boolean =>
-  writeItem(PROGRESS_KEY, formatProgress(mergeProgress(loadProgress(), added)));
+/** Replaces the stored progress. Returns whether storage is available. */
+export const storeProgress = (progress: Progress): boolean =>
+  writeItem(PROGRESS_KEY, formatProgress(progress));
 
 export const isOnSyllabus = (): boolean => readItem(SYLLABUS_KEY) !== '';
 
