@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { sampleCases } from '#core/testing/thorough.ts';
-import { openArticle, type Sighting } from '../support/reading-probe.ts';
+import { listFaults, openArticle, type Sighting } from '../support/reading-probe.ts';
 import { articles } from '../support/runs.ts';
 import { expect, sharedPageTest as test } from '../support/site.ts';
 import { tagPage } from '../support/tags.ts';
@@ -17,11 +17,6 @@ const LARGE_VIEWPORT = { width: 1920, height: 1080 } as const;
 /** Articles that are also read in a large window and backwards, which tests shared code. */
 const SAMPLED = sampleCases(articles);
 const STEP_PX = 100;
-
-const listFaults = (sightings: readonly Sighting[]) =>
-  sightings
-    .filter(({ faults }) => faults.length > 0)
-    .map(({ figure, text, faults }) => `#${figure} “${text}”: ${faults.join(', ')}`);
 
 /** Lists the figures whose height changes between their passages. */
 const listHeightChanges = (sightings: readonly Sighting[]) =>

@@ -30,7 +30,7 @@ const findHiddenParts = (page: Page) =>
       'h1',
       'header + p',
       '#piece',
-      ':scope > :is(p:not(.to-check), ul, pre, h2)',
+      ':is(.narrative, .narrative > .dock) > :is(p, ul, pre, h2)',
       '#in-practice',
       '.check p',
       '[data-link=next]',

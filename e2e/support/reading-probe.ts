@@ -107,7 +107,12 @@ function installReadingProbe(): void {
   };
 }
 
-/** Opens an article, and waits until its text moves its figures. */
+export const listFaults = (sightings: readonly Sighting[]) =>
+  sightings
+    .filter(({ faults }) => faults.length > 0)
+    .map(({ figure, text, faults }) => `#${figure} “${text}”: ${faults.join(', ')}`);
+
+/** Opens an article or piece, and waits until its text moves its figures. */
 export async function openArticle(page: Page, path: string): Promise<void> {
   await page.goto(path);
   await page.evaluate(() => document.fonts.ready);

@@ -5,6 +5,7 @@ import {
   createDiv,
   getAttribute,
   isPointer,
+  listBlocks,
   listNodes,
   setProperties,
   type TreeNode,
@@ -28,15 +29,6 @@ function listScenes(blocks: readonly TreeNode[]): Scene[] {
     else if (listNodes(block).some(isPointer)) scenes.push({ ...scenes.pop()!, last: index });
   }
   return scenes;
-}
-
-/** MDX makes no paragraph of a line that has only a `<Point>`. */
-function wrapPoint(block: TreeNode): TreeNode {
-  if (block.name !== 'Point') return block;
-  const children = block.children!.flatMap((child) =>
-    child.tagName === 'p' ? child.children! : child,
-  );
-  return { type: 'element', tagName: 'p', properties: {}, children: [{ ...block, children }] };
 }
 
 /**
@@ -65,7 +57,7 @@ function createBadges(figure: TreeNode): TreeNode[] {
 export function arrangeNarrative(nodes: readonly TreeNode[]): TreeNode[] {
   // Imports have to stay at the top level.
   const imports = nodes.filter(({ type }) => type === 'mdxjsEsm');
-  const blocks = nodes.filter(({ type }) => type !== 'text' && type !== 'mdxjsEsm').map(wrapPoint);
+  const blocks = listBlocks(nodes);
   const firstHeading = blocks.findIndex(({ tagName }) => tagName === 'h2');
   if (firstHeading >= 0) blocks.splice(firstHeading, 0, createComponent('Contents'));
   else if (blocks.some(({ name }) => name === 'Figure'))

@@ -35,7 +35,11 @@ export const ARTICLE_COMPONENTS: Components = {
   Piece: ['id'],
   Brief: ['you', 'goal', 'moves', 'flaw'],
 };
-export const PIECE_COMPONENTS: Components = { Figure: STORY, SecondFigure: STORY, ...SHARED };
+export const PIECE_COMPONENTS: Components = {
+  Figure: [...STORY, 'keepsControls'],
+  SecondFigure: [...STORY, 'keepsControls', 'isFolded'],
+  ...SHARED,
+};
 
 /** Attributes that are read before any JavaScript of the text runs. */
 const LITERALS = ['id', 'figure', ...TARGET];

@@ -32,6 +32,23 @@ export function markPassages(node: TreeNode): void {
       getPlace(points[1]!),
       `The passage ${quote(node)} has ${points.length} <Point>s. Give each its own paragraph.`,
     );
+  markPassage(node, point);
+}
+
+/**
+ * Marks the passages of one figure of a piece, and returns whether it found any. A passage may have
+ * several pointers, of which scrolling follows the first.
+ */
+export function markPiecePassages(node: TreeNode, figureId: string): boolean {
+  const point = listNodes(node).find((each) => getAttribute(each, 'figureId') === figureId);
+  if (!point) return false;
+  if (node.tagName !== 'p' && node.tagName !== 'li')
+    return (node.children ?? []).map((child) => markPiecePassages(child, figureId)).includes(true);
+  markPassage(node, point);
+  return true;
+}
+
+function markPassage(node: TreeNode, point: TreeNode): void {
   setProperties(node, {
     className: ['passage'],
     'data-figure': getAttribute(point, 'figureId'),

@@ -100,7 +100,10 @@ test('an article needs neither a figure nor a heading', async () => {
 
 test('a pointer in a piece means the first scenario of its figure', async () => {
   const file = 'src/pieces/transactions/saga/page.mdx';
-  const [target] = await listTargets('It <Point frame="shipped">ships</Point>.', file);
+  const [target] = await listTargets(
+    '<Figure />\n\nIt <Point frame="shipped">ships</Point>.',
+    file,
+  );
   expect(target).toMatch(/^#piece pieces\/saga[\w-]*\/shipped$/);
 });
 

@@ -1,5 +1,6 @@
 import type { satteri } from '@astrojs/markdown-satteri';
 import { arrangeNarrative } from './arrange.ts';
+import { arrangePiece } from './arrange-piece.ts';
 import { ARTICLE_COMPONENTS, PIECE_COMPONENTS, placeComponents } from './components.ts';
 import { checkImages } from './images.ts';
 import { expandArticle, expandPiece } from './short-forms.ts';
@@ -20,10 +21,10 @@ function transformArticle(root: TreeNode): TreeNode[] {
 
 function transformPiece(root: TreeNode, piece: string): TreeNode[] {
   expandPiece(root, piece);
-  return root.children!;
+  return arrangePiece(root);
 }
 
-/** Plugin of the MDX compiler that completes short tags, and gives each article its structure. */
+/** Plugin of the MDX compiler that completes short tags, and gives each text its structure. */
 export const narrativePlugin: PluginEntry = ({ fileURL }) => {
   const [file, piece] = ARTICLE_OR_PIECE.exec(fileURL?.pathname ?? '') ?? [];
   if (!file) return false;

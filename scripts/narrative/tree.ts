@@ -51,10 +51,29 @@ export function setProperties(node: TreeNode, properties: Record<string, unknown
   node.properties = { ...node.properties, ...properties };
 }
 
+/** MDX makes no paragraph of a line that has only a `<Point>`. */
+function wrapPoint(block: TreeNode): TreeNode {
+  if (block.name !== 'Point') return block;
+  const children = block.children!.flatMap((child) =>
+    child.tagName === 'p' ? child.children! : child,
+  );
+  return { type: 'element', tagName: 'p', properties: {}, children: [{ ...block, children }] };
+}
+
+/** Lists the paragraphs, headings and other blocks, without imports and the space between them. */
+export const listBlocks = (nodes: readonly TreeNode[]): TreeNode[] =>
+  nodes.filter(({ type }) => type !== 'text' && type !== 'mdxjsEsm').map(wrapPoint);
+
+export const createElement = (
+  tagName: string,
+  properties: Record<string, unknown>,
+  children: TreeNode[],
+): TreeNode => ({ type: 'element', tagName, properties, children });
+
 export const createDiv = (
   properties: Record<string, unknown>,
   children: TreeNode[] = [],
-): TreeNode => ({ type: 'element', tagName: 'div', properties, children });
+): TreeNode => createElement('div', properties, children);
 
 export const createComponent = (
   name: string,

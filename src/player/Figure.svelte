@@ -109,7 +109,6 @@ $effect(() => {
   class:simulator={props.simulator}
   class:on-page={isOnPage}
   class:teaching={figure.isTeaching}
-  class:docked={figure.isDocked}
   class:own-run={follower.hasOwnRun}
   class:headless={controls !== 'full'}
   class:expanded={fullScreen.isActive}

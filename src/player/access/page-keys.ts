@@ -7,7 +7,7 @@ function getOrigin(target: Element): Element {
 }
 
 /**
- * Steps a page's only figure on Left and Right, wherever the focus is. This includes the keys that
+ * Steps a page's only figure, or a piece's current one, on Left and Right, wherever the focus is. This includes the keys that
  * were pressed before the figure started.
  */
 export function bindPageKeys(root: HTMLElement, player: Player, signal: AbortSignal): void {
@@ -15,6 +15,7 @@ export function bindPageKeys(root: HTMLElement, player: Player, signal: AbortSig
     const step = getArrowStep(event);
     // The figure is inert while another one covers the page.
     if (!step || event.defaultPrevented || root.closest('[inert]')) return;
+    if (root.closest('.figure-place > :not(.current)')) return;
     if (handlesKeyItself(getOrigin(event.target as Element), event.key)) return;
     event.preventDefault();
     player.send(step);

@@ -20,7 +20,7 @@ interface Props {
 const { figure, number, title, tools }: Props = $props();
 const { player, follower, fullScreen, isTeaching, views } = $derived(figure);
 const { simulator, hasSimulatorLink, text, onleave } = $derived(figure.options);
-const isAway = $derived(text === 'article' && isTeaching && (follower.hasOwnRun || onleave));
+const isAway = $derived(isTeaching && (follower.hasOwnRun || onleave));
 const hasTabs = $derived(views.names.length > 0 && !tools);
 /** Whether a phone has the tabs in a row of their own. Articles and embeds have no height to spare. */
 const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive));
@@ -57,11 +57,6 @@ const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive))
   {#if hasSimulatorLink}<SimulatorLink {figure} />{/if}
   {@render embedButton()}
   {@render allControls(false)}
-  {#if figure.isDocked}
-    <button type="button" class="undock" aria-label="Close">
-      <Icon name="close" />
-    </button>
-  {/if}
 {/snippet}
 
 {#snippet usualTools()}

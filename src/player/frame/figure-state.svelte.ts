@@ -1,3 +1,4 @@
+import { flushSync } from 'svelte';
 import type { AnyScenario } from '#core/engine.ts';
 import { type Branch, resolveFrame } from '#core/timeline.ts';
 import { PanelOutlet } from '#drawing/panel-outlet.svelte.ts';
@@ -68,8 +69,8 @@ export class FigureState {
   root = $state() as HTMLElement;
   /** Whether the figure is hydrated, and has opened its link. */
   isReady = $state(false);
-  /** Whether a piece's figure has left its place, to be seen beside a sentence. */
-  isDocked = $state(false);
+  /** Whether a piece's figure has left its place, to be seen with the text. */
+  #followsText = $state(false);
   drawer = $state<Drawer | null>(null);
   showsFormalView = $state(false);
   /** Caption of the compared branch's frame, which a wide figure shows beside its own. */
@@ -113,7 +114,14 @@ export class FigureState {
 
   /** Whether the figure has only the parts that a reader of the text needs. */
   get isTeaching(): boolean {
-    return (this.options.text === 'article' || this.isDocked) && !this.fullScreen.isActive;
+    return (this.options.text === 'article' || this.#followsText) && !this.fullScreen.isActive;
+  }
+
+  /** Changes a piece's wide figure into a teaching figure or back, at once, so that it can be measured. */
+  setFollowsText(follows: boolean): void {
+    this.#followsText = follows;
+    this.#tidyUp();
+    flushSync();
   }
 
   /** Whether the figure is the main one of its page: a simulator, a piece's first figure or an embed page. */

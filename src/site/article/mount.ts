@@ -1,37 +1,28 @@
 import { type FrameChange, onFrameChange, onRequest } from '#player/figure-events.ts';
 import { figuresLaidOut } from './deferred-layout.ts';
+import type { Narrative } from './narrative/narrative.ts';
 import { prefetchAllowed, readerPresent } from './reader-presence.ts';
 import { linkedMount, startForRequest, startOnce } from './running-figures.ts';
 
 /** Margin around the viewport within which figures are hydrated. */
 const START_MARGIN = '600px 0px';
 
-/** Text of an article or piece, which moves its figures. */
-export interface PointingText {
-  /**
-   * Handles a press on a sentence that points to a frame, on a choice, on a link to a figure, or on
-   * a figure's button with `data-reads-on`, which leads to its first passage.
-   */
-  press(control: HTMLElement): void;
-}
-
-async function loadText(article: HTMLElement): Promise<PointingText> {
-  const narrative = article.querySelector<HTMLElement>('.narrative');
-  if (!narrative) return (await import('./piece-dock.ts')).createPieceDock(article);
+async function loadText(narrative: HTMLElement): Promise<Narrative> {
   const [{ Narrative }] = await Promise.all([import('./narrative/narrative.ts'), figuresLaidOut]);
   return Narrative.start(narrative);
 }
-const article = document.querySelector<HTMLElement>('.article');
-const text = article && readerPresent.then(() => loadText(article));
+const narrative = document.querySelector<HTMLElement>('.narrative');
+const text = narrative && readerPresent.then(() => loadText(narrative));
 
 /** A click with a modifier key still opens the link's page, for example in a new tab. */
 async function onClick(event: MouseEvent): Promise<void> {
   const control = (event.target as Element).closest<HTMLElement>(
     'a[data-points], a[data-guest], [data-predict] button, [data-reads-on]',
   );
-  if (!control || event.metaKey || event.ctrlKey || event.shiftKey || event.button !== 0) return;
+  if (!text || !control || event.metaKey || event.ctrlKey || event.shiftKey || event.button !== 0)
+    return;
   event.preventDefault();
-  (await text)?.press(control);
+  (await text).press(control);
 }
 
 /** Marks the sentences that point to a figure's current frame. */

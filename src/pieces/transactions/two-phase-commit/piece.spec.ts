@@ -29,5 +29,5 @@ test('on a phone, the docked figure keeps the button that the text asks for', as
     pointer.click();
   });
   await expect(figure.button('Crash the coordinator')).toBeInViewport({ ratio: 0.99 });
-  await expect(figure.root).toHaveClass(/docked/);
+  await expect(figure.root).toHaveClass(/teaching/);
 });

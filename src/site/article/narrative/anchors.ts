@@ -1,5 +1,5 @@
 import { linkedMount } from '../running-figures.ts';
-import { uncover } from './docking.ts';
+import { uncover, unfold } from './docking.ts';
 import { type Scene, twoColumns } from './marks.ts';
 
 /** Finds the element that the URL names: by its fragment, or as the figure of a linked run. */
@@ -19,6 +19,7 @@ function findTarget(): Element | null {
  */
 export function jumpToAnchor(scenes: readonly Scene[]): Scene | undefined {
   const target = findTarget();
+  if (target) unfold(target);
   const scene = scenes.find(({ mount }) => mount.contains(target));
   if (!scene) {
     if (target && target.getBoundingClientRect().top >= 0) uncover(target);

@@ -1,10 +1,15 @@
-import { fitsItsHeight } from '../figure-fit.ts';
-import { getFoldingCaption, type Scene, twoColumns } from './marks.ts';
+import { getFoldingCaption, greatestHeights, isWide, type Scene, twoColumns } from './marks.ts';
 
 /** Clearance between a docked figure and what the keyboard has focused. */
 const GAP_PX = 16;
 
 const getFigure = ({ mount }: Scene): HTMLElement => mount.querySelector(':scope > .figure')!;
+
+/** Tests whether a figure has room for everything but its state, which scrolls in what is left. */
+function fitsItsHeight(figure: HTMLElement): boolean {
+  const state = figure.querySelector<HTMLElement>(':scope > .side > .state');
+  return figure.scrollHeight - (state?.offsetHeight ?? 0) <= figure.clientHeight + 1;
+}
 
 /** Gives `docked-caption.css` the height of each caption, which grows with a reader's own run. */
 const captionObserver = new ResizeObserver((entries) => {
@@ -25,7 +30,9 @@ export function observeCaption(scene: Scene): void {
  * height of a docked figure. One that overflows even with its state shortened stays in its place.
  */
 export function updateDocking(scenes: readonly Scene[]): void {
-  const candidates = scenes.filter(({ dock }) => dock.querySelector('.passage'));
+  const candidates = scenes.filter(
+    (scene) => !isWide(scene) && scene.dock.querySelector('.passage'),
+  );
   for (const { dock } of candidates) dock.toggleAttribute('data-docked', !twoColumns.matches);
   if (twoColumns.matches) return;
   const overflowing = candidates.filter((scene) => !fitsItsHeight(getFigure(scene)));
@@ -33,7 +40,15 @@ export function updateDocking(scenes: readonly Scene[]): void {
   const heights = candidates.map(({ mount }) => mount.offsetHeight);
   for (const [i, { dock }] of candidates.entries())
     dock.style.setProperty('--figure-height', `${heights[i]}px`);
-  for (const scene of candidates) observeCaption(scene);
+  for (const scene of candidates) {
+    greatestHeights.delete(scene);
+    observeCaption(scene);
+  }
+}
+
+/** Opens the folded section that contains an element. */
+export function unfold(element: Element): void {
+  element.closest('.folded-figure')?.setAttribute('open', '');
 }
 
 /** Tests whether the reader sees a figure together with its passages. */

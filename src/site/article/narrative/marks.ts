@@ -22,6 +22,9 @@ export interface Mark {
   readonly isPassage: boolean;
 }
 
+/** Tests whether a piece's first figure is still wide, in its place above the text. */
+export const isWide = ({ slot }: Scene): boolean => slot.matches('.wide-slot');
+
 /** The same condition as in `narrative.css`. */
 export const twoColumns = matchMedia('screen and (min-width: 1200px) and (min-height: 600px)');
 /** The same condition as in `docked-caption.css`. */
@@ -42,20 +45,20 @@ function getReadingLine(cover: number): number {
   return cover + Math.max(below, MIN_BELOW_FIGURE_PX);
 }
 
-function listPassages(scene: Scene): Mark[] {
-  return Array.from(scene.dock.querySelectorAll<HTMLElement>('.passage'), (element) => {
-    const { scenario, frame } = element.dataset;
-    const show = element.querySelector<HTMLElement>('a[data-points]')?.dataset.show as
-      | ViewName
-      | undefined;
-    return {
-      element,
-      scene,
-      request: { figure: scene.id, scenario, frame, show },
-      isPassage: true,
-    };
-  });
+/** Returns the request of a pointer, or of a passage, which has the view of its first pointer. */
+export function readRequest(element: HTMLElement, { id }: Scene): FrameRequest {
+  const { scenario, frame } = element.dataset;
+  const { show } = (element.querySelector<HTMLElement>('a[data-points]') ?? element).dataset;
+  return { figure: id, scenario, frame, show: show as ViewName | undefined };
 }
+
+const listPassages = (scene: Scene): Mark[] =>
+  Array.from(scene.dock.querySelectorAll<HTMLElement>('.passage'), (element) => ({
+    element,
+    scene,
+    request: readRequest(element, scene),
+    isPassage: true,
+  }));
 
 /** Lists the marks of one figure. Without passages, it plays to its key frame when it appears. */
 function listSceneMarks(dock: HTMLElement, narrative: HTMLElement): Mark[] {
@@ -84,11 +87,17 @@ export const listMarks = (narrative: HTMLElement): readonly Mark[] =>
 export const getFoldingCaption = ({ mount }: Scene): HTMLElement | null =>
   phone.matches ? mount.querySelector(':scope > .figure > .caption:has(~ footer)') : null;
 
+/** Greatest height of each figure since it docked. */
+export const greatestHeights = new WeakMap<Scene, number>();
+
 /** Returns the height of the window that a scene's figure covers while it follows a passage. */
 function getCover(scene: Scene): number {
   if (!('docked' in scene.dock.dataset)) return 0;
   const folded = Math.min(getFoldingCaption(scene)?.clientHeight ?? 0, SHORT_CAPTION_PX);
-  return scene.mount.offsetHeight - folded;
+  // If a lower scenario raised the line, its own passage would no longer be current.
+  const height = Math.max(scene.mount.offsetHeight, greatestHeights.get(scene) ?? 0);
+  greatestHeights.set(scene, height);
+  return height - folded;
 }
 
 /** In a short text, later marks would already be above the line at the top of a tall window. */
@@ -100,7 +109,7 @@ function getLineLimit({ dock }: Scene): number {
 function hasPassed({ element, scene, isPassage }: Mark): boolean {
   // A dock has no box beside the text, where its figure appears with the introduction.
   const place = twoColumns.matches && element === scene.dock ? scene.start : element;
-  if (!place.checkVisibility()) return false;
+  if (isWide(scene) || !place.checkVisibility()) return false;
   const cover = isPassage ? getCover(scene) : 0;
   return place.getBoundingClientRect().top <= Math.min(getReadingLine(cover), getLineLimit(scene));
 }

@@ -1,18 +1,20 @@
 import { type FrameChange, onFrameChange, requestFrame } from '#player/figure-events.ts';
 import { type Guest, loadGuest } from '../guests.ts';
-import type { PointingText } from '../mount.ts';
 import { isOpenedByLink, jumpToAnchor } from './anchors.ts';
-import { accompaniesText, observeCaption, uncover, updateDocking } from './docking.ts';
+import { accompaniesText, observeCaption, uncover, unfold, updateDocking } from './docking.ts';
 import {
   bringIntoView,
   findCurrentMark,
+  isWide,
   listMarks,
   type Mark,
+  readRequest,
   type Scene,
   scrollToLine,
   twoColumns,
 } from './marks.ts';
 import { choose, revealAnswer } from './predictions.ts';
+import type { WideOpening } from './wide-opening.ts';
 
 /** Time for which a mark has to stay current before later ones are loaded. */
 const PRELOAD_DELAY_MS = 100;
@@ -20,10 +22,10 @@ const PRELOAD_DELAY_MS = 100;
 const MARKS_AHEAD = 2;
 
 /**
- * Keeps an article's figures at the frames that its text describes. Scrolling stays native, and
+ * Keeps a page's figures at the frames that its text describes. Scrolling stays native, and
  * changes neither the focus nor the URL.
  */
-export class Narrative implements PointingText {
+export class Narrative {
   readonly #root: HTMLElement;
   readonly #marks: readonly Mark[];
   readonly #scenes: readonly Scene[];
@@ -32,6 +34,7 @@ export class Narrative implements PointingText {
   #current: Mark;
   /** Figures that links have put in the place of others. */
   readonly #guests = new Map<Scene, Guest>();
+  #opening: WideOpening | undefined;
   #preloadTimer: ReturnType<typeof setTimeout> | undefined;
 
   private constructor(root: HTMLElement) {
@@ -50,6 +53,9 @@ export class Narrative implements PointingText {
       updateDocking([scene]);
       if (!twoColumns.matches) await new Promise((resume) => setTimeout(resume));
     }
+    const wide = narrative.#scenes.find(isWide);
+    if (wide)
+      narrative.#opening = await (await import('./wide-opening.ts')).WideOpening.start(wide);
     narrative.#listen(root);
     return narrative;
   }
@@ -59,36 +65,55 @@ export class Narrative implements PointingText {
     window.addEventListener('hashchange', () => this.#onAnchor());
     root.addEventListener('click', ({ target }) => this.#onClick(target as Element));
     root.addEventListener('focusin', ({ target }) => this.#onFocus(target as Element));
+    root.querySelector('.folded-figure')?.addEventListener('toggle', () => this.#onFold());
     onFrameChange((change) => this.#onFrameChange(change));
     if (isOpenedByLink()) this.#onAnchor();
     else this.#follow();
     root.dataset.ready = '';
   }
 
+  /**
+   * Handles a press on a sentence that points to a frame, on a choice, on a link to a figure, or on
+   * a figure's button with `data-reads-on`, which leads to its first passage.
+   */
   press(control: HTMLElement): void {
     // Safari does not focus what is clicked, and an expanded figure returns the focus afterwards.
     control.focus({ preventScroll: true });
-    if (control.dataset.guest) {
-      this.#follow();
-      this.#showGuest(control as HTMLAnchorElement);
-      return;
-    }
-    const readsOn = control.matches('[data-reads-on]');
-    const isChoice = control.matches('button');
-    const passage = readsOn
-      ? control.closest('.dock')!.querySelector('.passage')
-      : isChoice
-        ? choose(control)
-        : control.closest('.passage');
-    const mark = this.#marks.find(({ element }) => element === passage)!;
-    if (readsOn) scrollToLine(mark);
-    else if (isChoice) bringIntoView(mark);
+    const answer = control.matches('button') ? this.#scrollToAnswer(control) : undefined;
     // The event of an earlier scroll may still be on its way, and must not undo the press.
     this.#follow();
+    if (control.dataset.guest) this.#showGuest(control as HTMLAnchorElement);
+    else if (answer) this.#show(answer, false);
+    else this.#showPointer(control);
+  }
+
+  /** Brings the passage that a button leads to into view, and returns its mark. */
+  #scrollToAnswer(button: HTMLElement): Mark {
+    const readsOn = button.matches('[data-reads-on]');
+    const passage = readsOn ? button.closest('.dock')!.querySelector('.passage') : choose(button);
+    const mark = this.#marks.find(({ element }) => element === passage)!;
+    if (readsOn) scrollToLine(mark);
+    else bringIntoView(mark);
+    return mark;
+  }
+
+  /** In a piece, a pointer may be outside the passages of its figure. */
+  #showPointer(pointer: HTMLElement): void {
+    const marks = this.#marks.filter(({ scene }) => scene.id === pointer.dataset.points);
+    const mark = marks.find(({ element }) => element === pointer.closest('.passage')) ?? marks[0]!;
+    const { scene } = mark;
+    unfold(scene.dock);
+    this.#opening?.joinText();
+    const isSeen = isWide(scene)
+      ? this.#opening!.isInView
+      : twoColumns.matches || (accompaniesText(scene) && scene.dock.contains(pointer));
+    this.#show(mark, !isSeen, readRequest(pointer, scene));
+  }
+
+  #show(mark: Mark, isExpanded: boolean, request = mark.request): void {
     this.#guests.delete(mark.scene);
     this.#select(mark);
-    const isExpanded = !isChoice && !accompaniesText(mark.scene);
-    requestFrame({ ...mark.request, cause: 'press', isExpanded });
+    requestFrame({ ...request, cause: 'press', isExpanded });
   }
 
   get #isCovered(): boolean {
@@ -97,8 +122,10 @@ export class Narrative implements PointingText {
 
   /** Makes the mark at the reading line current, if it has changed. */
   #follow(): void {
+    if (this.#isCovered) return;
+    this.#opening?.update();
     const mark = findCurrentMark(this.#marks);
-    if (mark === this.#reached || this.#isCovered) return;
+    if (mark === this.#reached) return;
     this.#reached = mark;
     for (const [scene, { figure }] of this.#guests)
       if (!figure.follower.hasOwnRun) this.#guests.delete(scene);
@@ -133,7 +160,7 @@ export class Narrative implements PointingText {
 
   #showScene(scene: Scene): void {
     const shown = this.#guests.get(scene)?.slot ?? scene.slot;
-    for (const slot of this.#root.querySelectorAll('.figure-slot'))
+    for (const slot of this.#root.querySelectorAll('.figure-slot, .wide-slot'))
       slot.classList.toggle('current', slot === shown);
   }
 
@@ -153,7 +180,7 @@ export class Narrative implements PointingText {
   async #showGuest(link: HTMLAnchorElement): Promise<void> {
     const guest = await loadGuest(link, () => this.#dismissGuest(link));
     if (!guest) return;
-    if (!twoColumns.matches) {
+    if (!twoColumns.matches || this.#scenes.some(isWide)) {
       guest.figure.fullScreen.fillWindow();
       return;
     }
@@ -191,6 +218,7 @@ export class Narrative implements PointingText {
   }
 
   #onAnchor(): void {
+    this.#opening?.update();
     const scene = jumpToAnchor(this.#scenes);
     this.#follow();
     if (!scene || scene === this.#current.scene) return;
@@ -199,10 +227,22 @@ export class Narrative implements PointingText {
     this.#request(start);
   }
 
+  /** A section that the reader opens shows its figure, and one that is closed gives the place back. */
+  #onFold(): void {
+    const start = this.#marks.find(({ element }) => element.closest('.folded-figure'))!;
+    if (this.#isCovered) return;
+    updateDocking([start.scene]);
+    if (!start.element.checkVisibility()) {
+      this.#follow();
+      this.#select(this.#reached);
+    } else if (this.#current.scene !== start.scene) this.#select(start);
+  }
+
   #onResize(): void {
     if (this.#isCovered) return;
     if (!twoColumns.matches) this.#guests.clear();
     updateDocking(this.#scenes);
+    this.#opening?.onResize();
     this.#follow();
   }
 }

@@ -1,0 +1,92 @@
+import type { FigureState } from '#player/frame/figure-state.svelte.ts';
+import { startOnce } from '../running-figures.ts';
+import { accompaniesText, updateDocking } from './docking.ts';
+import { isWide, type Scene, twoColumns } from './marks.ts';
+
+/** Height that a docked figure leaves to the text, as in `narrative.css`. */
+const TEXT_HEIGHT_PX = 220;
+/** Share of the wide figure that scrolls out of the window before it moves beside the text. */
+const SCROLLED_SHARE = 0.3;
+/** Distance that the page scrolls back before the figure is wide again. */
+const SCROLL_BACK_PX = 40;
+
+/**
+ * The first figure of a piece. It is wide and has all controls until the reader scrolls on, and is
+ * then an article's figure. Its place keeps its height, so that the text does not move.
+ */
+export class WideOpening {
+  readonly #scene: Scene;
+  readonly #figure: FigureState;
+  readonly #place: HTMLElement;
+  /** Scroll position from which on the figure accompanies the text. */
+  #joinedAt = Number.POSITIVE_INFINITY;
+  #fitsWindow = true;
+  #windowWidth = window.innerWidth;
+
+  private constructor(scene: Scene, figure: FigureState) {
+    this.#scene = scene;
+    this.#figure = figure;
+    this.#place = scene.slot.parentElement!;
+  }
+
+  static async start(scene: Scene): Promise<WideOpening> {
+    return new WideOpening(scene, await startOnce(scene.mount));
+  }
+
+  /** Whether the page has not been scrolled past the top of the wide figure. */
+  get isInView(): boolean {
+    return this.#place.getBoundingClientRect().top >= 0;
+  }
+
+  /** Gives the figure the form that suits the scroll position. */
+  update(): void {
+    if (this.#isPassed) {
+      this.#joinedAt = Math.min(this.#joinedAt, window.scrollY);
+      if (!this.#isInUse) this.joinText();
+    } else if (this.isInView || window.scrollY < this.#joinedAt - SCROLL_BACK_PX) this.#widen();
+  }
+
+  /** Moves the figure beside or above the text, unless the window is too low for that. */
+  joinText(): void {
+    if (!isWide(this.#scene) || !this.#fitsWindow || this.isInView) return;
+    this.#place.style.height = `${this.#place.getBoundingClientRect().height}px`;
+    this.#joinedAt = window.scrollY;
+    this.#scene.slot.classList.replace('wide-slot', 'figure-slot');
+    this.#figure.setFollowsText(true);
+    updateDocking([this.#scene]);
+    this.#fitsWindow = accompaniesText(this.#scene);
+    if (!this.#fitsWindow) this.#widen();
+  }
+
+  /** Lets the next update measure again. A phone's toolbar changes only the window's height. */
+  onResize(): void {
+    if (window.innerWidth !== this.#windowWidth || !accompaniesText(this.#scene)) this.#widen();
+    this.#windowWidth = window.innerWidth;
+    this.#fitsWindow = true;
+  }
+
+  get #isPassed(): boolean {
+    const { top, bottom, height } = this.#place.getBoundingClientRect();
+    if (twoColumns.matches) return top < -SCROLLED_SHARE * height && this.#showsText(bottom);
+    return top < 0 && this.#showsText(bottom);
+  }
+
+  #showsText(textTop: number): boolean {
+    return textTop <= window.innerHeight - TEXT_HEIGHT_PX;
+  }
+
+  /** An open panel, or a control with the keyboard's focus, must not vanish while it is in view. */
+  get #isInUse(): boolean {
+    const { root, drawer } = this.#figure;
+    const used = drawer ? root : root.querySelector(':focus-visible');
+    return used !== null && used.getBoundingClientRect().bottom > 0;
+  }
+
+  #widen(): void {
+    if (isWide(this.#scene)) return;
+    this.#scene.slot.classList.replace('figure-slot', 'wide-slot');
+    this.#scene.dock.removeAttribute('data-docked');
+    this.#figure.setFollowsText(false);
+    this.#place.style.removeProperty('height');
+  }
+}
