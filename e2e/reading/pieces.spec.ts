@@ -94,8 +94,9 @@ for (const viewport of VIEWPORTS) {
     await expect(figure.root).toHaveClass(/own-run/);
     const frame = await figure.root.getAttribute('data-frame');
     const pointer = page.locator('a[data-frame=split]');
-    await read(page.locator('.passage', { has: pointer }));
+    await pointer.evaluate((link) => link.scrollIntoView({ block: 'center' }));
     await expect(figure.root).toHaveClass(/teaching/);
+    await read(page.locator('.passage', { has: pointer }));
     await expect(figure.root).toHaveAttribute('data-frame', frame!);
 
     // This is the second pointer of its paragraph.

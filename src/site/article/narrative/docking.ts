@@ -1,4 +1,5 @@
 import { getFoldingCaption, greatestHeights, isWide, type Scene, twoColumns } from './marks.ts';
+import { fitPiece } from './piece-fit.ts';
 
 /** Clearance between a docked figure and what the keyboard has focused. */
 const GAP_PX = 16;
@@ -6,7 +7,9 @@ const GAP_PX = 16;
 const getFigure = ({ mount }: Scene): HTMLElement => mount.querySelector(':scope > .figure')!;
 
 /** Tests whether a figure has room for everything but its state, which scrolls in what is left. */
-function fitsItsHeight(figure: HTMLElement): boolean {
+function fitsItsHeight(scene: Scene): boolean {
+  const figure = getFigure(scene);
+  if (figure.closest('.figure-place')) return fitPiece(scene, figure);
   const state = figure.querySelector<HTMLElement>(':scope > .side > .state');
   return figure.scrollHeight - (state?.offsetHeight ?? 0) <= figure.clientHeight + 1;
 }
@@ -35,7 +38,7 @@ export function updateDocking(scenes: readonly Scene[]): void {
   );
   for (const { dock } of candidates) dock.toggleAttribute('data-docked', !twoColumns.matches);
   if (twoColumns.matches) return;
-  const overflowing = candidates.filter((scene) => !fitsItsHeight(getFigure(scene)));
+  const overflowing = candidates.filter((scene) => !fitsItsHeight(scene));
   for (const { dock } of overflowing) dock.removeAttribute('data-docked');
   const heights = candidates.map(({ mount }) => mount.offsetHeight);
   for (const [i, { dock }] of candidates.entries())

@@ -3,8 +3,8 @@ import { startOnce } from '../running-figures.ts';
 import { accompaniesText, updateDocking } from './docking.ts';
 import { isWide, type Scene, twoColumns } from './marks.ts';
 
-/** Height that a docked figure leaves to the text, as in `narrative.css`. */
-const TEXT_HEIGHT_PX = 220;
+/** Height of text that shows before the figure joins it. A docked figure leaves at least as much. */
+const TEXT_HEIGHT_PX = 160;
 /** Share of the wide figure that scrolls out of the window before it moves beside the text. */
 const SCROLLED_SHARE = 0.3;
 /** Distance that the page scrolls back before the figure is wide again. */
@@ -67,12 +67,8 @@ export class WideOpening {
 
   get #isPassed(): boolean {
     const { top, bottom, height } = this.#place.getBoundingClientRect();
-    if (twoColumns.matches) return top < -SCROLLED_SHARE * height && this.#showsText(bottom);
-    return top < 0 && this.#showsText(bottom);
-  }
-
-  #showsText(textTop: number): boolean {
-    return textTop <= window.innerHeight - TEXT_HEIGHT_PX;
+    const scrolledOut = twoColumns.matches ? SCROLLED_SHARE * height : 0;
+    return top < -scrolledOut && bottom <= window.innerHeight - TEXT_HEIGHT_PX;
   }
 
   /** An open panel, or a control with the keyboard's focus, must not vanish while it is in view. */
