@@ -7,7 +7,8 @@ import { formatMoves } from '#core/challenge.ts';
 import type { Topic } from '#core/topic.ts';
 import { createSlideTitle } from '#player/share/slide-title.ts';
 import { allArticles } from '#site/content/articles.ts';
-import { DIST, writeScreenshots } from './screenshots.ts';
+import { DIST, type OpenTabs, readBuiltPage, writeScreenshots } from './screenshots.ts';
+import { StaticTab } from './static-tab.ts';
 
 /**
  * Draws the pictures that links to the site show elsewhere, from the built pages: `dist/cards/home.png`
@@ -24,6 +25,8 @@ import { DIST, writeScreenshots } from './screenshots.ts';
 const SIZE = { width: 1200, height: 630 };
 /** Window in which a figure is captured. A card enlarges the narrower layout, and so its text. */
 const FIGURE_VIEWPORT = { width: 800, height: 900 };
+/** A picture may be enlarged on its card. */
+const PIXEL_RATIO = 1.5;
 
 interface Card {
   /** Path below `dist/cards`, without extension. */
@@ -118,7 +121,6 @@ function selectCards(args: readonly string[]): readonly Card[] {
 
 /** Layout of a card: a title, the picture and the site's name, in the site's fonts and colours. */
 const STYLE = `
-  body > :not(.share-card) { display: none }
   .share-card { position: fixed; inset: 0; display: grid; grid-template: auto minmax(0, 1fr) / 100%;
     gap: 14px; padding: 36px 56px 54px; background: var(--board); color: var(--ink) }
   .share-card h1 { font-size: 48px; line-height: 1.08; text-wrap: balance }
@@ -138,35 +140,54 @@ async function playHints(page: Page, moves: number): Promise<void> {
   }
 }
 
-async function draw(page: Page, url: string, card: Card, to: string): Promise<void> {
+/** Captures the picture of the home page or of a game, which needs a page of its own. */
+async function captureByVisit(page: Page, url: string, moves = 0): Promise<Buffer> {
+  await page.unrouteAll();
   // Without its scripts a page shows the frame that it was built with, at once.
-  if (!card.moves) await page.route(/\.js$/, (route) => route.abort());
-  if (card.path.startsWith('embed')) await page.setViewportSize(FIGURE_VIEWPORT);
+  if (moves === 0) await page.route(/\.js$/, (route) => route.abort());
   await page.goto(url);
-  if (card.moves) await playHints(page, card.moves);
-  // A picture's styles and layout depend on the elements around it, so it is captured in place.
-  const picture = await page.locator('.stage').first().screenshot();
-  await page.setViewportSize(SIZE);
-  await page.addStyleTag({ content: STYLE });
-  const html = `<div class="share-card pale-sheet"><h1>${card.title}</h1>
-    <img src="data:image/png;base64,${picture.toString('base64')}"></div>`;
-  await page.evaluate(async (html) => {
-    document.body.insertAdjacentHTML('beforeend', html);
-    await document.querySelector<HTMLImageElement>('.share-card img')!.decode();
-    await document.fonts.ready;
-  }, html);
-  await page.screenshot({ path: to, scale: 'css' });
+  if (moves > 0) await playHints(page, moves);
+  return page.locator('.stage').first().screenshot();
 }
+
+const formatCard = (title: string, picture: Buffer): string =>
+  `<div class="share-card pale-sheet"><h1>${title}</h1>
+    <img src="data:image/png;base64,${picture.toString('base64')}"></div>`;
+
+/** A picture's layout depends on the elements around it, so it is captured before it goes on a card. */
+const openTabs: OpenTabs<Card> = async (browser, site) => {
+  const toUrl = (path: string): string => `${site}/${path.replace('index.html', '')}`;
+  const anyPage = getPosterPage(topics[0]!.id, topics[0]!.scenarios[0]!.id);
+  const [head] = (await readBuiltPage(anyPage)).split('</head>');
+  const open = (viewport: typeof SIZE, deviceScaleFactor: number): Promise<StaticTab> =>
+    StaticTab.open(browser, toUrl(anyPage), {
+      viewport,
+      deviceScaleFactor,
+      javaScriptEnabled: true,
+    });
+  const figureTab = await open(FIGURE_VIEWPORT, PIXEL_RATIO);
+  const cardTab = await open(SIZE, 1);
+  const page = await browser.newPage({
+    viewport: SIZE,
+    deviceScaleFactor: PIXEL_RATIO,
+    reducedMotion: 'reduce',
+  });
+  return async ({ path, title, moves }) => {
+    const picture = path.startsWith('embed')
+      ? await figureTab.capture(await readBuiltPage(path), '.stage')
+      : await captureByVisit(page, toUrl(path), moves);
+    return cardTab.capture(`${head}</head>${formatCard(title, picture)}`, '.share-card', STYLE);
+  };
+};
 
 const cards = selectCards(process.argv.slice(2));
 const drawn = await writeScreenshots(
   cards.map((card) => ({
+    ...card,
     page: card.path,
     target: join(DIST, 'cards', `${card.name}.png`),
-    variant: card.title + STYLE + draw.toString() + FIGURE_VIEWPORT.width,
-    draw: (page, url, file) => draw(page, url, card, file),
+    variant: card.title + STYLE + formatCard.toString() + FIGURE_VIEWPORT.width,
   })),
-  // A picture may be enlarged on its card.
-  { viewport: SIZE, deviceScaleFactor: 1.5, reducedMotion: 'reduce' },
+  openTabs,
 );
 console.log(`${cards.length} cards in dist/cards, ${drawn} of them drawn anew.`);

@@ -1,13 +1,16 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { hash } from 'node:crypto';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import type { ResolvedConfig } from 'vite';
+import { linkStyles, SHEET_FOLDER } from '#player/offline/linked-styles.ts';
 
 /**
  * Post-processes the built pages. Component styles move into the head, since each later one
  * restyles the whole page. The first figure's scripts are prefetched after loading, since the
- * browser would otherwise discover them one round trip at a time.
+ * browser would otherwise discover them one round trip at a time. The pages of labelled frames
+ * link their styles.
  */
 
 /** A file of the built site's scripts, with those that it imports. */
@@ -21,6 +24,7 @@ export interface Chunk {
 
 /** Modules that every figure imports when it starts. */
 const START_MODULES = ['/src/site/article/libraries.ts', '/src/site/article/start-figure.ts'];
+const LABELLED_PAGE = /^embed([\\/][^\\/]+){4}$/;
 const FIRST_FIGURE = /<div class="figure-mount[^>]*data-mount="([^"]*)"/;
 const FIGURE_OR_GAME = / data-(?:mount|game)="([^"]*)"/g;
 const PAGE_SCRIPT = /<script type="module" src="\/([^"]+)"/g;
@@ -112,12 +116,26 @@ export function hoistStyles(html: string): string {
   return rest.replace('</head>', (end) => [...styles].join('') + end);
 }
 
+/** Creates the function that writes each distinct style sheet once, and returns its URL. */
+function createSheetStore(root: string, base: string): (sheet: string) => string {
+  const written = new Set<string>();
+  mkdirSync(join(root, SHEET_FOLDER), { recursive: true });
+  return (sheet) => {
+    const path = `${SHEET_FOLDER}${hash('sha256', sheet).slice(0, 12)}.css`;
+    if (!written.has(path)) writeFileSync(join(root, path), sheet);
+    written.add(path);
+    return posix.join(base, path);
+  };
+}
+
 export function optimizeHtml(): AstroIntegration {
   const chunks: Chunk[] = [];
+  let base = '/';
   return {
     name: 'arrange',
     hooks: {
       'astro:config:setup': ({ config, updateConfig }) => {
+        base = config.base;
         const locate = (file: string) => posix.join(config.base, file).replace(/^\//, '');
         const generateBundle = (_: unknown, bundle: Record<string, { type: string }>) => {
           for (const file of Object.values(bundle)) {
@@ -145,11 +163,13 @@ export function optimizeHtml(): AstroIntegration {
       },
       'astro:build:done': ({ dir }) => {
         const root = fileURLToPath(dir);
+        const storeSheet = createSheetStore(root, base);
         for (const file of readdirSync(root, { recursive: true, encoding: 'utf8' })) {
           if (!file.endsWith('.html')) continue;
           const path = join(root, file);
           const html = addPieceScripts(readFileSync(path, 'utf8'), chunks);
-          writeFileSync(path, hoistStyles(addPreloadLinks(addPrefetchLinks(html, chunks), chunks)));
+          const page = hoistStyles(addPreloadLinks(addPrefetchLinks(html, chunks), chunks));
+          writeFileSync(path, LABELLED_PAGE.test(file) ? linkStyles(page, storeSheet) : page);
         }
       },
     },

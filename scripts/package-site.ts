@@ -3,6 +3,7 @@ import { hash } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync, constants } from 'node:zlib';
+import { SHEET_FOLDER } from '#player/offline/linked-styles.ts';
 import { ARCHIVE_FILE, type ArchiveIndex, FAILURE_FILE } from '../src/cli/server/site-archive.ts';
 import { npmCommand } from './programs.mjs';
 
@@ -23,6 +24,8 @@ function createArchive(folder: string): Buffer {
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((path) => statSync(join(folder, path)).isFile())
     .map((path) => `/${path.replaceAll('\\', '/')}`)
+    // Only the pages of labelled frames link these.
+    .filter((path) => !path.startsWith(SHEET_FOLDER))
     .sort();
   const files: Record<string, readonly [number, number]> = {};
   const offsets = new Map<string, number>();

@@ -1,8 +1,8 @@
 import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Page } from '@playwright/test';
 import sharp from 'sharp';
-import { DIST, writeScreenshots } from './screenshots.ts';
+import { DIST, readBuiltPage, writeScreenshots } from './screenshots.ts';
+import { StaticTab, type TabOptions } from './static-tab.ts';
 
 /**
  * Draws each labelled frame with its caption to `dist/stills/<topic>/<scenario>/<label>.png`, and
@@ -12,25 +12,15 @@ import { DIST, writeScreenshots } from './screenshots.ts';
  */
 const [pattern = '*/*/*', output = DIST] = process.argv.slice(2);
 
-const VIEWPORT = { width: 960, height: 900 };
-const PIXEL_RATIO = 1.5;
+/** Without scripts a page shows the frame that it was built with, and no buttons. */
+const TAB: TabOptions = {
+  viewport: { width: 960, height: 900 },
+  deviceScaleFactor: 1.5,
+  javaScriptEnabled: false,
+};
 const STYLE = `
   .figure > :not(.stage, .side, .caption), .caption > :is(i, .position), noscript { display: none !important }
   .figure { padding-top: 14px }`;
-
-async function draw(page: Page, url: string, file: string): Promise<void> {
-  // Without scripts a page shows the frame that it was built with, and no buttons.
-  await page.route(url, async (route) => {
-    const html = await (await route.fetch()).text();
-    const body = html.replace('</head>', `<style>${STYLE}</style></head>`);
-    await route.fulfill({ contentType: 'text/html;charset=utf-8', body });
-  });
-  await page.goto(url);
-  const clip = (await page.locator('section.figure').boundingBox())!;
-  await sharp(await page.screenshot({ clip }))
-    .png({ palette: true, effort: 1, dither: 0 })
-    .toFile(file);
-}
 
 /** Replaces the scenario's card by the still in the page and the oEmbed response of a label. */
 async function linkStill(name: string): Promise<void> {
@@ -59,9 +49,11 @@ const drawn = await writeScreenshots(
     page: `embed/${name}/index.html`,
     target: join(output, 'stills', `${name}.png`),
     variant: STYLE,
-    draw,
   })),
-  { viewport: VIEWPORT, deviceScaleFactor: PIXEL_RATIO, javaScriptEnabled: false },
+  async (browser, site) => {
+    const tab = await StaticTab.open(browser, `${site}/embed/${names[0]}/`, TAB);
+    return async ({ page }) => tab.capture(await readBuiltPage(page), 'section.figure', STYLE);
+  },
 );
 for (const name of names) await linkStill(name);
 console.log(`${names.length} stills, ${drawn} of them drawn anew.`);

@@ -1,4 +1,5 @@
 import { collectScripts, getFileName, getSpecifier } from './import-map.ts';
+import { inlineStyles } from './linked-styles.ts';
 import { escapeHtml } from './markup.ts';
 
 /** Reads a file of the site by its path on the host. Rejects with an `Error` that names the path. */
@@ -45,7 +46,7 @@ export class Packer {
 
   /** Returns a page without its fonts, whose scripts have the names of the import map. */
   async addPage({ origin, pathname }: URL): Promise<string> {
-    const html = await this.#readText(pathname);
+    const html = await inlineStyles(await this.#readText(pathname), this.#readText);
     const entry = ENTRY_SCRIPT.exec(html)?.[1];
     if (!entry) throw new Error(`${pathname} is not a page of Lockstep.`);
     for (const path of [entry, ...(html.match(PIECE_SCRIPT) ?? [])]) this.#entries.add(path);

@@ -26,6 +26,7 @@ async function inlineFonts(styles: string): Promise<string> {
 export function collectFontFaces(texts: Iterable<Element>): Promise<string> {
   const used = Array.from(texts, (text) => getComputedStyle(text).fontFamily).join();
   const rules = [...document.styleSheets]
+    .filter(({ href }) => href === null)
     .flatMap((sheet) => [...sheet.cssRules])
     .filter((rule) => rule instanceof CSSFontFaceRule)
     .filter((rule) => {

@@ -1,4 +1,5 @@
 import { createFetcher } from '../offline/fetch-file.ts';
+import { inlineStyles } from '../offline/linked-styles.ts';
 import { escapeHtml, insertBefore } from '../offline/markup.ts';
 import { packPage } from '../offline/pack-page.ts';
 import { getSiteUrl } from '../page-url.ts';
@@ -15,14 +16,20 @@ const STILLS_STYLE = `
   .stills { max-width: 1060px; margin: auto }
   .stills > p { margin: 0 30px 16px; font-size: 14px }`;
 
+const COMPONENT_STYLE = /(<style id="svelte-[^>]*>).*?<\/style>/gs;
+
 const REMOVE_STILLS_SCRIPT = `new MutationObserver(() => document.querySelector('.stills')?.remove())
   .observe(document.querySelector('.figure-mount'), { subtree: true, attributeFilter: ['data-ready'] });`;
 
 /** Adds stills that stand until the figure runs, with the component styles that they need. */
-function addStills(page: string, stills: readonly string[], url: URL): string {
-  const styles = [...document.querySelectorAll('style[id^=svelte-]')]
-    .filter(({ id }) => !page.includes(`<style id="${id}"`))
-    .map(({ outerHTML }) => outerHTML);
+async function addStills(page: string, stills: readonly string[], url: URL): Promise<string> {
+  const read = createFetcher();
+  const head = await inlineStyles(document.head.innerHTML, async (path) =>
+    new TextDecoder().decode(await read(path)),
+  );
+  const styles = [...head.matchAll(COMPONENT_STYLE)]
+    .filter(([, startTag]) => !page.includes(startTag!))
+    .map(([element]) => element);
   const styled = insertBefore(page, '</head>', `${styles.join('')}<style>${STILLS_STYLE}</style>`);
   const note = `<p>This picture is static until its scripts run, and some viewers block scripts. Save the file and open it in a browser, or <a href="${escapeHtml(url.href)}">run it on the site</a>.</p>`;
   const list = `<div class="stills">${stills.join('')}${note}</div>`;
@@ -45,7 +52,9 @@ export async function createOfflinePage(
   { figures = [], stills = [] }: OfflineOptions,
 ): Promise<Blob> {
   const page = await packPage(url, createFetcher(figures), figures);
-  return new Blob([stills.length > 0 ? addStills(page, stills, url) : page], { type: 'text/html' });
+  return new Blob([stills.length > 0 ? await addStills(page, stills, url) : page], {
+    type: 'text/html',
+  });
 }
 
 /** Creates the files that a code includes, so that the figure at a URL needs no server. */
