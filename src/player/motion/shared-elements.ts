@@ -25,8 +25,11 @@ export interface Shift {
 const SHARED_ELEMENTS =
   ':scope > :is(.stage, .caption, .side) [data-shared-id]:not(.stage > .gone *)';
 
-const getScale = (figure: Element): number =>
-  figure.getBoundingClientRect().width / (figure as HTMLElement).offsetWidth || 1;
+/** A slide scales the whole figure, and a piece on a phone may scale its stage alone. */
+function getScale(figure: Element): number {
+  const stage = figure.querySelector<HTMLElement>(':scope > .stage') ?? (figure as HTMLElement);
+  return stage.getBoundingClientRect().width / stage.offsetWidth || 1;
+}
 
 /** Measures all shared elements of a figure. Writes nothing, so that layout is computed once. */
 export function measureSharedElements(figure: Element): ElementSnapshots {
