@@ -1,6 +1,6 @@
 <script lang="ts">
+import CodeListing from '#drawing/CodeListing.svelte';
 import Legend from '#drawing/Legend.svelte';
-import Listing from '#drawing/Listing.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
 import Stage from '#drawing/Stage.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
@@ -139,7 +139,7 @@ const MENUS = {
 <Stage height={326} panelWidth={330} isPanelBrief>
   {#snippet picture()}
     <NodeLink title="Pointer, copies and threads" {nodes} {links} />
-    <Listing
+    <CodeListing
       title="The reader’s code"
       name="reader line"
       left={LEFTS[0]}
@@ -148,7 +148,7 @@ const MENUS = {
       lines={readerLines}
       lineHeight={24}
     />
-    <Listing
+    <CodeListing
       title="The writer’s code"
       name="writer line"
       left={LEFTS[1]}

@@ -1,6 +1,6 @@
 <script lang="ts">
+import CodeListing from '#drawing/CodeListing.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Listing from '#drawing/Listing.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import { type CheckerState, listFoundErrors } from './engine.ts';
 import { getAccess, getText, listLoans, STATEMENTS } from './loans.ts';
@@ -47,7 +47,7 @@ describePicture(() => ({
 {#each state.order as _, line (line)}
   <text class="small" y={getBaseline(line)}>{line + 1}</text>
 {/each}
-<Listing
+<CodeListing
   title="Program, with the checker’s verdicts"
   {name}
   left={LEFT}

@@ -1,5 +1,5 @@
 <script lang="ts">
-import Listing from '#drawing/Listing.svelte';
+import CodeListing from '#drawing/CodeListing.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import { getGuard, getVerdict, type VerifierState } from './engine.ts';
 import { formatGuard, formatRange, getKnownRange, isBranch, LINE } from './verifier.ts';
@@ -55,7 +55,7 @@ const lines = $derived(
 <g class="code" class:wide={isWide}>
   {#if isWide}
     <text class="small" y="13">Source in C</text>
-    <Listing
+    <CodeListing
       title="Source in C"
       name="source"
       left={0}
@@ -65,7 +65,7 @@ const lines = $derived(
       lineHeight={LINE_HEIGHT}
     />
   {/if}
-  <Listing
+  <CodeListing
     title="eBPF instructions, and what the verifier knows"
     name={isWide ? 'wide' : 'narrow'}
     {left}

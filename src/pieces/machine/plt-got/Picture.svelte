@@ -1,10 +1,10 @@
 <script lang="ts">
 import Cells from '#drawing/Cells.svelte';
+import CodeListing from '#drawing/CodeListing.svelte';
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
-import Listing from '#drawing/Listing.svelte';
 import Stage from '#drawing/Stage.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
@@ -133,7 +133,7 @@ describePicture(() => ({
     {@render heading(173, 'GOT', 'one address per function')}
     {@render heading(239, 'Dynamic linker', 'searches these files')}
     <g class="files">
-      <Listing
+      <CodeListing
         title="Files that the dynamic linker searches"
         name="file"
         left={MARGIN}

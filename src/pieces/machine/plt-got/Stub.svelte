@@ -1,6 +1,6 @@
 <script lang="ts">
+import CodeListing from '#drawing/CodeListing.svelte';
 import DataCell from '#drawing/DataCell.svelte';
-import Listing from '#drawing/Listing.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import type { LinkState } from './engine.ts';
@@ -43,7 +43,7 @@ const restingTone = $derived(target ? 'done' : 'plain');
 <g class="code">
   <TwoLayouts>
     {#snippet children(layout)}
-      <Listing
+      <CodeListing
         title="PLT stub of {symbol}()"
         name="{layout} {symbol}"
         {left}

@@ -1,5 +1,5 @@
 <script lang="ts">
-import Listing from '#drawing/Listing.svelte';
+import CodeListing from '#drawing/CodeListing.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import { getBlockingLoad, type OptimizerState } from './engine.ts';
 import { type BlockName, formatInstruction, listRemaining } from './ir.ts';
@@ -81,7 +81,7 @@ function listLines(block: BlockName) {
     height={capacity * LINE_HEIGHT + 4}
     rx="4"
   />
-  <Listing
+  <CodeListing
     title="Basic block “{block}”"
     name="{name} {block}"
     left={left + from * width}

@@ -1,8 +1,8 @@
 <script lang="ts">
+import CodeListing from '#drawing/CodeListing.svelte';
 import CompareBars from '#drawing/CompareBars.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
-import Listing from '#drawing/Listing.svelte';
 import Stage from '#drawing/Stage.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
@@ -89,7 +89,7 @@ const outcome = $derived.by(() => {
   {#snippet picture()}
     <g class="is-wide-only code">
       <text class="small" y="13">Source code</text>
-      <Listing
+      <CodeListing
         title="Source code"
         name="source"
         left={0}
@@ -100,7 +100,7 @@ const outcome = $derived.by(() => {
       />
       <text class="small" y="236">Pass</text>
       <text class="small" x="30%" y="236" text-anchor="end">Instructions after it</text>
-      <Listing
+      <CodeListing
         title="Passes, with the instructions left after each"
         name="passes"
         left={0}

@@ -1,10 +1,10 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
 import Cells from '#drawing/Cells.svelte';
+import CodeListing from '#drawing/CodeListing.svelte';
 import CompareBars from '#drawing/CompareBars.svelte';
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Listing from '#drawing/Listing.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import TwoLayouts from '#drawing/TwoLayouts.svelte';
@@ -145,7 +145,7 @@ describePicture(() => ({
           for value
         </text>
         <g class="entries">
-          <Listing
+          <CodeListing
             title="TLB, from virtual page to frame"
             name="{layout} entry line"
             left={0}

@@ -1,7 +1,7 @@
 <script lang="ts">
+import CodeListing from '#drawing/CodeListing.svelte';
 import DataCell from '#drawing/DataCell.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Listing from '#drawing/Listing.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import { getWalk, type TlbState } from './engine.ts';
@@ -111,7 +111,7 @@ describePicture(() => ({
     <text class="small" x={toPercent(left + width)} dx="-7" y={TABLE_Y + 17} text-anchor="end">
       {target}
     </text>
-    <Listing
+    <CodeListing
       title={null}
       name={table}
       {left}

@@ -1,7 +1,7 @@
 <script lang="ts">
+import CodeListing from '#drawing/CodeListing.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
-import Listing from '#drawing/Listing.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
@@ -50,7 +50,7 @@ const MENUS = {
   <text data-shared-id="{id} subtitle {index}" class="small" x={toPercent(left)} y={y + 29}>
     {subtitle}
   </text>
-  <Listing
+  <CodeListing
     title="{title}, {subtitle}"
     name="{id} card {index}"
     {left}

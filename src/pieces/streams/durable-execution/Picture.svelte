@@ -1,6 +1,6 @@
 <script lang="ts">
+import CodeListing from '#drawing/CodeListing.svelte';
 import Legend from '#drawing/Legend.svelte';
-import Listing from '#drawing/Listing.svelte';
 import LogStrip from '#drawing/LogStrip.svelte';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -77,7 +77,7 @@ const isRecorded = (result: string) => history.some((entry) => entry.result === 
         </text>
       </SharedElement>
       <g class="code" class:crashed={shown === crashed}>
-        <Listing
+        <CodeListing
           title="Process {i + 1}{status && `, ${status}`}"
           name="code {i}"
           {left}

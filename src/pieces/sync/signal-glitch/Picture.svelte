@@ -1,8 +1,8 @@
 <script lang="ts">
+import CodeListing from '#drawing/CodeListing.svelte';
 import DataCell from '#drawing/DataCell.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
-import Listing from '#drawing/Listing.svelte';
 import NodeLink from '#drawing/NodeLink.svelte';
 import Stage from '#drawing/Stage.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
@@ -117,7 +117,7 @@ describePicture(() => ({
       <NodeLink title="Values, and what depends on each" {nodes} {links} />
     </g>
     <text class="lane" x="66%" y="15">Recomputed: {evaluations.length}</text>
-    <Listing
+    <CodeListing
       title="Order of recomputation"
       name="evaluation"
       left={0.66}

@@ -4,7 +4,7 @@ import { TIE_RULES } from '../../engine/protocols/majority-rounds.ts';
 import { formatEvent, hasNoEffect } from '../../engine/run/captions.ts';
 import type { flpEngine } from '../../engine/run/engine.ts';
 import type { FlpState } from '../../engine/run/types.ts';
-import { always, type Block, type ListedStep, type Listing } from './listing.ts';
+import { always, type Block, type CodeListing, type ListedStep } from './code-listing.ts';
 import { ADVERSARY, listRounds, PAXOS } from './round-listings.ts';
 import { INITIALLY_DEAD, LEADER, listTwoPhase, listWaiting, THREE_PHASE } from './vote-listings.ts';
 
@@ -21,7 +21,7 @@ const SCHEDULER: Block<unknown> = {
 };
 
 /** Listings by name: those of the protocols, and of their two kinds of scheduler. */
-const LISTINGS: Readonly<Record<string, Listing<never>>> = {
+const LISTINGS: Readonly<Record<string, CodeListing<never>>> = {
   'wait-all': listWaiting('all inputs'),
   'wait-majority': listWaiting('a majority'),
   leader: LEADER,

@@ -7,7 +7,7 @@ import {
 } from '../../engine/protocols/majority-rounds.ts';
 import type { PaxosData } from '../../engine/protocols/paxos.ts';
 import { hasNoEffect } from '../../engine/run/captions.ts';
-import { always, type Block, decides, type ListedStep, type Listing } from './listing.ts';
+import { always, type Block, type CodeListing, decides, type ListedStep } from './code-listing.ts';
 
 /** Pseudocode of the protocols that have rounds or ballots, and of the adversary. */
 
@@ -43,7 +43,7 @@ const TIE_LINES: Readonly<Record<TieRule, string>> = {
 const isStored = ({ message, now }: RoundsStep): boolean =>
   now.early.some(({ phase }) => phase === parseMessage(message!).phase);
 
-export const listRounds = (tie: TieRule): Listing<RoundsData> => [
+export const listRounds = (tie: TieRule): CodeListing<RoundsData> => [
   {
     title: 'Each round, with estimate x',
     runs: ({ sends }) => sends.length > 0,
@@ -95,7 +95,7 @@ const answersItself = (kind: string) => (step: PaxosStep) =>
   step.hasSent(kind) &&
   (step.old.promised <= step.p + 1 || `refuses: promised ${step.old.promised}`);
 
-export const PAXOS: Listing<PaxosData> = [
+export const PAXOS: CodeListing<PaxosData> = [
   {
     title: 'Proposer of its own ballot b',
     runs: (step) => step.hasSent('1a') || receives('1b')(step) || receives('2b')(step),

@@ -3,7 +3,7 @@ import type { ThreePhaseData } from '../../engine/protocols/three-phase-commit.t
 import type { TwoPhaseData } from '../../engine/protocols/two-phase-commit.ts';
 import type { QuorumData } from '../../engine/protocols/wait.ts';
 import { formatVote } from '../../engine/run/protocol-text.ts';
-import { decides, type ListedStep, type Listing } from './listing.ts';
+import { type CodeListing, decides, type ListedStep } from './code-listing.ts';
 
 /** Pseudocode of the protocols that exchange their inputs once. */
 
@@ -17,7 +17,7 @@ const learns = (step: AnyStep) => step.message?.startsWith('D') === true && deci
 const sendsVote = (step: AnyStep) => step.hasSent('V') && formatVote(step.before.input);
 const vetoes = (step: AnyStep) => hasNoVote(step) && decides(step);
 
-export const listTwoPhase = (hasTimeout: boolean): Listing<TwoPhaseData> => [
+export const listTwoPhase = (hasTimeout: boolean): CodeListing<TwoPhaseData> => [
   {
     title: 'Coordinator p0, until it decides',
     runs: isCoordinator,
@@ -47,7 +47,7 @@ export const listTwoPhase = (hasTimeout: boolean): Listing<TwoPhaseData> => [
 const timesOut = (stage: ThreePhaseData['stage']) => (step: ListedStep<ThreePhaseData>) =>
   step.message === null && step.old.stage === stage && decides(step);
 
-export const THREE_PHASE: Listing<ThreePhaseData> = [
+export const THREE_PHASE: CodeListing<ThreePhaseData> = [
   {
     title: 'Coordinator p0, until it decides',
     runs: isCoordinator,
@@ -81,7 +81,7 @@ export const THREE_PHASE: Listing<ThreePhaseData> = [
   },
 ];
 
-export const listWaiting = (quorum: string): Listing<QuorumData> => [
+export const listWaiting = (quorum: string): CodeListing<QuorumData> => [
   {
     title: 'Each process',
     runs: isUndecided,
@@ -94,7 +94,7 @@ export const listWaiting = (quorum: string): Listing<QuorumData> => [
   },
 ];
 
-export const LEADER: Listing<unknown> = [
+export const LEADER: CodeListing<unknown> = [
   {
     title: 'Leader p0',
     runs: isCoordinator,
@@ -106,7 +106,7 @@ export const LEADER: Listing<unknown> = [
   { title: 'Follower', runs: isParticipant, lines: { 'on a decision v: decide v': learns } },
 ];
 
-export const INITIALLY_DEAD: Listing<InitiallyDeadData> = [
+export const INITIALLY_DEAD: CodeListing<InitiallyDeadData> = [
   {
     title: 'Each process',
     runs: isUndecided,

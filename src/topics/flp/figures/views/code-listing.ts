@@ -22,7 +22,7 @@ export interface Block<Data> {
   readonly lines: Readonly<Record<string, LineReader<Data>>>;
 }
 
-export type Listing<Data> = readonly Block<Data>[];
+export type CodeListing<Data> = readonly Block<Data>[];
 
 export const always = (): boolean => true;
 
