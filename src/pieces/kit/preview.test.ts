@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
-import { card } from '#drawing/sketch/sketch.ts';
-import { PREVIEW_NOTE } from './preview.ts';
-import { SceneBuilder } from './scene-builder.ts';
-import { addPreview } from './scene-preview.ts';
-import { layOutWithPreview } from './sketch-preview.ts';
+import { createSketch } from '#drawing/sketch/canvas.ts';
+import { button, dot } from '#drawing/sketch/shapes.ts';
+import { drawWithPreview, PREVIEW_NOTE, type Preview, type ShownRun } from './preview.ts';
 
 const frames = [0, 1, 2, 3].map((index) => ({ index }));
 const start = {
@@ -17,13 +15,19 @@ const preview = {
   noteAt: { wide: [0, 0], narrow: [0, 0] },
 } as const;
 
-const layOutCards = (frame: { index: number }) =>
-  frames
-    .slice(0, frame.index + 1)
-    .map(({ index }) => card([index, 0], [1, 1], [], { id: `${index}` }));
+const drawDots = (run: ShownRun<{ index: number }>, selection: Preview = preview) =>
+  createSketch(
+    (canvas) =>
+      drawWithPreview(canvas, run, selection, (frame) => [
+        frames.slice(0, frame.index + 1).map(({ index }) => dot([index, 0], { id: `${index}` })),
+        frame.index === 2 && button(canvas, {}),
+      ]),
+    'wide',
+    100,
+  ).shapes;
 
 test('a sketch adds the shapes of the first steps, dashed and without their shared IDs', () => {
-  expect(layOutWithPreview(start, preview, 'wide', layOutCards)).toMatchObject([
+  expect(drawDots(start)).toMatchObject([
     { id: '0' },
     { at: [1, 0], isDashed: true, id: undefined },
     { at: [2, 0], isDashed: true, id: undefined },
@@ -36,17 +40,13 @@ test.each([
   ['a run without steps', { ...start, frames: frames.slice(0, 1) }],
   ['a game', { ...start, scenario: {} }],
 ])('%s has no preview', (_, run) => {
-  expect(layOutWithPreview(run, preview, 'wide', layOutCards)).toEqual(layOutCards(run.frame));
+  expect(drawDots(run)).toHaveLength(run.frame.index + 1);
 });
 
-test('a scene adds only the selected parts', () => {
-  const scene = new SceneBuilder(false);
-  addPreview(start, { ...preview, includes: ({ y }) => y !== 1 }, (each, { index }) => {
-    for (let y = 0; y <= index; y++) each.arrow([0, y], [9, y], 'a');
-  })(scene);
-  expect(scene.parts).toMatchObject([
-    { kind: 'request' },
-    { kind: 'planned', from: { y: 2 } },
+test('a sketch adds only the selected shapes', () => {
+  expect(drawDots(start, { ...preview, includes: ({ id }) => id !== '1' })).toMatchObject([
+    { id: '0' },
+    { at: [2, 0] },
     { text: PREVIEW_NOTE },
   ]);
 });

@@ -1,13 +1,16 @@
 import type { AnyScenario } from '#core/engine.ts';
-import type { Layout, Position } from '#drawing/sketch/sketch.ts';
+import type { Point } from '#drawing/sketch/boxes.ts';
+import type { Canvas } from '#drawing/sketch/canvas.ts';
+import type { Layout } from '#drawing/sketch/layouts.ts';
+import { type Drawing, label, listShapes, type Shape, ungroup } from '#drawing/sketch/shapes.ts';
 
 /** The first steps of a run, which frame 0 draws in dashed lines so that its lanes are not empty. */
-export interface Preview<Part> {
+export interface Preview<Part = Shape> {
   readonly steps: number;
   /** Selects among the parts that the steps add. Leave out results, and what would cover a text. */
   includes(part: Part, layout: Layout): boolean;
   /** Centre of `PREVIEW_NOTE`. */
-  readonly noteAt: Readonly<Record<Layout, Position>>;
+  readonly noteAt: Readonly<Record<Layout, Point>>;
 }
 
 export const PREVIEW_NOTE = 'dashed: still to come';
@@ -24,3 +27,38 @@ export const findPreviewFrame = <Frame>(
   steps: number,
 ): Frame | undefined =>
   frame.index === 0 && scenario.opening ? frames.slice(1, steps + 1).at(-1) : undefined;
+
+/** Identifies a shape by its place, whatever its paint and text. */
+const getPlace = (shape: Shape): string =>
+  JSON.stringify(shape, ['kind', 'box', 'x', 'y', 'at', 'start', 'end', 'path']);
+
+const toDashed = (shape: Shape): Shape => ({
+  ...shape,
+  paint: 'soft',
+  outline: undefined,
+  thickness: undefined,
+  isDashed: true,
+  isBold: false,
+  id: undefined,
+});
+
+/** Draws the current frame of a sketch, with a preview if it is frame 0. */
+export function drawWithPreview<Frame>(
+  { layout }: Canvas,
+  run: ShownRun<Frame>,
+  preview: Preview,
+  draw: (frame: Frame) => Drawing,
+): Drawing {
+  const drawing = draw(run.frame);
+  const later = findPreviewFrame(run, preview.steps);
+  if (!later) return drawing;
+  const places = new Set(ungroup(listShapes(drawing)).map(getPlace));
+  const added = ungroup(listShapes(draw(later)))
+    .filter(({ kind }) => kind !== 'button' && kind !== 'slider')
+    .filter((shape) => !places.has(getPlace(shape)) && preview.includes(shape, layout));
+  return [
+    drawing,
+    added.map(toDashed),
+    added.length > 0 && label(preview.noteAt[layout], PREVIEW_NOTE, { paint: 'soft' }),
+  ];
+}
