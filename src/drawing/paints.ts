@@ -55,6 +55,10 @@ const PALETTE = {
   c: createIdentity('c'),
   d: createIdentity('d'),
   e: createIdentity('e'),
+  'solid-a': fromTokens('a', 'a', 'paper'),
+  'solid-b': fromTokens('b', 'b', 'paper'),
+  'solid-c': fromTokens('c', 'c', 'paper'),
+  ink: fromTokens('ink', 'ink', 'paper'),
 };
 
 /** Fill, outline and text colour of a shape. The README gives the meaning of each. */

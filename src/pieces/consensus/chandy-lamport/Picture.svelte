@@ -1,16 +1,15 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
-import SceneStage from '../../kit/SceneStage.svelte';
-import { formatSum, nameMethod } from './cut-layout.ts';
+import { describeChannel, drawBanks, FLAG } from './draw.ts';
+import { formatSum, nameMethod } from './draw-cut.ts';
 import type { State, snapshotEngine } from './engine.ts';
-import { describeChannel, FLAG, layOutBanks } from './layout.ts';
 import { A, B, BANKS, isComplete, NAMES, nameChannel, nameItem, sumSnapshot } from './model.ts';
 
 /** Two banks and their channels, above the timelines of this snapshot and the one before. */
@@ -41,7 +40,17 @@ describePicture(() => ({
 }));
 </script>
 
-<SceneStage layOut={(scene) => layOutBanks(scene, frame.state)} isPanelBrief={config.isGame}>
+<SketchStage
+  draw={(canvas) => drawBanks(canvas, frame.state)}
+  height={400}
+  narrowHeight={460}
+  isPanelBrief={config.isGame}
+  keys={[
+    { paint: 'done', meaning: 'recorded' },
+    { paint: 'accent', outline: 'clear', meaning: 'before the cut' },
+    { paint: 'data', meaning: 'money' },
+  ]}
+>
   {#snippet panel()}
     <Moves
       columns={config.isGame ? 3 : 2}
@@ -80,18 +89,10 @@ describePicture(() => ({
         previous={listRows(previous.state)}
       />{/if}
   {/snippet}
-  {#snippet legend()}
-    <Legend
-      colours={[
-        ['fresh', 'recorded'],
-        ['accent-wash', 'before the cut'],
-        ['calm', 'money'],
-      ]}
-    >
-      <LegendItem meaning="marker" width={36} drawnAs="line[data-kind='planned']">
-        <path d={FLAG} transform="translate(-11) scale(0.5)" style:fill="var(--ink)" />
-        <path d="M0 0H18" style:stroke="var(--ink)" stroke-dasharray="3 4" />
-      </LegendItem>
-    </Legend>
+  {#snippet moreKeys()}
+    <LegendItem meaning="marker" width={36} drawnAs="line[stroke-dasharray]">
+      <path d={FLAG} transform="translate(-11) scale(0.5)" style:fill="var(--ink)" />
+      <path d="M0 0H18" style:stroke="var(--ink)" stroke-dasharray="3 4" />
+    </LegendItem>
   {/snippet}
-</SceneStage>
+</SketchStage>

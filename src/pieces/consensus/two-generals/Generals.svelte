@@ -1,12 +1,12 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
-import SceneStage from '../../kit/SceneStage.svelte';
+import { drawGenerals } from './draw-generals.ts';
 import type { generalsEngine } from './engine.ts';
 import {
   countReceived,
@@ -15,7 +15,6 @@ import {
   listUsefulRules,
   nameRun,
 } from './generals.ts';
-import { layOutGenerals } from './generals-layout.ts';
 import { MESSAGE_COUNTS } from './state.ts';
 
 /** The valley, above a card for each run and a bar for each rule. */
@@ -42,7 +41,16 @@ describePicture(() => ({
 }));
 </script>
 
-<SceneStage layOut={(scene) => layOutGenerals(scene, stage.frame.state)}>
+<SketchStage
+  draw={(canvas) => drawGenerals(canvas, stage.frame.state)}
+  height={400}
+  narrowHeight={460}
+  keys={[
+    { paint: 'current', meaning: 'current run' },
+    { paint: 'solid-a', meaning: 'A' },
+    { paint: 'solid-b', meaning: 'B' },
+  ]}
+>
   {#snippet panel()}
     {#if !isGame}
       <Moves
@@ -71,13 +79,4 @@ describePicture(() => ({
       </div>
     {/if}
   {/snippet}
-  {#snippet legend()}
-    <Legend
-      colours={[
-        ['active-wash', 'current run'],
-        ['a', 'A'],
-        ['b', 'B'],
-      ]}
-    />
-  {/snippet}
-</SceneStage>
+</SketchStage>

@@ -1,14 +1,13 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
-import SceneStage from '../../kit/SceneStage.svelte';
+import { drawRpc } from './draw-rpc.ts';
 import type { generalsEngine } from './engine.ts';
 import { countCharges, FAULT_NAMES, POLICIES, POLICY_NAMES } from './rpc.ts';
-import { layOutRpc } from './rpc-layout.ts';
 
 /** A call for each cause of a timeout, above the charges after each response of the client. */
 const stage = getStage<typeof generalsEngine>();
@@ -32,7 +31,16 @@ describePicture(() => ({
 }));
 </script>
 
-<SceneStage layOut={(scene) => layOutRpc(scene, stage.frame.state)}>
+<SketchStage
+  draw={(canvas) => drawRpc(canvas, stage.frame.state)}
+  height={400}
+  narrowHeight={460}
+  keys={[
+    { paint: 'active', meaning: 'this step' },
+    { paint: 'done', meaning: 'card is charged' },
+    { paint: 'failed', meaning: 'failure' },
+  ]}
+>
   {#snippet panel()}
     <Moves
       columns={3}
@@ -59,13 +67,4 @@ describePicture(() => ({
       ]}
     />
   {/snippet}
-  {#snippet legend()}
-    <Legend
-      colours={[
-        ['active', 'this step'],
-        ['fresh', 'card is charged'],
-        ['danger', 'failure'],
-      ]}
-    />
-  {/snippet}
-</SceneStage>
+</SketchStage>

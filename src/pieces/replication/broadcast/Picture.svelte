@@ -1,16 +1,14 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import LegendItem from '#drawing/LegendItem.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
-import SceneStage from '../../kit/SceneStage.svelte';
-import { addPreview } from '../../kit/scene-preview.ts';
+import { drawWithPreview } from '../../kit/preview.ts';
+import { drawChat } from './draw.ts';
 import type { broadcastEngine, State } from './engine.ts';
-import { layOutChat } from './layout.ts';
 import {
   ANSWER,
   CLEO,
@@ -60,10 +58,25 @@ describePicture(() => ({
 }));
 </script>
 
-<SceneStage
-  layOut={addPreview(stage, PREVIEW, (scene, { state }) => layOutChat(scene, state))}
-  heights={config.isGame ? [270, 292] : undefined}
+<SketchStage
+  draw={(canvas) => drawWithPreview(canvas, stage, PREVIEW, ({ state }) => drawChat(canvas, state))}
+  height={config.isGame ? 270 : 400}
+  narrowHeight={config.isGame ? 292 : 460}
   isPanelBrief={config.isGame}
+  keys={[
+    { paint: 'a', meaning: 'from Ann' },
+    { paint: 'b', meaning: 'from Ben' },
+    { paint: 'active', meaning: 'just delivered' },
+    !config.isGame && { paint: 'failed', meaning: 'too early' },
+    {
+      paint: 'plain',
+      sample: 'dot',
+      outline: 'a',
+      isBold: true,
+      drawnAs: '[data-shared-id=held]',
+      meaning: 'arrives, but is held back',
+    },
+  ]}
 >
   {#snippet panel()}
     <Moves
@@ -94,18 +107,4 @@ describePicture(() => ({
         previous={listRows(previous.state)}
       />{/if}
   {/snippet}
-  {#snippet legend()}
-    <Legend
-      colours={[
-        ['a-wash', 'from Ann'],
-        ['b-wash', 'from Ben'],
-        ['active', 'just delivered'],
-        ...(config.isGame ? [] : [['danger', 'too early'] as const]),
-      ]}
-    >
-      <LegendItem meaning="arrives, but is held back" drawnAs="[data-kind='ring']">
-        <circle r="4" style:fill="var(--card)" style:stroke="var(--a)" stroke-width="2" />
-      </LegendItem>
-    </Legend>
-  {/snippet}
-</SceneStage>
+</SketchStage>

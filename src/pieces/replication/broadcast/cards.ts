@@ -1,6 +1,11 @@
-import { type Box, getColour, PAINTS, type SceneBuilder } from '../../kit/scene-builder.ts';
+import type { Paint } from '#drawing/paints.ts';
+import { type Box, columns, rows } from '#drawing/sketch/boxes.ts';
+import type { Canvas } from '#drawing/sketch/canvas.ts';
+import { card, type Drawing, label, rectangle } from '#drawing/sketch/shapes.ts';
+import { bold } from '#drawing/sketch/text.ts';
 import type { State } from './engine.ts';
 import {
+  ANN,
   type Chat,
   isEarly,
   isFinished,
@@ -13,53 +18,54 @@ import {
   TEXTS,
 } from './model.ts';
 
-/** Width of each message, as a fraction of its card. */
-const WIDTHS = [0.31, 0.21, 0.34] as const;
+/** Width of each message. */
+const WIDTHS = [54, 36, 60] as const;
+const GAP = 4;
 
-function addScreens(scene: SceneBuilder, [left, top, width]: Box, chat: Chat): void {
-  const pitch = scene.pick(24, 19);
-  chat.screens.forEach((screen, node) => {
-    const y = top + scene.pick(28, 21) + node * pitch;
-    scene.note([left + width * 0.055, y + pitch / 2 + 4], NAMES[node]![0]!);
-    let x = left + width * 0.11;
-    for (const message of screen) {
+export const getSenderPaint = (message: number): Paint => (SENDERS[message] === ANN ? 'a' : 'b');
+
+function drawScreen(box: Box, chat: Chat, node: number): Drawing {
+  const screen = chat.screens[node]!;
+  const [name, ...places] = columns(box, [16, ...screen.map((message) => WIDTHS[message]!)], 1);
+  return [
+    label(name, NAMES[node]![0]!, { paint: 'soft' }),
+    screen.map((message, i) => {
       const isWrong = isEarly(chat, { message, node });
-      const length = WIDTHS[message]! * width;
-      scene.box(
-        [x, y, length, pitch - 2],
-        isWrong ? PAINTS.wrong : { fill: `${getColour(SENDERS[message]!)}-wash` },
-      );
-      scene.text([x + length / 2, y + pitch / 2 + 4], TEXTS[message]!, {
-        colour: isWrong ? 'on-danger' : 'ink',
-        isLight: !isWrong,
+      return card(places[i]!, TEXTS[message]!, {
+        paint: isWrong ? 'failed' : getSenderPaint(message),
+        outline: 'clear',
+        isBold: isWrong,
       });
-      x += length + width * 0.008;
-    }
-  });
+    }),
+  ];
 }
 
-/** Adds a card for each order, with the three screens once that order has run. */
-export function addCards(scene: SceneBuilder, { config, chat, results }: State): void {
+/** Draws a card for each order, with the three screens once that order has run. */
+export function drawCards(
+  { pick, isNarrow }: Canvas,
+  area: Box,
+  { config, chat, results }: State,
+): Drawing {
   const orders = ORDERS.filter(
     (order) => config.order === 'each' || order === chat.order || results[order],
   );
-  orders.forEach((order, i) => {
-    const box: Box = scene.pick(
-      [i * 25.15, 274, 24.5, 125],
-      [(i % 2) * 50.5, 295 + Math.floor(i / 2) * 84, 49.5, 80],
-    );
-    const [left, top, width] = box;
+  const boxes = rows(area, pick(1, 2), GAP).flatMap((row) => columns(row, pick(4, 2), GAP));
+  return orders.map((order, i) => {
+    const box = boxes[i]!;
+    const row = rows(box, { title: pick(28, 21), screens: '1fr', summary: pick(26, 3) });
     const shown = order === chat.order ? chat : results[order];
-    if (!shown) scene.box(box, { fill: 'board', outline: 'rule', isDashed: true });
-    else scene.box(box, shown === chat ? { fill: 'card', outline: 'ink' } : PAINTS.card);
-    scene.text([left + width / 2, top + scene.pick(19, 15)], ORDER_NAMES[order], {
-      isLight: !shown,
-    });
-    if (!shown) return;
-    addScreens(scene, box, shown);
-    if (isFinished(shown) && !scene.isNarrow)
-      scene.note([left + width / 2, top + 117], summarize(shown), {
-        colour: judge(shown).causal ? 'ink' : 'danger-ink',
-      });
+    if (!shown)
+      return [
+        rectangle(box, { paint: 'clear', outline: 'sheet', isDashed: true }),
+        label(row.title, ORDER_NAMES[order]),
+      ];
+    return [
+      rectangle(box, { outline: shown === chat ? 'plain' : 'clear' }),
+      label(row.title, bold(ORDER_NAMES[order])),
+      rows(row.screens, NAMES.length, 2).map((screen, node) => drawScreen(screen, shown, node)),
+      isFinished(shown) &&
+        !isNarrow &&
+        label(row.summary, summarize(shown), { paint: judge(shown).causal ? 'plain' : 'bad' }),
+    ];
   });
 }

@@ -1,8 +1,8 @@
-import type { ScenePreview } from '../../kit/scene-preview.ts';
+import type { Preview } from '../../kit/preview.ts';
 
 /** The chat’s messages on the lanes, which end above the screens. */
-export const PREVIEW: ScenePreview = {
+export const PREVIEW: Preview = {
   steps: 5,
-  includes: ({ y }) => y < 240,
-  noteAt: { wide: [80, 69], narrow: [68, 252] },
+  includes: (shape) => 'start' in shape || ('box' in shape && shape.box.y < 240),
+  noteAt: { wide: [560, 65], narrow: [238, 252] },
 };

@@ -1,29 +1,25 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { drawWithPreview } from '../../kit/preview.ts';
 import RoundMoves from '../../kit/RoundMoves.svelte';
 import { listRoundFrames } from '../../kit/rounds.ts';
-import SceneStage from '../../kit/SceneStage.svelte';
-import { addPreview } from '../../kit/scene-preview.ts';
+import { drawCaches, getCacheContent, getName, HEIGHT } from './draw.ts';
 import { type cacheEngine, staysStale } from './engine.ts';
-import { getCacheContent, getName, HEIGHT, layOutCaches } from './layout.ts';
 import { countStaleOrders, ORDERS } from './orders.ts';
 import { PREVIEW } from './preview.ts';
 
 const stage = getStage<typeof cacheEngine>();
-const { frame, frames, controller } = $derived(stage);
+const { frame, frames } = $derived(stage);
 const { config, systems } = $derived(frame.state);
 const history = $derived(listRoundFrames(frames, frame.index));
 
 /** Index of the system that a phone shows. */
 let chosen = $state(0);
-function choose(tab: object): void {
-  chosen = (tab as { index: number }).index;
-}
 
 describePicture(() => ({
   Caches: [
@@ -38,14 +34,21 @@ describePicture(() => ({
 }));
 </script>
 
-<SceneStage
-  heights={[HEIGHT, HEIGHT]}
+<SketchStage
+  draw={(canvas) =>
+    drawWithPreview(canvas, stage, PREVIEW, ({ index }) =>
+      drawCaches(canvas, listRoundFrames(frames, index), chosen),
+    )}
+  height={HEIGHT}
   panelWidth={290}
   isPanelBrief={config.game !== undefined}
-  layOut={addPreview(stage, PREVIEW, (scene, { index }) =>
-    layOutCaches(scene, listRoundFrames(frames, index), chosen),
-  )}
-  onpress={controller && choose}
+  onaction={(tab: { index: number }) => (chosen = tab.index)}
+  keys={[
+    { paint: 'data', meaning: 'old price' },
+    { paint: 'done', meaning: 'new price' },
+    { paint: 'bad', meaning: 'stale' },
+    { paint: 'blue', meaning: 'lease: permits one set' },
+  ]}
 >
   {#snippet panel()}
     <Moves
@@ -84,14 +87,4 @@ describePicture(() => ({
       />
     {/if}
   {/snippet}
-  {#snippet legend()}
-    <Legend
-      colours={[
-        ['calm', 'old price'],
-        ['fresh', 'new price'],
-        ['danger', 'stale'],
-        ['blue', 'lease: permits one set'],
-      ]}
-    />
-  {/snippet}
-</SceneStage>
+</SketchStage>

@@ -1,8 +1,8 @@
-import type { ScenePreview } from '../../kit/scene-preview.ts';
+import type { Preview } from '../../kit/preview.ts';
 
 /** The messages of a miss, a hit and an update, without the contents of the cache. */
-export const PREVIEW: ScenePreview = {
+export const PREVIEW: Preview = {
   steps: 6,
-  includes: ({ type, colour }) => type !== 'area' && (colour === 'a-ink' || colour === 'b-ink'),
-  noteAt: { wide: [25, 357], narrow: [36, 340] },
+  includes: ({ paint }) => paint === 'a' || paint === 'b',
+  noteAt: { wide: [175, 357], narrow: [126, 340] },
 };

@@ -1,16 +1,14 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import RoundMoves from '../../kit/RoundMoves.svelte';
-import SceneStage from '../../kit/SceneStage.svelte';
-import type { SceneBuilder } from '../../kit/scene-builder.ts';
 import { formatMessage, getTail, NAMES } from './chain.ts';
+import { drawChain, getRole, HEIGHT } from './draw.ts';
 import type { ChainState, chainEngine } from './engine.ts';
-import { getRole, HEIGHT, layOutChain } from './layout.ts';
 
 const stage = getStage<typeof chainEngine>();
 const { frame, previous } = $derived(stage);
@@ -43,10 +41,16 @@ describePicture(() => ({
 }));
 </script>
 
-<SceneStage
-  heights={[HEIGHT, HEIGHT]}
+<SketchStage
+  draw={(canvas) => drawChain(canvas, frame)}
+  height={HEIGHT}
   isPanelBrief={config.isGame}
-  layOut={(scene: SceneBuilder) => layOutChain(scene, frame)}
+  keys={[
+    { paint: 'done', meaning: 'acked' },
+    { paint: 'data', meaning: 'not acked' },
+    { paint: 'active', meaning: 'resent' },
+    { paint: 'bad', isDashed: true, meaning: 'lost' },
+  ]}
 >
   {#snippet panel()}
     <Moves
@@ -82,17 +86,7 @@ describePicture(() => ({
       <StateTable rows={listRows(frame.state)} previous={listRows(previous.state)} />
     {/if}
   {/snippet}
-  {#snippet legend()}
-    <Legend
-      colours={[
-        ['fresh', 'acked'],
-        ['calm', 'not acked'],
-        ['active', 'resent'],
-        ['danger', 'lost'],
-      ]}
-    />
-  {/snippet}
-</SceneStage>
+</SketchStage>
 
 <style>
 p {

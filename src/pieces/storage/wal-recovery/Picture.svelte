@@ -1,21 +1,20 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { drawWithPreview } from '../../kit/preview.ts';
 import RoundMoves from '../../kit/RoundMoves.svelte';
 import { listRoundFrames } from '../../kit/rounds.ts';
-import SceneStage from '../../kit/SceneStage.svelte';
-import { addPreview } from '../../kit/scene-preview.ts';
 import { getSum, type WalState } from './database.ts';
+import { drawNarrow } from './draw-narrow.ts';
+import { drawWide } from './draw-wide.ts';
 import type { walEngine } from './engine.ts';
 import { formatRecord, hasCommitted, PAGES } from './log.ts';
-import { layOutNarrow } from './narrow-layout.ts';
 import { PREVIEW } from './preview.ts';
 import { HEIGHT } from './view.ts';
-import { layOutWide } from './wide-layout.ts';
 
 const stage = getStage<typeof walEngine>();
 const { frame, frames, previous } = $derived(stage);
@@ -44,13 +43,20 @@ describePicture(() => ({
 }));
 </script>
 
-<SceneStage
-  heights={[HEIGHT, HEIGHT]}
+<SketchStage
+  draw={(canvas) =>
+    drawWithPreview(canvas, stage, PREVIEW, ({ index }) =>
+      canvas.pick(drawWide, drawNarrow)(canvas, listRoundFrames(frames, index)),
+    )}
+  height={HEIGHT}
   panelWidth={280}
   isPanelBrief={config.isGame}
-  layOut={addPreview(stage, PREVIEW, (scene, { index }) =>
-    (scene.isWide ? layOutWide : layOutNarrow)(scene, listRoundFrames(frames, index)),
-  )}
+  keys={[
+    { paint: 'blue', meaning: 'T1' },
+    { paint: 'pink', meaning: 'T2' },
+    { paint: 'bad', meaning: 'wrong or lost' },
+    { paint: 'soft', isDashed: true, meaning: 'record not on disk' },
+  ]}
 >
   {#snippet panel()}
     <Moves
@@ -86,14 +92,4 @@ describePicture(() => ({
       <StateTable rows={listRows(frame.state)} previous={listRows(previous.state)} />
     {/if}
   {/snippet}
-  {#snippet legend()}
-    <Legend
-      colours={[
-        ['blue', 'T1'],
-        ['pink', 'T2'],
-        ['danger', 'wrong or lost'],
-      ]}
-      outlines={[['dashed', 'record not on disk']]}
-    />
-  {/snippet}
-</SceneStage>
+</SketchStage>

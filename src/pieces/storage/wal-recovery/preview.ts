@@ -1,8 +1,8 @@
-import type { ScenePreview } from '../../kit/scene-preview.ts';
+import type { Preview } from '../../kit/preview.ts';
 
 /** The log records of both transfers, which are below the pages. */
-export const PREVIEW: ScenePreview = {
+export const PREVIEW: Preview = {
   steps: 8,
-  includes: ({ y }, layout) => y > (layout === 'wide' ? 170 : 110),
-  noteAt: { wide: [43, 262], narrow: [74, 190] },
+  includes: (shape, layout) => 'box' in shape && shape.box.y > (layout === 'wide' ? 170 : 110),
+  noteAt: { wide: [301, 262], narrow: [259, 190] },
 };

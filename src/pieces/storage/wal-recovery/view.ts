@@ -1,5 +1,5 @@
 import type { FrameOf } from '#core/engine.ts';
-import { PAINTS, type Paint } from '../../kit/scene-builder.ts';
+import type { Style } from '#drawing/sketch/shapes.ts';
 import type { Visit, WalState } from './database.ts';
 import type { walEngine } from './engine.ts';
 import { formatRecord, isCompensation, type LogRecord, PAGES } from './log.ts';
@@ -12,18 +12,18 @@ export const PASSES = ['Analysis', 'Redo', 'Undo'] as const;
 /** Frames up to the one that is drawn. */
 export type Frames = readonly FrameOf<typeof walEngine>[];
 
-interface RecordView {
+export interface RecordView {
   readonly id: string;
   /** `null` if the crash has lost the record. */
   readonly lsn: number | null;
   readonly lines: readonly string[];
-  readonly look: Paint;
+  readonly look: Style;
 }
 
-export function getRecordLook(record: LogRecord | undefined): Paint {
-  if (!record || record.kind === 'checkpoint') return PAINTS.plain;
-  if (record.kind === 'commit') return PAINTS.done;
-  return record.transaction === 1 ? PAINTS.a : PAINTS.b;
+export function getRecordLook(record: LogRecord | undefined): Style {
+  if (!record || record.kind === 'checkpoint') return { outline: 'soft' };
+  if (record.kind === 'commit') return { paint: 'done' };
+  return { paint: record.transaction === 1 ? 'blue' : 'pink' };
 }
 
 /** Lists the records that were written before the first crash, and those that recovery has added. */
@@ -34,12 +34,13 @@ export function listRecords(
   const toView = (record: LogRecord): RecordView => {
     const { lsn } = record;
     const lines = formatRecord(record);
-    if (!log.includes(record)) return { id: `lost ${lsn}`, lsn: null, lines, look: PAINTS.lost };
+    if (!log.includes(record))
+      return { id: `lost ${lsn}`, lsn: null, lines, look: { paint: 'bad', isDashed: true } };
     return {
       id: `record ${lsn}`,
       lsn,
       lines,
-      look: lsn > forced ? PAINTS.empty : getRecordLook(record),
+      look: lsn > forced ? { paint: 'soft', isDashed: true } : getRecordLook(record),
     };
   };
   return {
@@ -50,11 +51,12 @@ export function listRecords(
 
 export function viewVisit({ visits }: WalState, visit: Visit) {
   const { outcome, record } = visit;
-  const pastLook = outcome === 'skip' ? { ...PAINTS.well, outline: 'edge' } : PAINTS.plain;
+  const pastLook: Style = { paint: outcome === 'skip' ? 'well' : 'plain', outline: 'soft' };
+  const look: Style = visit === visits.at(-1) ? { paint: 'active' } : pastLook;
   return {
     pass: outcome === 'undo' ? 2 : 1,
     motion: { id: `${outcome} ${record.lsn}`, from: `record ${record.lsn}` },
-    look: visit === visits.at(-1) ? PAINTS.active : pastLook,
+    look,
     text:
       outcome === 'skip'
         ? 'skip'

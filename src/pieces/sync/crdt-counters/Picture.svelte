@@ -1,14 +1,13 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
-import SceneStage from '../../kit/SceneStage.svelte';
-import { addPreview } from '../../kit/scene-preview.ts';
+import { drawWithPreview } from '../../kit/preview.ts';
 import { formatValue, NAMES } from './crdt.ts';
+import { drawReplicas, HEIGHT } from './draw.ts';
 import { type CounterState, type counterEngine, isSet, mergeAll } from './engine.ts';
-import { HEIGHT, layOutReplicas } from './layout.ts';
 import { PREVIEW } from './preview.ts';
 
 const stage = getStage<typeof counterEngine>();
@@ -55,12 +54,26 @@ describePicture(() => ({
 }));
 </script>
 
-<SceneStage
-  heights={[HEIGHT, HEIGHT]}
+<SketchStage
+  draw={(canvas) =>
+    drawWithPreview(canvas, stage, PREVIEW, ({ index }) =>
+      drawReplicas(canvas, frames.slice(0, index + 1)),
+    )}
+  height={HEIGHT}
   isPanelBrief={isGame}
-  layOut={addPreview(stage, PREVIEW, (scene, { index }) =>
-    layOutReplicas(scene, frames.slice(0, index + 1)),
-  )}
+  keys={[
+    { paint: 'solid-a', meaning: 'from A' },
+    { paint: 'solid-b', meaning: 'from B' },
+    { paint: 'solid-c', meaning: 'from C' },
+    { paint: 'active', meaning: 'new' },
+    type !== 'g-counter' && {
+      paint: 'clear',
+      outline: 'soft',
+      isDashed: true,
+      drawnAs: 'rect[stroke-dasharray]',
+      meaning: hasTags ? 'cancelled' : 'decrement',
+    },
+  ]}
 >
   {#snippet panel()}
     <Moves actions={isGame ? SENDS : [...updates, ...SENDS.slice(0, NAMES.length)]} />
@@ -69,15 +82,4 @@ describePicture(() => ({
       <StateTable rows={listRows(frame.state)} previous={listRows(previous.state)} />
     {/if}
   {/snippet}
-  {#snippet legend()}
-    <Legend
-      colours={[
-        ['a', 'from A'],
-        ['b', 'from B'],
-        ['c', 'from C'],
-        ['active', 'new'],
-      ]}
-      outlines={type === 'g-counter' ? [] : [['dashed', hasTags ? 'cancelled' : 'decrement']]}
-    />
-  {/snippet}
-</SceneStage>
+</SketchStage>

@@ -1,13 +1,31 @@
 import { range } from 'd3-array';
 import type { FrameOf } from '#core/engine.ts';
 import {
-  centreBox,
-  NOTE,
-  PAINTS,
-  type Paint,
-  type Point,
-  type SceneBuilder,
-} from '../../kit/scene-builder.ts';
+  anchor,
+  type Box,
+  beside,
+  boxAt,
+  cell,
+  centre,
+  columns,
+  inset,
+  inside,
+  rows,
+  type Size,
+} from '#drawing/sketch/boxes.ts';
+import type { Canvas } from '#drawing/sketch/canvas.ts';
+import {
+  arrow,
+  card,
+  type Drawing,
+  group,
+  label,
+  line,
+  machine,
+  rectangle,
+  type Style,
+} from '#drawing/sketch/shapes.ts';
+import { bold } from '#drawing/sketch/text.ts';
 import { type Crdt, type CrdtType, formatValue, NAMES } from './crdt.ts';
 import type { counterEngine } from './engine.ts';
 
@@ -25,17 +43,16 @@ interface Card {
   readonly source?: Card;
 }
 
-const WIDE = { columns: 6, left: 14.5, pitch: 15.8, width: 12, laneHeight: 68 };
-const NARROW = { columns: 3, left: 27, pitch: 30.5, width: 23, laneHeight: 57 };
-const CARD_HEIGHT = 52;
+const OWNER_PAINTS = ['a', 'b', 'c'] as const;
+const CARD: Size = [82, 52];
+const SIGN: Size = [17, 18];
+const BRICK: Size = [13, 5];
 const BRICK_PITCH = 7.5;
 
 /** Returns the look of a replica's add, or of a decrement or cancelled tag. */
-export function getOwnerLook(owner: number, isRemoved = false): Paint {
-  const colour = NAMES[owner]!.toLowerCase();
-  return isRemoved
-    ? { fill: `${colour}-wash`, ink: `${colour}-ink`, outline: colour, isDashed: true }
-    : { fill: colour, ink: 'paper' };
+export function getOwnerLook(owner: number, isRemoved = false): Style {
+  const paint = OWNER_PAINTS[owner]!;
+  return isRemoved ? { paint, isDashed: true } : { paint: `solid-${paint}` };
 }
 
 /** Places each state right of those that it depends on, and within the last `columns` columns. */
@@ -72,102 +89,114 @@ function listCards(frames: Frames, columns: number): readonly Card[] {
 const getFirstColumn = (cards: readonly Card[], columns: number): number =>
   Math.max(0, ...cards.map(({ column }) => column - columns + 1));
 
-function drawValue(
-  scene: SceneBuilder,
-  type: CrdtType,
-  crdt: Crdt,
-  [x, y]: Point,
-  width: number,
-): void {
-  if (type === 'or-set') scene.label([x, y - 13], formatValue(type, crdt));
-  else scene.label([x + 0.33 * width, y], formatValue(type, crdt), { className: 'large' });
+function drawTags(box: Box, crdt: Crdt, hasText: boolean): Drawing {
+  const { value, tags } = rows(inset(box, 3, 4), { value: '1fr', tags: 20 });
+  return [
+    hasText && label(value, bold(formatValue('or-set', crdt))),
+    columns(tags, NAMES.length, 2).map((tag, owner) => {
+      const adds = crdt.adds[owner]!;
+      return (
+        adds > 0 &&
+        card(
+          tag,
+          bold(hasText ? `${NAMES[owner]}${adds}` : ''),
+          getOwnerLook(owner, adds === crdt.removes[owner]),
+        )
+      );
+    }),
+  ];
 }
 
-function drawEntries(
-  scene: SceneBuilder,
+function drawContent(box: Box, type: CrdtType, crdt: Crdt, { hasText = true } = {}): Drawing {
+  if (type === 'or-set') return drawTags(box, crdt, hasText);
+  const { entries, value } = columns(inset(box, 4, 0), { entries: 50, value: '1fr' });
+  return [
+    hasText && label(value, bold(formatValue(type, crdt)), { isLarge: true }),
+    columns(entries, NAMES.length).map((column, owner) => {
+      const base = anchor(centre(column), 'bottom', type === 'g-counter' ? 8 : -7);
+      return [
+        hasText && label(anchor(column, 'bottom', -9), NAMES[owner]!, { paint: 'soft' }),
+        range(-crdt.removes[owner]!, crdt.adds[owner]!).map((level) =>
+          rectangle(
+            boxAt(anchor(base, 'top', (level + 0.5) * BRICK_PITCH), BRICK),
+            getOwnerLook(owner, level < 0),
+          ),
+        ),
+      ];
+    }),
+  ];
+}
+
+function drawMessage(from: Box, to: Box, style: Style): Drawing {
+  const isDown = to.y > from.y;
+  const shift = isDown ? 12 : -12;
+  const isAdjacent = to.x - from.x < 2 * from.width;
+  const end = isAdjacent
+    ? anchor(anchor(to, 'left', 1), 'top', shift)
+    : anchor(to, isDown ? 'top' : 'bottom', 1);
+  return arrow(anchor(anchor(from, 'right'), 'bottom', shift), end, style);
+}
+
+function drawCard(
+  box: Box,
   type: CrdtType,
-  crdt: Crdt,
-  [x, y]: Point,
-  width: number,
-  { hasNames = true } = {},
-): void {
-  for (const [owner, name] of NAMES.entries()) {
-    const [adds, removes] = [crdt.adds[owner]!, crdt.removes[owner]!];
-    if (type === 'or-set') {
-      const bounds = centreBox([x + (owner - 1) * 0.32 * width, y + 11], 0.29 * width, 20);
-      if (adds > 0)
-        scene.box(bounds, getOwnerLook(owner, adds === removes), hasNames ? `${name}${adds}` : '');
-      continue;
-    }
-    const centre = x + (0.2 * owner - 0.34) * width;
-    const base = y + (type === 'g-counter' ? 8 : -7);
-    if (hasNames) scene.label([centre, y + 17], name, NOTE);
-    for (const level of range(-removes, adds)) {
-      const bounds = centreBox([centre, base - (level + 0.5) * BRICK_PITCH], 0.16 * width, 6);
-      scene.box(bounds, getOwnerLook(owner, level < 0));
-    }
-  }
+  { id, lane, crdt, source, sign }: Card,
+  isCurrent: boolean,
+): Drawing {
+  const isMerge = source !== undefined && !sign;
+  const isMerging = isMerge && isCurrent;
+  return [
+    // The sender's entries travel to the receiver, where the merged state then covers them.
+    isMerge &&
+      group(
+        [
+          rectangle(box, { outline: 'soft' }),
+          drawContent(box, type, source.crdt, { hasText: false }),
+        ],
+        { id: `sent ${id}`, from: source.id, enters: isMerging ? 'first' : undefined },
+      ),
+    group(
+      [
+        rectangle(box, isCurrent ? { paint: 'current' } : { outline: 'soft' }),
+        !!sign && card(beside(box, 'left', SIGN, 1), bold(sign), getOwnerLook(lane)),
+        drawContent(box, type, crdt),
+      ],
+      isMerging ? { id, enters: 'second' } : { id, from: source?.id },
+    ),
+  ];
 }
 
 /** Draws the recent states of each replica, and the messages between them. */
-export function drawLanes(scene: SceneBuilder, frames: Frames): void {
-  const { columns, left, pitch, width, laneHeight } = scene.isWide ? WIDE : NARROW;
+export function drawLanes({ pick }: Canvas, area: Box, frames: Frames): Drawing {
   const { type } = frames[0]!.state.config;
-  const cards = listCards(frames, columns);
-  const first = getFirstColumn(cards, columns);
-  const getY = (lane: number) => 28 + lane * laneHeight;
-  const locate = ({ column, lane }: Card): Point => [
-    left + Math.max(0, column - first) * pitch,
-    getY(lane),
-  ];
+  const count = pick(6, 3);
+  const cards = listCards(frames, count);
+  const first = getFirstColumn(cards, count);
+  const { names, history } = columns(inset(area, 1), { names: 28, history: '1fr' });
+  const slots = columns(history, count);
+  const lanes = rows(history, NAMES.length, pick(14, 4));
+  const place = ({ column, lane }: Card): Box =>
+    inside(cell(slots[Math.max(0, column - first)]!, lanes[lane]!), 'right', CARD);
   const shown = cards.filter(
-    (card) => card.column >= first || card === cards.findLast(({ lane }) => lane === card.lane),
+    (each) => each.column >= first || each === cards.findLast(({ lane }) => lane === each.lane),
   );
   const current = frames.length > 1 ? cards.at(-1) : undefined;
-
-  for (const [lane, name] of NAMES.entries()) {
-    const [x, y] = [width / 6, getY(lane)];
-    scene.guide([2.2 * x, y], [100, y]);
-    scene.machine([x, y - 6], 26);
-    scene.label([x, y + 20], name, { colour: `${name.toLowerCase()}-ink` });
-  }
-  for (const card of shown) {
-    const { source, sign, column } = card;
-    if (!source || sign || column <= first || !shown.includes(source)) continue;
-    const [[fromX, fromY], [toX, toY]] = [locate(source), locate(card)];
-    const down = Math.sign(toY - fromY);
-    const isAdjacent = toX - fromX < 1.5 * pitch;
-    const end: Point = isAdjacent
-      ? [toX - width / 2, toY - 12 * down]
-      : [toX, toY - (down * CARD_HEIGHT) / 2];
-    const style = card === current ? { colour: 'active-line', isBold: true } : {};
-    scene.group({ id: `message ${card.id}` }, () =>
-      scene.route([[fromX + width / 2, fromY + 12 * down], end], style),
-    );
-  }
-  for (const card of shown) {
-    const [x, y] = locate(card);
-    const { id, source, sign } = card;
-    const isMerge = source !== undefined && !sign;
-    const isMerging = isMerge && card === current;
-    // The sender's entries travel to the receiver, where the merged state then covers them.
-    if (isMerge)
-      scene.group(
-        { id: `sent ${id}`, from: source.id, ...(isMerging && { half: 'first' }) },
-        () => {
-          scene.box(centreBox([x, y], width, CARD_HEIGHT), PAINTS.plain);
-          drawEntries(scene, type, source.crdt, [x, y], width, { hasNames: false });
-        },
-      );
-    scene.group(isMerging ? { id, half: 'second' } : { id, from: source?.id }, () => {
-      scene.box(
-        centreBox([x, y], width, CARD_HEIGHT),
-        card === current ? PAINTS.current : PAINTS.plain,
-      );
-      if (card.sign)
-        scene.box([x - 0.72 * width, y - 9, 0.21 * width, 18], getOwnerLook(card.lane), card.sign);
-      drawValue(scene, type, card.crdt, [x, y], width);
-      drawEntries(scene, type, card.crdt, [x, y], width);
-    });
-  }
+  return [
+    lanes.map((lane, i) => {
+      const { head, name } = rows(cell(names, lane), { head: '1fr', name: 13 });
+      return [
+        line(anchor(lane, 'left'), anchor(lane, 'right'), { paint: 'soft' }),
+        machine(head, ''),
+        label(name, bold(NAMES[i]!, OWNER_PAINTS[i])),
+      ];
+    }),
+    shown.map((each) => {
+      const { id, source, sign, column } = each;
+      if (!source || sign || column <= first || !shown.includes(source)) return null;
+      const style: Style =
+        each === current ? { paint: 'active', thickness: 3 } : { thickness: 1.5 };
+      return group(drawMessage(place(source), place(each), style), { id: `message ${id}` });
+    }),
+    shown.map((each) => drawCard(place(each), type, each, each === current)),
+  ];
 }
