@@ -53,11 +53,9 @@ test.each(figures)('%s has no clipped or overlapping text', async (path) => {
     await import(/* @vite-ignore */ join(SOURCE, path))
   ).default;
   const name = basename(path, '.figure.ts');
-  const own = spec.scenarios.filter(
-    (each) => path.startsWith('pieces') || each.figures.includes(name),
-  );
   const games = spec.games?.map(({ scenario }) => scenario) ?? [];
-  const scenarios = await Promise.all([...own, ...games].map((each) => loadConfig(each)));
+  const own = [...spec.scenarios, ...games].filter((each) => each.figures.includes(name));
+  const scenarios = await Promise.all(own.map((each) => loadConfig(each)));
   const sketches = scenarios.flatMap((scenario) => [...drawRun(spec.stage, scenario)]);
   expect(sketches.length).toBeGreaterThan(0);
 

@@ -1,21 +1,15 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import KeyField from '../../kit/KeyField.svelte';
 import { createNumberFormat } from '../../kit/key-formats.ts';
-import SketchButtons from '../../kit/SketchButtons.svelte';
+import { drawRuns } from './draw.ts';
 import { isComplete, listSteps, nameEvent, RUN_NAMES, type replayEngine } from './engine.ts';
-import { layOutRuns } from './layout.ts';
 import { countFailures, SEEDS } from './model.ts';
-import { listSeedTiles } from './seed-tiles.ts';
 
 /** The events that a seed picks, beside a sequence diagram of each run. */
 const stage = getStage<typeof replayEngine>();
@@ -46,23 +40,16 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={394}>
-  {#snippet picture()}
-    <g class="simulation-testing">
-      <TwoLayouts>
-        {#snippet children(layout)}
-          <Sketch shapes={layOutRuns(state, layout)} {layout} />
-        {/snippet}
-      </TwoLayouts>
-    </g>
-  {/snippet}
-  {#snippet overlay()}
-    <SketchButtons
-      listTargets={(layout) => (isComplete(state, 0) ? listSeedTiles(state, layout) : [])}
-      describe={(config) => `Try seed ${config.seed}`}
-      onpress={(config) => setSeed(config.seed)}
-    />
-  {/snippet}
+<SketchStage
+  draw={(canvas) => drawRuns(canvas, state)}
+  onaction={(tile: { seed: number }) => setSeed(tile.seed)}
+  height={394}
+  keys={[
+    { paint: 'dark', meaning: 'picked' },
+    { paint: 'active', meaning: 'this step' },
+    { paint: 'failed', meaning: 'lost, or failed' },
+  ]}
+>
   {#snippet panel()}
     <Moves columns={1} actions={[[{ type: 'replay' }, `Replay seed ${seed}`]]} />
     <KeyField
@@ -100,11 +87,4 @@ describePicture(() => ({
       bars={[{ name: 'Failing', value: failures, isCurrent: true }]}
     />
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="dark" meaning="picked" />
-      <SketchKey paint="active" meaning="this step" />
-      <SketchKey paint="failed" meaning="lost, or failed" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { createSketch } from '#drawing/sketch/canvas.ts';
 import { getStateAt } from '../../kit/testing/frames.ts';
+import { drawRuns } from './draw.ts';
 import { listSteps, nameEvent, type ReplayState } from './engine.ts';
-import { layOutRuns } from './layout.ts';
 import { countFailures, hasFailed } from './model.ts';
 import piece from './piece.ts';
 
@@ -20,10 +21,11 @@ test('seed 511 fails twice in the same way, and passes with the real clock', () 
 });
 
 test.each(['wide', 'narrow'] as const)('the last %s picture shows both failures', (layout) => {
-  const shapes = layOutRuns(getStateAt(piece, 'simulation-testing-replay', 'end'), layout);
-  expect(
-    shapes.filter((shape) => shape.kind === 'card' && shape.lines[0] === '2 seats'),
-  ).toHaveLength(2);
+  const end = getStateAt(piece, 'simulation-testing-replay', 'end');
+  const { shapes } = createSketch((canvas) => drawRuns(canvas, end), layout, 394);
+  expect(shapes.filter((shape) => shape.kind === 'card' && shape.text === '2 seats')).toHaveLength(
+    2,
+  );
 });
 
 test('300 seeds find the bug, which needs no lost message, and none fails after the fix', () => {

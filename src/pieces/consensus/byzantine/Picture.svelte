@@ -1,20 +1,15 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ActionMenu from '#player/controls/ActionMenu.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
-import SketchButtons from '../../kit/SketchButtons.svelte';
-import { layOutWithPreview } from '../../kit/sketch-preview.ts';
+import { drawWithPreview } from '../../kit/preview.ts';
+import { describeTraitors, drawButtons, drawGenerals, HEIGHT } from './draw.ts';
 import type { generalsEngine } from './engine.ts';
-import { describeTraitors, HEIGHT, layOutGenerals, listTargets } from './layout.ts';
 import {
   countTraitorWins,
   decide,
@@ -72,22 +67,17 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={HEIGHT}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch
-          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
-            layOutGenerals(state, layout),
-          )}
-          {layout}
-        />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
-  {#snippet overlay()}
-    <SketchButtons listTargets={(layout) => listTargets(frame.state, layout)} />
-  {/snippet}
+<SketchStage
+  draw={(canvas) => [
+    drawWithPreview(canvas, stage, PREVIEW, ({ state }) => drawGenerals(canvas, state)),
+    drawButtons(canvas, frame.state),
+  ]}
+  height={HEIGHT}
+  keys={[
+    { paint: 'failed', meaning: 'traitor' },
+    { paint: 'soft', meaning: 'heard, and from whom' },
+  ]}
+>
   {#snippet panel()}
     {#if config.hasTwoTraitors}
       <Moves actions={flips} columns={2} />
@@ -123,10 +113,4 @@ describePicture(() => ({
       <StateTable columns={['a traitor wins']} rows={totals} />
     {/if}
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="failed" meaning="traitor" />
-      <SketchKey paint="soft" meaning="heard, and from whom" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

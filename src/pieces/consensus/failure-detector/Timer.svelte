@@ -1,4 +1,5 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import Axis from '#drawing/Axis.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import { createXScale } from '#drawing/scale.ts';
@@ -28,7 +29,7 @@ const longest = $derived(
 const tickStep = $derived(longest < PAUSE_S ? 2 : 4);
 const peak = $derived(tickStep * (Math.floor(longest / tickStep) + 1));
 const x = $derived(createXScale(0, duration));
-const getY = (seconds: number): number => BASE - (HEIGHT * seconds) / peak;
+const getY = $derived(scaleLinear([0, peak], [BASE, BASE - HEIGHT]));
 
 const silences: readonly Silence[] = $derived([
   ...detector.silences,

@@ -1,19 +1,14 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
-import SketchButtons from '../../kit/SketchButtons.svelte';
-import { layOutWithPreview } from '../../kit/sketch-preview.ts';
+import { drawWithPreview } from '../../kit/preview.ts';
+import { drawButtons, drawRace, TITLES } from './draw.ts';
 import { getQuorums, isLearned, MODES, type raceEngine } from './engine.ts';
-import { layOutRace, listTargets, TITLES } from './layout.ts';
 import { PREVIEW } from './preview.ts';
 
 const stage = getStage<typeof raceEngine>();
@@ -29,22 +24,19 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={384}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch
-          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
-            layOutRace(state, layout),
-          )}
-          {layout}
-        />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
-  {#snippet overlay()}
-    <SketchButtons listTargets={(layout) => listTargets(state, layout)} />
-  {/snippet}
+<SketchStage
+  draw={(canvas) => [
+    drawWithPreview(canvas, stage, PREVIEW, ({ state }) => drawRace(canvas, state)),
+    drawButtons(canvas, state),
+  ]}
+  height={384}
+  keys={[
+    { paint: 'good', meaning: 'g: green' },
+    { paint: 'a', meaning: 'b: blue' },
+    { paint: 'done', meaning: 'filled: learned' },
+    { paint: 'active', meaning: 'recovery' },
+  ]}
+>
   {#snippet panel()}
     <Moves
       columns={2}
@@ -67,12 +59,4 @@ describePicture(() => ({
       Press an acceptor’s first vote in the run with two clients to change it.
     </PictureHint>
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="good" meaning="g: green" />
-      <SketchKey paint="a" meaning="b: blue" />
-      <SketchKey paint="done" meaning="filled: learned" />
-      <SketchKey paint="active" meaning="recovery" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

@@ -1,7 +1,7 @@
-import type { SketchPreview } from '../../kit/sketch-preview.ts';
+import type { Preview } from '../../kit/preview.ts';
 
 /** The messages of classic Paxos. */
-export const PREVIEW: SketchPreview = {
+export const PREVIEW: Preview = {
   steps: 3,
   includes: ({ kind, paint }) => kind !== 'label' && paint !== 'data',
   noteAt: { wide: [190, 347], narrow: [220, 347] },

@@ -1,16 +1,12 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { drawStampede } from './draw.ts';
 import { getProtection, getTime, type stampedeEngine } from './engine.ts';
-import { layOutStampede } from './layout.ts';
 import { countQueries, listRequests } from './model.ts';
 
 /** The same requests to a cache without and with protection, over time. */
@@ -39,16 +35,16 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={390}>
-  {#snippet picture()}
-    <g class="herd">
-      <TwoLayouts>
-        {#snippet children(layout)}
-          <Sketch shapes={layOutStampede(state, times, layout)} {layout} />
-        {/snippet}
-      </TwoLayouts>
-    </g>
-  {/snippet}
+<SketchStage
+  draw={(canvas) => drawStampede(canvas, state, times)}
+  height={390}
+  keys={[
+    { paint: 'done', meaning: 'cache hit' },
+    { paint: 'failed', meaning: 'needless query' },
+    { paint: 'active', meaning: 'waits for the query' },
+    { paint: 'data', meaning: 'gets the old value' },
+  ]}
+>
   {#snippet panel()}
     <ConfigMenus
       menus={{
@@ -76,12 +72,4 @@ describePicture(() => ({
       }))}
     />
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="done" meaning="cache hit" />
-      <SketchKey paint="failed" meaning="needless query" />
-      <SketchKey paint="active" meaning="waits for the query" />
-      <SketchKey paint="data" meaning="gets the old value" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

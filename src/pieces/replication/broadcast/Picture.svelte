@@ -73,7 +73,7 @@ describePicture(() => ({
       sample: 'dot',
       outline: 'a',
       isBold: true,
-      drawnAs: '[data-shared-id=held]',
+      drawnAs: '[data-shared-id*=held]',
       meaning: 'arrives, but is held back',
     },
   ]}

@@ -1,17 +1,13 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
-import SketchButtons from '../../kit/SketchButtons.svelte';
-import { layOutWithPreview } from '../../kit/sketch-preview.ts';
+import { drawWithPreview } from '../../kit/preview.ts';
+import { drawButtons, drawCart } from './draw.ts';
 import {
   type cartEngine,
   findShipment,
@@ -22,7 +18,6 @@ import {
   listInFlight,
   query,
 } from './engine.ts';
-import { layOutCart, listTargets } from './layout.ts';
 import { PREVIEW } from './preview.ts';
 import Shipments from './Shipments.svelte';
 
@@ -38,22 +33,20 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={384} narrowHeight={472}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch
-          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
-            layOutCart(state, layout),
-          )}
-          {layout}
-        />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
-  {#snippet overlay()}
-    <SketchButtons listTargets={(layout) => listTargets(state, layout)} />
-  {/snippet}
+<SketchStage
+  draw={(canvas) => [
+    drawWithPreview(canvas, stage, PREVIEW, ({ state }) => drawCart(canvas, state)),
+    drawButtons(canvas, state),
+  ]}
+  height={384}
+  narrowHeight={472}
+  keys={[
+    { paint: 'data', meaning: 'in A’s result' },
+    { paint: 'active', meaning: 'last to arrive' },
+    { paint: 'bad', meaning: 'wrong' },
+    { paint: 'done', meaning: 'correct' },
+  ]}
+>
   {#snippet panel()}
     <Moves columns={1} actions={[[{ type: 'checkout' }, 'Check out']]} />
     <ConfigMenus
@@ -76,12 +69,4 @@ describePicture(() => ({
       Press a dashed update to deliver it.
     </PictureHint>
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="data" meaning="in A’s result" />
-      <SketchKey paint="active" meaning="last to arrive" />
-      <SketchKey paint="bad" meaning="wrong" />
-      <SketchKey paint="done" meaning="correct" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

@@ -1,7 +1,7 @@
-import type { SketchPreview } from '../../kit/sketch-preview.ts';
+import type { Preview } from '../../kit/preview.ts';
 
 /** The updates and the checkout, without the queries’ results. */
-export const PREVIEW: SketchPreview = {
+export const PREVIEW: Preview = {
   steps: 7,
   includes: ({ kind, paint }) =>
     kind === 'arrow' || (kind === 'card' && paint !== 'data' && paint !== 'bad'),

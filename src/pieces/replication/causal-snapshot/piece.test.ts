@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import { createSketch } from '#drawing/sketch/canvas.ts';
 import { getStateAt } from '../../kit/testing/frames.ts';
+import { drawCuts } from './draw.ts';
 import { type CutState, evaluateRead } from './engine.ts';
-import { layOutCuts } from './layout.ts';
 import piece from './piece.ts';
 
 const end = getStateAt<CutState>(piece, 'causal-snapshot-cut', 'end');
@@ -24,8 +25,8 @@ test.each(['012', '021', '102', '120', '201', '210'])(
 );
 
 test.each(['wide', 'narrow'] as const)('the %s picture marks only the last read', (layout) => {
-  const dots = layOutCuts(end, layout).flatMap((shape) =>
-    shape.kind === 'card' && shape.isRound ? shape.lines : [],
+  const dots = createSketch((canvas) => drawCuts(canvas, end), layout, 430).shapes.flatMap(
+    (shape) => (shape.kind === 'card' && shape.isRound ? [shape.text] : []),
   );
   expect(dots).toEqual(['3', '3', '3']);
 });

@@ -1,7 +1,7 @@
-import type { SketchPreview } from '../../kit/sketch-preview.ts';
+import type { Preview } from '../../kit/preview.ts';
 
 /** Both transactions, and the paths of their writes. */
-export const PREVIEW: SketchPreview = {
+export const PREVIEW: Preview = {
   steps: 7,
   includes: ({ kind, paint, id = '' }) =>
     id.startsWith('T') ||

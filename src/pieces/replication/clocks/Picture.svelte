@@ -1,4 +1,5 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -19,7 +20,8 @@ const { events, inTransit, compared } = $derived(frame.state);
 const path = $derived((compared && findPath(events, ...compared)) ?? []);
 const planned = $derived(findPreviewFrame(stage, MAX_EVENTS)?.state.events ?? []);
 
-const getX = (index: number) => toPercent(0.12 + (0.88 * (index + 0.5)) / MAX_EVENTS);
+const toFraction = scaleLinear([0, MAX_EVENTS], [0.12, 1]);
+const getX = (index: number) => toPercent(toFraction(index + 0.5));
 const getY = (machine: number) => 21 + 64 * machine;
 
 /** Index of the first of two events to compare; `null` until one is pressed in this frame. */

@@ -1,19 +1,15 @@
 <script lang="ts">
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { drawModulo } from './draw-modulo.ts';
 import type { ringEngine } from './engine.ts';
-import { layOutModulo } from './modulo-layout.ts';
 import RingControls from './RingControls.svelte';
 import RingDrawing from './RingDrawing.svelte';
 import RingPanel from './RingPanel.svelte';
 import { assignByModulo, assignByRing, KEY_LABELS, SERVER_NAMES } from './ring.ts';
-import { layOutGuide, summarize } from './ring-layout.ts';
+import { drawGuide, summarize } from './ring-layout.ts';
 import { getRing, listServers } from './state.ts';
 
 /** The same keys on a hash ring and under modulo hashing. */
@@ -46,20 +42,19 @@ describePicture(() => ({
 
 {#snippet ringPanel()}<RingPanel />{/snippet}
 
-<Stage height={376} panel={isGame ? undefined : ringPanel}>
-  {#snippet picture()}
-    <text class="heading" class:above-modulo={!isGame} y="20">Hash ring</text>
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <RingDrawing {shown} {layout} {progress} />
-        {#if !isGame}
-          <Sketch
-            shapes={shown.hasModulo ? layOutModulo(shown, layout) : layOutGuide(layout)}
-            {layout}
-          />
-        {/if}
-      {/snippet}
-    </TwoLayouts>
+<SketchStage
+  draw={(canvas) => !isGame && (shown.hasModulo ? drawModulo(canvas, shown) : drawGuide(canvas))}
+  narrowHeight={isGame ? 376 : 440}
+  height={376}
+  panel={isGame ? undefined : ringPanel}
+  keys={[
+    { paint: 'plain', meaning: 'a key’s hash' },
+    !isGame && { paint: 'active', meaning: 'changes server' },
+  ]}
+>
+  {#snippet backdrop({ layout })}
+    <text class="heading" y="20">Hash ring</text>
+    <RingDrawing {shown} {layout} {progress} />
   {/snippet}
   {#snippet overlay()}
     {#if controller}
@@ -67,18 +62,4 @@ describePicture(() => ({
       <RingControls layout="narrow" bind:handles />
     {/if}
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="plain" meaning="a key’s hash" />
-      {#if !isGame}<SketchKey paint="active" meaning="changes server" />{/if}
-    </Legend>
-  {/snippet}
-</Stage>
-
-<style>
-@container (max-width: 559px) {
-  :global(.sheet):has(.above-modulo) {
-    height: 440px !important;
-  }
-}
-</style>
+</SketchStage>

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { Layout } from '#drawing/sketch/sketch.ts';
+import type { Layout } from '#drawing/sketch/layouts.ts';
 import { getStage } from '#player/stage-context.ts';
 import type { ringEngine } from './engine.ts';
 import { KEY_LABELS } from './ring.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { PAINTS } from '#drawing/paints.ts';
-import LetteredMachine from '#drawing/sketch/LetteredMachine.svelte';
-import type { Layout } from '#drawing/sketch/sketch.ts';
+import type { Layout } from '#drawing/sketch/layouts.ts';
+import SketchMark from '#drawing/sketch/SketchMark.svelte';
 import { KEY_LABELS, KEYS, listArcs, SERVER_NAMES } from './ring.ts';
 import {
   BAND_PX,
@@ -84,7 +84,7 @@ const hasMachines = $derived(shown.pointCount === 1);
     />
     <g transform="translate({toOffset(seat, isHandle ? inner - 24 : outer + 22)})">
       <g data-shared-id={isHandle ? undefined : `${layout} server ${server}`}>
-        <LetteredMachine name={SERVER_NAMES[server]!} {paint} />
+        <SketchMark mark={{ kind: 'machine', name: SERVER_NAMES[server]!, paint }} />
       </g>
       {#if !isHandle && layout === 'wide'}
         <text class="small position" x={position < 50 ? 36 : -4} y={position < 50 ? 4 : -25}>
@@ -96,7 +96,9 @@ const hasMachines = $derived(shown.pointCount === 1);
   {#each hasMachines ? [] : shown.servers as server, i (server)}
     <g transform="translate({(i - (shown.servers.length - 1) / 2) * 28} 30)">
       <g data-shared-id="{layout} server {server}">
-        <LetteredMachine name={SERVER_NAMES[server]!} paint={SERVER_PAINTS[server]!} />
+        <SketchMark
+          mark={{ kind: 'machine', name: SERVER_NAMES[server]!, paint: SERVER_PAINTS[server] }}
+        />
       </g>
     </g>
   {/each}

@@ -1,10 +1,8 @@
-import {
-  type Layout,
-  label,
-  type Paint,
-  type Position,
-  type Shape,
-} from '#drawing/sketch/sketch.ts';
+import type { Paint } from '#drawing/paints.ts';
+import type { Point } from '#drawing/sketch/boxes.ts';
+import type { Canvas } from '#drawing/sketch/canvas.ts';
+import type { Layout } from '#drawing/sketch/layouts.ts';
+import { type Drawing, label } from '#drawing/sketch/shapes.ts';
 import {
   getLargestShare,
   KEY_LABELS,
@@ -37,18 +35,18 @@ export function placeRing(
 }
 
 /** Converts a position on the ring to pixels from its centre. */
-export function toOffset(position: number, radius: number): Position {
+export function toOffset(position: number, radius: number): Point {
   const angle = (position / 50) * Math.PI;
   const round = (length: number): number => Math.round(length * 100) / 100;
   return [round(radius * Math.sin(angle)), round(-radius * Math.cos(angle))];
 }
 
 /** Converts pixels from the centre to the nearest whole position. */
-export const fromOffset = ([x, y]: Position): number =>
+export const fromOffset = ([x, y]: Point): number =>
   Math.round((Math.atan2(x, -y) * 50) / Math.PI + 100) % 100;
 
 /** Returns the offset of a key. Close neighbours alternate between the edges of the band. */
-export function placeKey(key: number, radius: number, spread = 9): Position {
+export function placeKey(key: number, radius: number, spread = 9): Point {
   const isCrowded = KEYS.some((other, i) => i !== key && Math.abs(other - KEYS[key]!) < 4.2);
   const shift = key % 2 ? spread : -spread;
   return toOffset(KEYS[key]!, radius + (isCrowded ? shift : 0));
@@ -80,9 +78,9 @@ const GUIDE = [
 ] as const;
 
 /** Explains the parts of the ring, in the place that modulo hashing takes later. */
-export function layOutGuide(layout: Layout): readonly Shape[] {
-  const [x, top, pitch] = layout === 'wide' ? [456, 124, 60] : [4, 318, 44];
-  return GUIDE.flatMap(([part, meaning], i) => [
+export function drawGuide(canvas: Canvas): Drawing {
+  const [x, top, pitch] = canvas.pick([456, 124, 60], [4, 318, 44]);
+  return GUIDE.map(([part, meaning], i) => [
     label([x, top + i * pitch], part, { anchor: 'start', isBold: true }),
     label([x, top + i * pitch + 19], meaning, { anchor: 'start' }),
   ]);

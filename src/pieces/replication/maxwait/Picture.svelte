@@ -2,19 +2,13 @@
 import type { EngineAction } from '#core/engine.ts';
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import LegendItem from '#drawing/LegendItem.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
-import SketchHandles from '../../kit/SketchHandles.svelte';
-import { layOutWithPreview } from '../../kit/sketch-preview.ts';
+import { drawWithPreview } from '../../kit/preview.ts';
+import { drawSliders, drawStream } from './draw.ts';
 import { listArrived, streamEngine } from './engine.ts';
-import { layOutStream, listDraggable, listHandles } from './layout.ts';
 import { PREVIEW } from './preview.ts';
 import { formatWindow, listResults, processEvents, WAITS } from './windows.ts';
 
@@ -36,11 +30,6 @@ const rows = $derived(
   }),
 );
 
-function toAction(handle: number, change: number) {
-  const event = listDraggable(current)[handle]!;
-  return { type: 'move', event, arrival: current.events[event]!.arrival + change } as const;
-}
-
 describePicture(() => ({
   'Events, in order of arrival':
     arrived.map(({ time, isLate }) => `${time}${isLate ? ' (late)' : ''}`).join(', ') || 'none',
@@ -51,22 +40,25 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={384} narrowHeight={436}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch
-          shapes={layOutWithPreview(stage, PREVIEW, layout, (frame) =>
-            layOutStream(frame === stage.frame ? shown : frame.state, layout),
-          )}
-          {layout}
-        />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
-  {#snippet overlay()}
-    <SketchHandles listHandles={(layout) => listHandles(current, layout)} {toAction} bind:draft />
-  {/snippet}
+<SketchStage
+  draw={(canvas) => [
+    drawWithPreview(canvas, stage, PREVIEW, (frame) =>
+      drawStream(canvas, frame === stage.frame ? shown : frame.state),
+    ),
+    drawSliders(canvas, current),
+  ]}
+  bind:draft
+  height={384}
+  narrowHeight={436}
+  keys={[
+    { paint: 'data', meaning: 'event and delay' },
+    { paint: 'soft', sample: 'dot', outline: 'soft', meaning: 'yet to arrive' },
+    { paint: 'active', meaning: 'latest' },
+    { paint: 'failed', meaning: 'late' },
+    { paint: 'accent', sample: 'line', meaning: 'watermark' },
+    { paint: 'soft', meaning: 'window closed' },
+  ]}
+>
   {#snippet panel()}
     <ConfigMenus
       menus={{
@@ -86,18 +78,4 @@ describePicture(() => ({
       Drag an event to the right to delay it.
     </PictureHint>
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="data" meaning="event and delay" />
-      <LegendItem meaning="yet to arrive">
-        <circle r="3.5" fill="none" style:stroke="var(--soft)" />
-      </LegendItem>
-      <SketchKey paint="active" meaning="latest" />
-      <SketchKey paint="failed" meaning="late" />
-      <LegendItem meaning="watermark">
-        <path d="M-8 5H0V-5H8" fill="none" stroke-width="2" style:stroke="var(--accent)" />
-      </LegendItem>
-      <SketchKey paint="soft" meaning="window closed" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

@@ -1,19 +1,14 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import LegendItem from '#drawing/LegendItem.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
-import SketchButtons from '../../kit/SketchButtons.svelte';
-import { layOutWithPreview } from '../../kit/sketch-preview.ts';
+import { drawWithPreview } from '../../kit/preview.ts';
 import { placeColumns } from './columns.ts';
+import { drawButtons, drawHistory } from './draw.ts';
 import type { QuorumAction, quorumEngine } from './engine.ts';
-import { layOutHistory, listTargets } from './layout.ts';
 import { FALLBACKS, listHinted, NODE_NAMES, REPLICAS } from './model.ts';
 import OverlapTable from './OverlapTable.svelte';
 import { PREVIEW } from './preview.ts';
@@ -49,22 +44,20 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={368}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch
-          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ index }) =>
-            layOutHistory(placeColumns(frames.slice(0, index + 1), layout), hasFallbacks, layout),
-          )}
-          {layout}
-        />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
-  {#snippet overlay()}
-    <SketchButtons listTargets={(layout) => listTargets(placeColumns(history, layout))} />
-  {/snippet}
+<SketchStage
+  draw={(canvas) => [
+    drawWithPreview(canvas, stage, PREVIEW, ({ index }) =>
+      drawHistory(canvas, placeColumns(canvas, frames.slice(0, index + 1)), hasFallbacks),
+    ),
+    drawButtons(placeColumns(canvas, history)),
+  ]}
+  height={368}
+  keys={[
+    { paint: 'clear', outline: 'plain', meaning: 'write quorum' },
+    { paint: 'clear', outline: 'accent', meaning: 'read quorum' },
+    { paint: 'bad', sample: 'cross', drawnAs: 'circle[style*=danger]', meaning: 'lost' },
+  ]}
+>
   {#snippet panel()}
     <Moves {actions} />
     {#if scenario.configSchema}
@@ -73,29 +66,7 @@ describePicture(() => ({
       <div class:not-yet={!hasRead}><OverlapTable {...config} /></div>
     {/if}
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      {#each [['ink', 'write quorum'], ['accent', 'read quorum']] as const as [token, meaning] (token)}
-        <LegendItem {meaning}>
-          <rect
-            x="-5"
-            y="-8"
-            width="10"
-            height="16"
-            rx="5"
-            fill="none"
-            style:stroke="var(--{token})"
-            stroke-width="2"
-          />
-        </LegendItem>
-      {/each}
-      <LegendItem meaning="lost" drawnAs="circle[style*=danger]">
-        <circle r="8" style:fill="var(--danger)" />
-        <path d="M-3-3 3 3M3-3-3 3" style:stroke="var(--eye)" stroke-width="1.5" />
-      </LegendItem>
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>
 
 <style>
 p {

@@ -1,5 +1,6 @@
 import type { FrameOf } from '#core/engine.ts';
-import { type Layout, SKETCH_WIDTH } from '#drawing/sketch/sketch.ts';
+import type { Canvas } from '#drawing/sketch/canvas.ts';
+import type { Layout } from '#drawing/sketch/layouts.ts';
 import type { quorumEngine } from './engine.ts';
 import type { Operation, QuorumState } from './model.ts';
 
@@ -29,13 +30,13 @@ const SPACE: Readonly<
 };
 
 function placeFrom(
+  canvas: Canvas,
   states: readonly QuorumState[],
   first: number,
-  layout: Layout,
 ): readonly Column[] {
-  const columns: Column[] = [{ index: first, x: LANE_START[layout], state: states[first]! }];
+  const columns: Column[] = [{ index: first, x: LANE_START[canvas.layout], state: states[first]! }];
   const nextCard = { reader: 0, writer: 0 };
-  let end = LANE_START[layout] + SPACE.start[0];
+  let end = LANE_START[canvas.layout] + SPACE.start[0];
   for (let index = first + 1; index < states.length; index++) {
     const state = states[index]!;
     const [margin, row] = SPACE[state.last.kind];
@@ -49,15 +50,15 @@ function placeFrom(
 
 /** Places as many of the latest operations as fit. The first column is the state before them. */
 export function placeColumns(
+  canvas: Canvas,
   frames: readonly FrameOf<typeof quorumEngine>[],
-  layout: Layout,
 ): readonly Column[] {
   // A lost message replaces the write that it belongs to.
   const states = frames
     .filter((_, i) => frames[i + 1]?.action?.type !== 'lose')
     .map(({ state }) => state);
   for (let first = 0; ; first++) {
-    const columns = placeFrom(states, first, layout);
-    if (columns.at(-1)!.x + CARD_WIDTH / 2 < SKETCH_WIDTH[layout]) return columns;
+    const columns = placeFrom(canvas, states, first);
+    if (columns.at(-1)!.x + CARD_WIDTH / 2 < canvas.width) return columns;
   }
 }

@@ -1,20 +1,16 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
-import { layOutWithPreview } from '../../kit/sketch-preview.ts';
+import { drawWithPreview } from '../../kit/preview.ts';
+import { drawTimestamps } from './draw-timestamp.ts';
+import { drawVectors } from './draw-vector.ts';
 import { type CartAction, type cartEngine, REPLICA_NAMES } from './engine.ts';
 import { PREVIEW } from './preview.ts';
-import { layOutTimestamps } from './timestamp-layout.ts';
 import VectorTable from './VectorTable.svelte';
-import { layOutVectors } from './vector-layout.ts';
 import { formatTime, formatVector, uniteCarts } from './versions.ts';
 
 /** The same writes to one cart, with version vectors and under last write wins. */
@@ -46,20 +42,20 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={376} narrowHeight={440}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch
-          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) => [
-            ...layOutVectors(state, layout),
-            ...layOutTimestamps(state, layout),
-          ])}
-          {layout}
-        />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
+<SketchStage
+  draw={(canvas) =>
+    drawWithPreview(canvas, stage, PREVIEW, ({ state }) => [
+      drawVectors(canvas, state),
+      drawTimestamps(canvas, state),
+    ])}
+  height={376}
+  narrowHeight={440}
+  keys={[
+    { paint: 'a', meaning: 'area that a version covers' },
+    { paint: 'active', meaning: 'sibling' },
+    { paint: 'bad', meaning: 'lost' },
+  ]}
+>
   {#snippet panel()}
     <Moves actions={ACTIONS} />
     {#if scenario.configSchema}
@@ -78,11 +74,4 @@ describePicture(() => ({
       <CompareBars title="Items that A has" {bars} max={5} format={String} />
     {/if}
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="a" meaning="area that a version covers" />
-      <SketchKey paint="active" meaning="sibling" />
-      <SketchKey paint="bad" meaning="lost" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

@@ -1,17 +1,12 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
-import SketchButtons from '../../kit/SketchButtons.svelte';
+import { drawButtons, drawFlow } from './draw.ts';
 import { CITIES, type flowEngine, formatWeight, runQuery, SHOWS } from './engine.ts';
-import { layOutFlow, listTargets } from './layout.ts';
 
 const stage = getStage<typeof flowEngine>();
 const { state } = $derived(stage.frame);
@@ -37,17 +32,17 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={384} narrowHeight={468}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOutFlow(state, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
-  {#snippet overlay()}
-    <SketchButtons listTargets={(layout) => listTargets(state, layout)} />
-  {/snippet}
+<SketchStage
+  draw={(canvas) => [drawFlow(canvas, state), drawButtons(canvas, state)]}
+  height={384}
+  narrowHeight={468}
+  keys={[
+    { paint: 'data', meaning: 'not read' },
+    { paint: 'active', meaning: 'read for this change' },
+    { paint: 'done', meaning: '+1: row added' },
+    { paint: 'failed', meaning: '−1: row removed' },
+  ]}
+>
   {#snippet panel()}
     <Moves
       columns={2}
@@ -59,12 +54,4 @@ describePicture(() => ({
     <StateTable columns={['view', 'full query']} {rows} />
     <PictureHint>Press a booking to cancel it, or a show to book it.</PictureHint>
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="data" meaning="not read" />
-      <SketchKey paint="active" meaning="read for this change" />
-      <SketchKey paint="done" meaning="+1: row added" />
-      <SketchKey paint="failed" meaning="−1: row removed" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

@@ -1,18 +1,12 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import LegendItem from '#drawing/LegendItem.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
-import SketchButtons from '../../kit/SketchButtons.svelte';
+import { drawButtons, drawReplicas } from './draw.ts';
 import { type LogState, listExecuted, type logEngine, MILESTONES } from './engine.ts';
-import { layOutReplicas, listTargets } from './layout.ts';
 import { getBalances, getName, LOCK_QUEUES, LOG, ROW_NAMES } from './model.ts';
 
 /** The log and its lock queues, and what each replica does to its rows over time. */
@@ -40,17 +34,17 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={384} narrowHeight={488}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOutReplicas(frame.state, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
-  {#snippet overlay()}
-    <SketchButtons listTargets={(layout) => listTargets(frame.state, layout)} />
-  {/snippet}
+<SketchStage
+  draw={(canvas) => [drawReplicas(canvas, frame.state), drawButtons(canvas, frame.state)]}
+  height={384}
+  narrowHeight={488}
+  keys={[
+    { paint: 'data', meaning: 'balance' },
+    { paint: 'done', meaning: 'equal' },
+    { paint: 'failed', meaning: 'different' },
+    { paint: 'plain', isDashed: true, meaning: 'waits' },
+  ]}
+>
   {#snippet panel()}
     <ConfigMenus
       menus={{
@@ -76,17 +70,7 @@ describePicture(() => ({
       50 + 10% = 55
     </p>
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="data" meaning="balance" />
-      <SketchKey paint="done" meaning="equal" />
-      <SketchKey paint="failed" meaning="different" />
-      <LegendItem meaning="waits">
-        <path d="M-7-7H7V7H-7z" fill="none" stroke-dasharray="3 2" style:stroke="var(--ink)" />
-      </LegendItem>
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>
 
 <style>
 p {

@@ -1,21 +1,15 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import LegendItem from '#drawing/LegendItem.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ActionMenu from '#player/controls/ActionMenu.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
-import SketchHandles from '../../kit/SketchHandles.svelte';
 import { describeError, GAME_SHIFTS, NODES, type Shift, toShift } from './clocks.ts';
+import { describeInterval, describeTrial, drawSliders, drawTrials, HEIGHT } from './draw.ts';
 import { timeEngine } from './engine.ts';
-import { describeInterval, describeTrial, HEIGHT, layOutTrials, listHandles } from './layout.ts';
 
 /** The uncertainty of two clocks as bands over real time, and the timestamps taken from them. */
 const stage = getStage<typeof timeEngine>();
@@ -35,23 +29,19 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={HEIGHT}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOutTrials(shown, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
-  {#snippet overlay()}
-    {#if !shown.config.hasFaultyClocks}
-      <SketchHandles
-        listHandles={(layout) => listHandles(frame.state, layout)}
-        toAction={toShift}
-        bind:draft
-      />
-    {/if}
-  {/snippet}
+<SketchStage
+  draw={(canvas) => [
+    drawTrials(canvas, shown),
+    !shown.config.hasFaultyClocks && drawSliders(canvas, frame.state),
+  ]}
+  bind:draft
+  height={HEIGHT}
+  keys={[
+    { paint: 'a', meaning: 'A: earliest to latest' },
+    { paint: 'b', meaning: 'B: earliest to latest' },
+    { paint: 'plain', sample: 'line', isDashed: true, meaning: 'real time' },
+  ]}
+>
   {#snippet panel()}
     {#if shown.config.hasFaultyClocks}
       <Moves actions={SHIFTS} columns={2} />
@@ -73,13 +63,4 @@ describePicture(() => ({
       )}
     />
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="a" meaning="A: earliest to latest" />
-      <SketchKey paint="b" meaning="B: earliest to latest" />
-      <LegendItem meaning="real time">
-        <path d="M-8 5 8-5" style:stroke="var(--ink)" stroke-dasharray="4 3" />
-      </LegendItem>
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

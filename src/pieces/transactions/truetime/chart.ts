@@ -1,4 +1,6 @@
-import { type Layout, SKETCH_WIDTH } from '#drawing/sketch/sketch.ts';
+import { scaleLinear } from 'd3-scale';
+import { columns, xRange } from '#drawing/sketch/boxes.ts';
+import type { Canvas } from '#drawing/sketch/canvas.ts';
 import { A, B } from './clocks.ts';
 import { getInterval, getTiming, T1_TIME, type TimeState } from './model.ts';
 
@@ -19,9 +21,9 @@ export interface Chart {
 }
 
 /** Places the current trial's chart, followed by the earlier one's if there is room. */
-export function placeCharts(current: TimeState, layout: Layout): Chart[] {
+export function placeCharts(canvas: Canvas, current: TimeState): Chart[] {
   const states =
-    current.earlier && layout === 'wide'
+    current.earlier && !canvas.isNarrow
       ? [current, { ...current, trial: current.earlier }]
       : [current];
   const intervals = states.flatMap((state) => [
@@ -31,19 +33,20 @@ export function placeCharts(current: TimeState, layout: Layout): Chart[] {
   const lowest = Math.min(2, ...intervals.map(({ earliest }) => earliest - 2));
   const highest = Math.max(27, ...intervals.map(({ latest }) => latest + 5));
   const lastTime = Math.max(26, ...states.map((state) => getTiming(state).t2Time + 5));
-  const width = states.length > 1 ? 346 : SKETCH_WIDTH[layout];
+  const panels = columns(canvas, states.length, 8);
   return states.map((state) => {
-    const left = states.length > 1 && state.trial.waits ? SKETCH_WIDTH.wide - width : 0;
+    const panel = panels[states.length > 1 && state.trial.waits ? 1 : 0]!;
+    const [left, right] = xRange(panel);
+    const { plot } = columns(panel, { ticks: 32, plot: '1fr', margin: 10 });
     return {
       state,
       left,
-      right: left + width,
+      right,
       lastTime,
       lowest,
       highest,
-      toX: (time) => left + 32 + ((time - FIRST_TIME) / (lastTime - FIRST_TIME)) * (width - 42),
-      toY: (stamp) =>
-        BOTTOM - Math.max(0, Math.min(1, (stamp - lowest) / (highest - lowest))) * (BOTTOM - TOP),
+      toX: scaleLinear([FIRST_TIME, lastTime], xRange(plot)),
+      toY: scaleLinear([lowest, highest], [BOTTOM, TOP]).clamp(true),
     };
   });
 }

@@ -1,18 +1,13 @@
 <script lang="ts">
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import LegendItem from '#drawing/LegendItem.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
-import { layOutWithPreview } from '../../kit/sketch-preview.ts';
+import { drawWithPreview } from '../../kit/preview.ts';
+import { drawLocking, HEIGHT } from './draw.ts';
 import type { lockEngine } from './engine.ts';
-import { HEIGHT, layOutLocking } from './layout.ts';
 import { getName, isQueued, listLive, listPrecedences, listWaits, TRANSACTIONS } from './model.ts';
 import Programs from './Programs.svelte';
 import { PREVIEW } from './preview.ts';
@@ -44,19 +39,16 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={HEIGHT}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch
-          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ index }) =>
-            layOutLocking(listStates(index), layout),
-          )}
-          {layout}
-        />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
+<SketchStage
+  draw={(canvas) =>
+    drawWithPreview(canvas, stage, PREVIEW, ({ index }) => drawLocking(canvas, listStates(index)))}
+  height={HEIGHT}
+  keys={[
+    { paint: 'data', meaning: 'lock: S shared, X exclusive' },
+    { paint: 'plain', isDashed: true, meaning: 'waits for a lock' },
+    { paint: 'active', meaning: 'this step' },
+  ]}
+>
   {#snippet panel()}
     <Moves actions={ACTIONS} columns={4} />
     <PictureHint>Run a transaction’s underlined line.</PictureHint>
@@ -83,22 +75,4 @@ describePicture(() => ({
       />
     {/if}
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="data" meaning="lock: S shared, X exclusive" />
-      <LegendItem meaning="waits for a lock">
-        <rect
-          x="-7"
-          y="-7"
-          width="14"
-          height="14"
-          rx="3"
-          fill="none"
-          style:stroke="var(--ink)"
-          stroke-dasharray="4 3"
-        />
-      </LegendItem>
-      <SketchKey paint="active" meaning="this step" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

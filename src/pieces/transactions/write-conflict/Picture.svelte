@@ -1,15 +1,12 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
-import { layOutWithPreview } from '../../kit/sketch-preview.ts';
+import { drawWithPreview } from '../../kit/preview.ts';
+import { drawCounter } from './draw.ts';
 import {
   CONFLICT,
   type CounterState,
@@ -19,7 +16,6 @@ import {
   listConflicts,
   listPlainWrites,
 } from './engine.ts';
-import { layOutCounter } from './layout.ts';
 import { PREVIEW } from './preview.ts';
 
 /** Two transactions and the document between them, over time. */
@@ -43,19 +39,23 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={384} narrowHeight={452}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch
-          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
-            layOutCounter(state, layout),
-          )}
-          {layout}
-        />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
+<SketchStage
+  draw={(canvas) =>
+    drawWithPreview(canvas, stage, PREVIEW, ({ state }) => drawCounter(canvas, state))}
+  height={384}
+  narrowHeight={452}
+  keys={[
+    {
+      paint: 'clear',
+      outline: 'soft',
+      isDashed: true,
+      drawnAs: '[data-shared-id*=pending]',
+      meaning: 'uncommitted',
+    },
+    { paint: 'data', meaning: 'committed value' },
+    { paint: 'failed', meaning: 'refused' },
+  ]}
+>
   {#snippet panel()}
     <Moves
       columns={2}
@@ -80,13 +80,7 @@ describePicture(() => ({
       />codeName: {CONFLICT.codeName}<br />label: {CONFLICT.errorLabels[0]}
     </p>
   {/snippet}
-  {#snippet legend()}
-    <Legend outlines={[['dashed', 'uncommitted']]}>
-      <SketchKey paint="data" meaning="committed value" />
-      <SketchKey paint="failed" meaning="refused" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>
 
 <style>
 p {

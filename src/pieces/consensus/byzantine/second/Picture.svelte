@@ -1,19 +1,14 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ActionMenu from '#player/controls/ActionMenu.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../../kit/PictureHint.svelte';
-import SketchButtons from '../../../kit/SketchButtons.svelte';
 import { NAMES } from '../model.ts';
+import { drawButtons, drawPbft, HEIGHT, listResults } from './draw.ts';
 import type { pbftEngine } from './engine.ts';
-import { HEIGHT, layOutPbft, listResults, listTargets } from './layout.ts';
 import { BACKUPS, hasFinished, listExecuting, PHASES } from './model.ts';
 
 /** The messages of PBFT for one slot, with what each replica has counted after each phase. */
@@ -41,17 +36,15 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={HEIGHT}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOutPbft(slot, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
-  {#snippet overlay()}
-    <SketchButtons listTargets={(layout) => listTargets(slot, layout)} />
-  {/snippet}
+<SketchStage
+  draw={(canvas) => [drawPbft(canvas, slot), drawButtons(canvas, slot)]}
+  height={HEIGHT}
+  keys={[
+    { paint: 'a', meaning: 'request x' },
+    { paint: 'b', meaning: 'request y' },
+    { paint: 'done', meaning: 'enough messages, counting its own' },
+  ]}
+>
   {#snippet panel()}
     <PictureHint>Press a pre-prepare to switch it between x and y.</PictureHint>
     <ActionMenu
@@ -73,11 +66,4 @@ describePicture(() => ({
     />
     <StateTable {rows} />
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="a" meaning="request x" />
-      <SketchKey paint="b" meaning="request y" />
-      <SketchKey paint="done" meaning="enough messages, counting its own" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

@@ -1,18 +1,13 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../../kit/PictureHint.svelte';
-import SketchHandles from '../../../kit/SketchHandles.svelte';
-import { describeError, NODES, type Shift, toShift } from '../clocks.ts';
+import { describeError, NODES, type Shift } from '../clocks.ts';
+import { drawRuns, drawSliders, HEIGHT } from './draw.ts';
 import { hybridEngine } from './engine.ts';
-import { HEIGHT, layOutRuns, listHandles } from './layout.ts';
 import { type ClockEvent, formatStamp, stampEvents } from './model.ts';
 
 /** Two physical clocks as rulers, with the hybrid timestamp of each event. */
@@ -35,21 +30,16 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={HEIGHT}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOutRuns(shown, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
-  {#snippet overlay()}
-    <SketchHandles
-      listHandles={(layout) => listHandles(frame.state, layout)}
-      toAction={toShift}
-      bind:draft
-    />
-  {/snippet}
+<SketchStage
+  draw={(canvas) => [drawRuns(canvas, shown), drawSliders(canvas, frame.state)]}
+  bind:draft
+  height={HEIGHT}
+  keys={[
+    { paint: 'a', meaning: 'A’s clock (ms)' },
+    { paint: 'b', meaning: 'B’s clock (ms)' },
+    { paint: 'failed', meaning: 'later, but lower' },
+  ]}
+>
   {#snippet panel()}
     <Moves
       actions={[
@@ -69,11 +59,4 @@ describePicture(() => ({
       )}
     />
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="a" meaning="A’s clock (ms)" />
-      <SketchKey paint="b" meaning="B’s clock (ms)" />
-      <SketchKey paint="failed" meaning="later, but lower" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

@@ -1,23 +1,22 @@
+import { boxAt, inset, type Point, rows } from '#drawing/sketch/boxes.ts';
+import type { Canvas } from '#drawing/sketch/canvas.ts';
 import {
   arrow,
-  box,
   card,
-  type Layout,
+  type Drawing,
   label,
   line,
   machine,
-  type Position,
-  type Shape,
-} from '#drawing/sketch/sketch.ts';
+  rectangle,
+} from '#drawing/sketch/shapes.ts';
+import { REPLICA_PAINTS } from './draw-vector.ts';
 import { type CartState, listLost, nameItems, REPLICA_NAMES } from './engine.ts';
-import { REPLICA_PAINTS } from './vector-layout.ts';
 import { formatTime } from './versions.ts';
 
 /** Time runs downwards in a wide picture, and to the right on a phone. */
 const GEOMETRY = {
   wide: {
-    corner: [448, 0],
-    size: [252, 376],
+    panel: { x: 448, y: 0, width: 252, height: 376 },
     lanes: [516, 632],
     start: 48,
     first: 86,
@@ -26,8 +25,7 @@ const GEOMETRY = {
     steps: 10,
   },
   narrow: {
-    corner: [0, 284],
-    size: [350, 156],
+    panel: { x: 0, y: 284, width: 350, height: 156 },
     lanes: [326, 372],
     start: 18,
     first: 66,
@@ -38,10 +36,10 @@ const GEOMETRY = {
 } as const;
 
 /** States what the replica that changed last has kept, and what it has lost. */
-function drawResult(state: CartState, layout: Layout): readonly Shape[] {
+function drawResult(canvas: Canvas, state: CartState): Drawing {
   const replica = state.log.at(-1)?.replica;
   if (replica === undefined) return [];
-  const { corner, size } = GEOMETRY[layout];
+  const { panel } = GEOMETRY[canvas.layout];
   const { cart, time } = state.stamped[replica]!;
   const lost = listLost(state, replica);
   const lines = [
@@ -50,20 +48,18 @@ function drawResult(state: CartState, layout: Layout): readonly Shape[] {
       ? `timestamp ${formatTime(time!)}; lost: ${nameItems(lost)}`
       : `timestamp ${formatTime(time!)}`,
   ];
-  return [
-    card([corner[0] + size[0] / 2, corner[1] + size[1] - 24], [size[0] - 10, 39], lines, {
-      paint: lost.length > 0 ? 'bad' : 'plain',
-      isBold: true,
-    }),
-  ];
+  return card(rows(inset(panel, 5), { steps: '1fr', result: 39 }).result, lines, {
+    paint: lost.length > 0 ? 'bad' : 'plain',
+    isBold: true,
+  });
 }
 
-/** Lays out the latest writes and messages under last write wins, as a sequence diagram. */
-export function layOutTimestamps(state: CartState, layout: Layout): readonly Shape[] {
-  const { corner, size, lanes, start, first, pitch, end, steps } = GEOMETRY[layout];
-  const isWide = layout === 'wide';
-  const place = (replica: number, along: number): Position =>
-    isWide ? [lanes[replica]!, along] : [along, lanes[replica]!];
+/** Draws the latest writes and messages under last write wins, as a sequence diagram. */
+export function drawTimestamps(canvas: Canvas, state: CartState): Drawing {
+  const { panel, lanes, start, first, pitch, end, steps } = GEOMETRY[canvas.layout];
+  const { title } = rows(inset(panel, 8, 0), { title: 26 });
+  const place = (replica: number, along: number): Point =>
+    canvas.pick([lanes[replica]!, along], [along, lanes[replica]!]);
   // An item that the result lists as kept is not struck out, even if the other replica lost it.
   const kept = state.stamped[state.log.at(-1)?.replica ?? 0]!.cart;
   const lost = [0, 1]
@@ -83,21 +79,20 @@ export function layOutTimestamps(state: CartState, layout: Layout): readonly Sha
       const isLost = lost.includes(items[0]!);
       const lines = [formatTime(time), kind === 'add' ? `+ ${items[0]}` : 'rewrite'];
       return card(
-        place(replica, along),
-        isWide ? [92, 21] : [54, 37],
-        isWide ? [lines.join(': ')] : lines,
+        boxAt(place(replica, along), canvas.pick([92, 21], [54, 37])),
+        canvas.pick([lines.join(': ')], lines),
         { id, paint: isLost ? 'bad' : REPLICA_PAINTS[replica]!, isStruck: isLost },
       );
     });
   return [
-    box(corner, size, { paint: 'well' }),
-    label([corner[0] + 8, corner[1] + 13], 'Last write wins', { anchor: 'start', isBold: true }),
-    label([corner[0] + size[0] - 8, corner[1] + 13], 'the same writes', { anchor: 'end' }),
-    ...REPLICA_PAINTS.flatMap((paint, replica) => [
+    rectangle(panel, { paint: 'well' }),
+    label(title, 'Last write wins', { anchor: 'start', isBold: true }),
+    label(title, 'the same writes', { anchor: 'end' }),
+    REPLICA_PAINTS.map((paint, replica) => [
       line(place(replica, start), place(replica, end), { paint: 'soft' }),
       machine(place(replica, start), REPLICA_NAMES[replica]!, { paint }),
     ]),
-    ...entries,
-    ...drawResult(state, layout),
+    entries,
+    drawResult(canvas, state),
   ];
 }

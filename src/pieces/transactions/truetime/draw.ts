@@ -1,18 +1,21 @@
+import { range } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
+import type { Paint } from '#drawing/paints.ts';
+import { anchor, boxAt, type Point, type Size } from '#drawing/sketch/boxes.ts';
+import type { Canvas } from '#drawing/sketch/canvas.ts';
 import {
-  box,
   card,
   curve,
-  type Handle,
-  type Layout,
+  type Drawing,
   label,
   line,
-  type Paint,
-  type Position,
+  rectangle,
   type Shape,
   shade,
-} from '#drawing/sketch/sketch.ts';
+  slider,
+} from '#drawing/sketch/shapes.ts';
 import { BOTTOM, type Chart, FIRST_TIME, placeCharts, TOP } from './chart.ts';
-import { A, B, NODES } from './clocks.ts';
+import { A, B, NODES, toShift } from './clocks.ts';
 import {
   getInterval,
   getMaxError,
@@ -23,24 +26,29 @@ import {
   type TimeState,
 } from './model.ts';
 
+const [ORDER_Y, READ_Y] = [320, 349];
+const STAMP_DOT: Size = [10, 10];
+const STAMP: Size = [56, 22];
+const ORDER_CARD: Size = [140, 26];
+const GRIP: Size = [36, 22];
+const HANDLE: Size = [56, 72];
 export const HEIGHT = 380;
 const COLOURS = ['a', 'b'] as const;
 
 const getTitle = (waits: boolean): string => `${waits ? 'With' : 'Without'} commit wait`;
-const listWhole = (from: number, to: number): number[] =>
-  Array.from({ length: to - from + 1 }, (_, i) => from + i);
+const listWhole = (from: number, to: number): number[] => range(from, to + 1);
 
-function getGrip({ state, lastTime, toX, toY }: Chart, node: number): Position {
+function getGrip({ state, lastTime, toX, toY }: Chart, node: number): Point {
   const time = node === A ? FIRST_TIME + 2 : lastTime - 2;
   return [toX(time), Math.max(TOP + 12, Math.min(BOTTOM - 12, toY(time + state.errors[node]!)))];
 }
 
-function layOutBands(chart: Chart): Shape[] {
+function drawBands(chart: Chart): Drawing {
   const { state, toX, toY, lastTime, lowest, highest } = chart;
   const times = listWhole(FIRST_TIME, lastTime);
   const trace = (offset: number, along: readonly number[]): string =>
     along.map((time) => `${toX(time).toFixed(1)} ${toY(time + offset).toFixed(1)}`).join('L');
-  const layOutEdge = (offset: number, paint: Paint): Shape[] => {
+  const drawEdge = (offset: number, paint: Paint): Drawing => {
     const inside = times.filter((time) => time + offset >= lowest && time + offset <= highest);
     return inside.length > 1
       ? [curve(`M${trace(offset, inside)}`, { paint, isDashed: paint === 'plain' })]
@@ -48,19 +56,19 @@ function layOutBands(chart: Chart): Shape[] {
   };
   const bands = COLOURS.map((paint, node) => ({ paint, ...getInterval(state, node, 0) }));
   return [
-    ...bands.map(({ paint, earliest, latest }) =>
+    bands.map(({ paint, earliest, latest }) =>
       shade(`M${trace(latest, times)}L${trace(earliest, times.toReversed())}z`, { paint }),
     ),
-    ...bands.flatMap(({ paint, earliest, latest }) => [
-      ...layOutEdge(earliest, paint),
-      ...layOutEdge(latest, paint),
+    bands.map(({ paint, earliest, latest }) => [
+      drawEdge(earliest, paint),
+      drawEdge(latest, paint),
     ]),
-    ...layOutEdge(0, 'plain'),
+    drawEdge(0, 'plain'),
   ];
 }
 
 /** Names the two outer edges of the bands, where they approach the top and bottom of the chart. */
-function layOutEdgeNames({ state, lowest, highest, lastTime, toX, toY }: Chart): Shape[] {
+function drawEdgeNames({ state, lowest, highest, lastTime, toX, toY }: Chart): Drawing {
   const [ahead, behind] = state.errors[A]! >= state.errors[B]! ? [A, B] : [B, A];
   const { latest } = getInterval(state, ahead, 0);
   const { earliest } = getInterval(state, behind, 0);
@@ -79,24 +87,24 @@ function layOutEdgeNames({ state, lowest, highest, lastTime, toX, toY }: Chart):
   ];
 }
 
-function layOutAxes({ state, left, right, lowest, highest, lastTime, toX, toY }: Chart): Shape[] {
+function drawAxes({ state, left, right, lowest, highest, lastTime, toX, toY }: Chart): Drawing {
   const isTick = (value: number): boolean => value % 5 === 0;
   return [
     label([left + 10, 15], getTitle(state.trial.waits), { anchor: 'start', isBold: true }),
     label([left + 10, 34], '↑ timestamp (ms)', { anchor: 'start', paint: 'soft' }),
     label([right - 10, BOTTOM + 32], 'real time (ms) →', { anchor: 'end', paint: 'soft' }),
     curve(`M${toX(FIRST_TIME)} ${TOP}V${BOTTOM}H${toX(lastTime)}`, { paint: 'soft' }),
-    ...listWhole(lowest, highest - 1)
+    listWhole(lowest, highest - 1)
       .filter(isTick)
       .map((stamp) => label([left + 27, toY(stamp)], `${stamp}`, { anchor: 'end', paint: 'soft' })),
-    ...listWhole(FIRST_TIME, lastTime)
+    listWhole(FIRST_TIME, lastTime)
       .filter(isTick)
       .map((time) => label([toX(time), BOTTOM + 12], `${time}`, { paint: 'soft' })),
   ];
 }
 
-/** Lays out the interval from which a node takes its transaction's timestamp. */
-function layOutCommit({ state, toX, toY }: Chart, node: number, time: number): Shape[] {
+/** Draws the interval from which a node takes its transaction's timestamp. */
+function drawCommit({ state, toX, toY }: Chart, node: number, time: number): Drawing {
   const { earliest, latest } = getInterval(state, node, time);
   const [x, y] = [toX(time), toY(latest)];
   const isLow = node === B && isReversed(state);
@@ -104,9 +112,12 @@ function layOutCommit({ state, toX, toY }: Chart, node: number, time: number): S
   const id = `${state.trial.waits} ${node}`;
   const offset = isLow && !state.trial.waits ? [38, 4] : [node === A ? -18 : 0, -22];
   return [
-    box([x - 1, y], [2, toY(earliest) - y], { paint, isBold: true, id: `interval ${id}` }),
-    card([x, y], [10, 10], [], { paint, isRound: true, isBold: true, id: `dot ${id}` }),
-    card([x + offset[0]!, y + offset[1]!], [56, 22], [`T${node + 1}: ${latest}`], {
+    rectangle(
+      { x: x - 1, y, width: 2, height: toY(earliest) - y },
+      { paint, isBold: true, id: `interval ${id}` },
+    ),
+    rectangle(boxAt([x, y], STAMP_DOT), { paint, isRound: true, isBold: true, id: `dot ${id}` }),
+    card(boxAt([x + offset[0]!, y + offset[1]!], STAMP), `T${node + 1}: ${latest}`, {
       paint,
       isBold: true,
       id: `stamp ${id}`,
@@ -114,21 +125,20 @@ function layOutCommit({ state, toX, toY }: Chart, node: number, time: number): S
   ];
 }
 
-function layOutWait({ state, toX, toY }: Chart): Shape[] {
+function drawWait({ state, toX, toY }: Chart): Drawing {
   const { stamp1, replyTime } = getTiming(state);
   const hasReplied = state.trial.progress >= PROGRESS.replied;
   const [start, end, y] = [toX(T1_TIME), toX(replyTime), toY(stamp1)];
-  const bar = box([start, y - 5], [hasReplied ? end - start : 10, 10], {
-    paint: 'active',
-    id: 'wait',
-  });
+  const bar = rectangle(
+    { x: start, y: y - 5, width: hasReplied ? end - start : 10, height: 10 },
+    { paint: 'active', id: 'wait' },
+  );
   if (!hasReplied) return [bar];
   return [
     line([end, y], [end, BOTTOM], { paint: 'good', isDashed: true }),
     bar,
-    ...(end - start > 70
-      ? [label([(start + end) / 2 + 6, y - 15], `wait ${replyTime - T1_TIME} ms`, { isBold: true })]
-      : []),
+    end - start > 70 &&
+      label([(start + end) / 2 + 6, y - 15], `wait ${replyTime - T1_TIME} ms`, { isBold: true }),
     label([end + 5, BOTTOM - 12], `reply at ${replyTime}`, {
       paint: 'good',
       anchor: 'start',
@@ -137,35 +147,35 @@ function layOutWait({ state, toX, toY }: Chart): Shape[] {
   ];
 }
 
-function layOutOrder({ state, left, right }: Chart): Shape[] {
+function drawOrder({ state, left, right }: Chart): Drawing {
   const { stamp1, stamp2, readStamp } = getTiming(state);
   const { progress, waits } = state.trial;
   const middle = (left + right) / 2;
   const isWrong = isReversed(state);
   const side = isWrong ? -92 : 92;
-  const layOutCard = (node: number, x: number, text: string): Shape =>
-    card([x, 320], [140, 26], [text], {
+  const drawCard = (node: number, x: number, text: string): Shape =>
+    card(boxAt([x, ORDER_Y], ORDER_CARD), text, {
       paint: COLOURS[node]!,
       isBold: true,
       id: `order ${waits} ${node}`,
     });
-  const shapes = [
+  const shapes: Drawing[] = [
     label([middle - 162, BOTTOM + 32], 'Order by timestamp', {
       id: `order ${waits}`,
       anchor: 'start',
       paint: 'soft',
     }),
-    layOutCard(A, middle - side, `${stamp1}: unfriend Ben`),
+    drawCard(A, middle - side, `${stamp1}: unfriend Ben`),
   ];
   if (progress >= PROGRESS.posted)
     shapes.push(
-      label([middle, 320], stamp1 === stamp2 ? '=' : '→', { isBold: true }),
-      layOutCard(B, middle + side, `${stamp2}: post photo`),
+      label([middle, ORDER_Y], stamp1 === stamp2 ? '=' : '→', { isBold: true }),
+      drawCard(B, middle + side, `${stamp2}: post photo`),
     );
   if (progress === PROGRESS.read)
     shapes.push(
       label(
-        [middle, 349],
+        [middle, READ_Y],
         isWrong ? `A read at ${readStamp} shows Ben the photo.` : 'No read shows Ben the photo.',
         { id: `read ${waits}`, paint: isWrong ? 'bad' : 'good', isBold: true },
       ),
@@ -173,25 +183,25 @@ function layOutOrder({ state, left, right }: Chart): Shape[] {
   return shapes;
 }
 
-function layOutChart(chart: Chart): Shape[] {
+function drawChart(chart: Chart): Drawing {
   const { state, left, right, toX, toY } = chart;
   const { progress, waits } = state.trial;
   const { stamp1, t2Time } = getTiming(state);
-  const shapes = [
-    box([left, 0], [right - left, HEIGHT], { paint: 'sheet' }),
-    ...layOutBands(chart),
-    ...layOutAxes(chart),
+  const shapes: Drawing[] = [
+    rectangle({ x: left, y: 0, width: right - left, height: HEIGHT }, { paint: 'sheet' }),
+    drawBands(chart),
+    drawAxes(chart),
     // Once A has replied, the wait and its labels need this room.
-    ...(waits && progress >= PROGRESS.replied ? [] : layOutEdgeNames(chart)),
+    waits && progress >= PROGRESS.replied ? [] : drawEdgeNames(chart),
   ];
   if (progress === PROGRESS.idle) return shapes;
   return [
-    ...shapes,
+    shapes,
     line([toX(T1_TIME), toY(stamp1)], [right - 10, toY(stamp1)], { paint: 'a' }),
-    ...(waits ? layOutWait(chart) : []),
-    ...layOutCommit(chart, A, T1_TIME),
-    ...(progress >= PROGRESS.posted ? layOutCommit(chart, B, t2Time) : []),
-    ...layOutOrder(chart),
+    waits && drawWait(chart),
+    drawCommit(chart, A, T1_TIME),
+    progress >= PROGRESS.posted && drawCommit(chart, B, t2Time),
+    drawOrder(chart),
   ];
 }
 
@@ -213,35 +223,36 @@ export function describeTrial(state: TimeState): string {
   return `${getTitle(waits)}, ${first}${progress >= PROGRESS.posted ? ` and T2 has ${stamp2}` : ''}.`;
 }
 
-export function layOutTrials(state: TimeState, layout: Layout): Shape[] {
-  const charts = placeCharts(state, layout);
+export function drawTrials(canvas: Canvas, state: TimeState): Drawing {
+  const charts = placeCharts(canvas, state);
   return [
-    ...charts.flatMap(layOutChart),
-    ...NODES.map((name, node) =>
+    charts.map(drawChart),
+    NODES.map((name, node) =>
       card(
-        getGrip(charts[0]!, node),
-        [36, 22],
-        [state.config.hasFaultyClocks ? name : `${name} ↕`],
+        boxAt(getGrip(charts[0]!, node), GRIP),
+        state.config.hasFaultyClocks ? name : `${name} ↕`,
         { paint: COLOURS[node]!, isRound: true, isBold: true },
       ),
     ),
-    ...(layout === 'narrow' && state.earlier
-      ? [label([175, 368], describeTrial({ ...state, trial: state.earlier }))]
-      : []),
+    canvas.isNarrow &&
+      state.earlier &&
+      label(anchor(canvas, 'bottom', -12), describeTrial({ ...state, trial: state.earlier })),
   ];
 }
 
-export function listHandles(state: TimeState, layout: Layout): Handle[] {
-  const chart = placeCharts(state, layout)[0]!;
+export function drawSliders(canvas: Canvas, state: TimeState): Drawing {
+  const chart = placeCharts(canvas, state)[0]!;
   const max = getMaxError(state.config);
-  return state.errors.map((value, node) => ({
-    name: `Error of ${NODES[node]}’s clock, in ms`,
-    at: getGrip(chart, node),
-    size: [56, 72],
-    value,
-    min: -max,
-    max,
-    axis: 'y',
-    pitch: (TOP - BOTTOM) / (chart.highest - chart.lowest),
-  }));
+  const toOffset = scaleLinear([0, chart.highest - chart.lowest], [0, TOP - BOTTOM]);
+  return state.errors.map((error, node) =>
+    slider(boxAt(getGrip(chart, node), HANDLE), {
+      name: `Error of ${NODES[node]}’s clock, in ms`,
+      value: error,
+      stops: listWhole(-max, max).map((value) => ({
+        value,
+        at: [0, toOffset(value)] as const,
+        action: toShift(node, value - error),
+      })),
+    }),
+  );
 }

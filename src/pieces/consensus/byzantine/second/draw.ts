@@ -1,18 +1,17 @@
+import type { Paint } from '#drawing/paints.ts';
+import { boxAt, type Point, type Size } from '#drawing/sketch/boxes.ts';
+import type { Canvas } from '#drawing/sketch/canvas.ts';
 import {
   arrow,
-  box,
+  button,
   card,
-  type Layout,
+  type Drawing,
   label,
   line,
   machine,
-  type Paint,
-  type Position,
-  type Shape,
-  type Size,
-  type Target,
-} from '#drawing/sketch/sketch.ts';
-import { layOutGeneral } from '../general.ts';
+  rectangle,
+} from '#drawing/sketch/shapes.ts';
+import { drawGeneral } from '../general.ts';
 import {
   BACKUPS,
   CLIENT,
@@ -31,24 +30,32 @@ import {
   REPLIES_NEEDED,
 } from './model.ts';
 
+const RESULT_BUTTON: Size = [48, 44];
 export const HEIGHT = 400;
 const COLOURS = { x: 'a', y: 'b' } as const;
 /** Time runs to the right, or down on a phone. `bounds` separate the phases. */
 const GEOMETRY = {
-  wide: { bounds: [66, 146, 264, 434, 604, 704], breadth: HEIGHT, client: 58, pitch: 68 },
-  narrow: { bounds: [64, 106, 172, 260, 348, 404], breadth: 350, client: 40, pitch: 69 },
+  wide: { bounds: [66, 146, 264, 434, 604, 704], client: 58, pitch: 68 },
+  narrow: { bounds: [64, 106, 172, 260, 348, 404], client: 40, pitch: 69 },
 } as const;
 
-const orient = (layout: Layout, time: number, across: number): Position =>
-  layout === 'wide' ? [time, across] : [across, time];
-const locate = (layout: Layout, time: number, party: number): Position =>
-  orient(layout, time, GEOMETRY[layout].client + (party - CLIENT) * GEOMETRY[layout].pitch);
+const orient = (canvas: Canvas, time: number, across: number): Point =>
+  canvas.pick([time, across], [across, time]);
+const locate = (canvas: Canvas, time: number, party: number): Point =>
+  orient(
+    canvas,
+    time,
+    GEOMETRY[canvas.layout].client + (party - CLIENT) * GEOMETRY[canvas.layout].pitch,
+  );
 
-function placePhase(phase: Phase, layout: Layout) {
+function placePhase(canvas: Canvas, phase: Phase) {
   const index = PHASES.indexOf(phase);
-  const [start, end] = [GEOMETRY[layout].bounds[index]!, GEOMETRY[layout].bounds[index + 1]! - 4];
+  const [start, end] = [
+    GEOMETRY[canvas.layout].bounds[index]!,
+    GEOMETRY[canvas.layout].bounds[index + 1]! - 4,
+  ];
   const size: Size = [index < 2 ? 34 : 64, 22];
-  const length = size[layout === 'wide' ? 0 : 1];
+  const length = size[canvas.pick(0, 1)];
   return { start, end, size, tips: end - length - 6, results: end - length / 2 - 3 };
 }
 
@@ -85,11 +92,10 @@ export function listResults(state: PbftState, phase: Phase): Result[] {
 const getNameLane = (phase: Phase): number =>
   phase === 'request' || phase === 'reply' ? BACKUPS.at(-1)! : CLIENT;
 
-function layOutBackground({ config }: PbftState, phase: Phase, layout: Layout): Shape[] {
-  const { start, end } = placePhase(phase, layout);
-  const sheet = box(
-    orient(layout, start, 0),
-    orient(layout, end - start, GEOMETRY[layout].breadth),
+function drawBackground(canvas: Canvas, { config }: PbftState, phase: Phase): Drawing {
+  const { start, end } = placePhase(canvas, phase);
+  const sheet = rectangle(
+    canvas.turnBox({ ...canvas.turnBox(canvas), x: start, width: end - start }),
     { paint: 'sheet' },
   );
   const needed = {
@@ -100,30 +106,32 @@ function layOutBackground({ config }: PbftState, phase: Phase, layout: Layout): 
     reply: REPLIES_NEEDED,
   }[phase];
   const lines = needed > 0 ? [phase, `needs ${needed}`] : [phase];
-  const [narrowX] = locate('narrow', start, getNameLane(phase));
-  const at = (row: number): Position =>
-    layout === 'wide' ? [(start + end) / 2, 16 + row * 362] : [narrowX, start + 24 + row * 16];
-  return [sheet, ...lines.map((text, row) => label(at(row), text, { isBold: row === 0 }))];
+  const [narrowX] = locate(canvas, start, getNameLane(phase));
+  const at = (row: number): Point =>
+    canvas.pick([(start + end) / 2, 16 + row * 362], [narrowX, start + 24 + row * 16]);
+  return [sheet, lines.map((text, row) => label(at(row), text, { isBold: row === 0 }))];
 }
 
-function layOutTraffic(state: PbftState, phase: Phase, layout: Layout): Shape[] {
-  const { start, tips, results, size } = placePhase(phase, layout);
+function drawTraffic(canvas: Canvas, state: PbftState, phase: Phase): Drawing {
+  const { start, tips, results, size } = placePhase(canvas, phase);
   const before = PHASES[PHASES.indexOf(phase) - 1];
   const sender = (party: number): number => (phase === 'pre-prepare' ? PRIMARY : party);
   return [
-    ...listMessages(state, phase)
+    listMessages(state, phase)
       .filter(({ from, to }) => from !== to)
       .map(({ from, to, request }) => {
-        const [x, y] = locate(layout, to === CLIENT ? results : tips, to);
-        const replyTip: Position =
-          layout === 'wide' ? [x + from * 14 - 21, y + 15] : [x + 36, y + from * 6 - 9];
-        return arrow(locate(layout, start + 3, from), to === CLIENT ? replyTip : [x, y], {
+        const [x, y] = locate(canvas, to === CLIENT ? results : tips, to);
+        const replyTip: Point = canvas.pick(
+          [x + from * 14 - 21, y + 15],
+          [x + 36, y + from * 6 - 9],
+        );
+        return arrow(locate(canvas, start + 3, from), to === CLIENT ? replyTip : [x, y], {
           paint: COLOURS[request],
           isDashed: request === 'y',
         });
       }),
-    ...listResults(state, phase).map(([party, text, paint]) =>
-      card(locate(layout, results, party), size, [text], {
+    listResults(state, phase).map(([party, text, paint]) =>
+      card(boxAt(locate(canvas, results, party), size), text, {
         paint,
         isBold: true,
         id: `${phase} ${party}`,
@@ -135,11 +143,11 @@ function layOutTraffic(state: PbftState, phase: Phase, layout: Layout): Shape[] 
 
 /** Lists the stretches of a lifeline. On a phone, it leaves gaps for the names of the phases. */
 function listLifeline(
+  canvas: Canvas,
   party: number,
   finished: number,
-  layout: Layout,
 ): (readonly [number, number])[] {
-  if (layout === 'wide') return [[46, 700]];
+  if (!canvas.isNarrow) return [[46, canvas.width]];
   const { bounds } = GEOMETRY.narrow;
   return PHASES.flatMap((phase, i): (readonly [number, number])[] => {
     const [start, end] = [bounds[i]!, Math.min(bounds[i + 1]!, HEIGHT)];
@@ -153,34 +161,32 @@ function listLifeline(
   });
 }
 
-function layOutParty({ isLying, finished }: PbftState, party: number, layout: Layout): Shape[] {
-  const [x, y] = locate(layout, 28, party);
+function drawParty(canvas: Canvas, { isLying, finished }: PbftState, party: number): Drawing {
+  const [x, y] = locate(canvas, 28, party);
   return [
-    ...listLifeline(party, finished, layout).map(([start, end]) =>
-      line(locate(layout, start, party), locate(layout, end, party), { paint: 'soft' }),
+    listLifeline(canvas, party, finished).map(([start, end]) =>
+      line(locate(canvas, start, party), locate(canvas, end, party), { paint: 'soft' }),
     ),
-    ...(party === CLIENT
+    party === CLIENT
       ? [machine([x, y], '')]
-      : layOutGeneral([x, y], party, isLying && party === PRIMARY)),
+      : drawGeneral([x, y], party, isLying && party === PRIMARY),
     label([x, y + 27], ['client', 'primary'][party - CLIENT] ?? 'backup'),
   ];
 }
 
-export function layOutPbft(state: PbftState, layout: Layout): Shape[] {
+export function drawPbft(canvas: Canvas, state: PbftState): Drawing {
   const phases = PHASES.slice(0, state.finished);
   return [
-    ...phases.flatMap((phase) => layOutBackground(state, phase, layout)),
-    ...[CLIENT, PRIMARY, ...BACKUPS].flatMap((party) => layOutParty(state, party, layout)),
-    ...phases.flatMap((phase) => layOutTraffic(state, phase, layout)),
+    phases.map((phase) => drawBackground(canvas, state, phase)),
+    [CLIENT, PRIMARY, ...BACKUPS].map((party) => drawParty(canvas, state, party)),
+    phases.map((phase) => drawTraffic(canvas, state, phase)),
   ];
 }
 
-export function listTargets(state: PbftState, layout: Layout): Target<object>[] {
+export function drawButtons(canvas: Canvas, state: PbftState): Drawing {
   if (!hasFinished(state, 'pre-prepare')) return [];
-  const { results } = placePhase('pre-prepare', layout);
-  return BACKUPS.map((replica) => ({
-    at: locate(layout, results, replica),
-    size: [48, 44],
-    action: { type: 'flip', replica },
-  }));
+  const { results } = placePhase(canvas, 'pre-prepare');
+  return BACKUPS.map((replica) =>
+    button(boxAt(locate(canvas, results, replica), RESULT_BUTTON), { type: 'flip', replica }),
+  );
 }

@@ -1,17 +1,17 @@
 import { formatList } from '#core/format.ts';
+import { anchor, beside, between, boxAt, type Point, type Size } from '#drawing/sketch/boxes.ts';
+import type { Canvas } from '#drawing/sketch/canvas.ts';
 import {
   arrow,
-  box,
+  button,
   card,
   curve,
-  type Layout,
+  type Drawing,
   label,
-  type Position,
+  rectangle,
   type Shape,
-  SKETCH_WIDTH,
-  type Target,
-} from '#drawing/sketch/sketch.ts';
-import { layOutGeneral } from './general.ts';
+} from '#drawing/sketch/shapes.ts';
+import { drawGeneral } from './general.ts';
 import {
   B,
   type Battle,
@@ -32,6 +32,11 @@ import {
   type TieRule,
 } from './model.ts';
 
+const INBOX_WIDTH = 86;
+const [BRACKET_TOP, BRACKET_Y, VERDICT_Y] = [317, 339, 367];
+const MESSAGE: Size = [56, 22];
+const MESSAGE_BUTTON: Size = [58, 44];
+const BRACKET_NOTE: Size = [160, 24];
 export const HEIGHT = 380;
 const [COMMANDER_Y, LIEUTENANT_Y, INBOX_Y, ROW_HEIGHT] = [76, 186, 234, 26];
 const VERDICTS = {
@@ -49,10 +54,10 @@ interface Panel {
 }
 
 /** Places the runs, the current one last. A phone shows only B's inbox of an earlier run. */
-function placePanels({ battle, earlier }: GeneralsState, layout: Layout): Panel[] {
-  if (layout === 'narrow') {
+function placePanels(canvas: Canvas, { battle, earlier }: GeneralsState): Panel[] {
+  if (canvas.isNarrow) {
     const left = earlier.length > 0 && battle.generals === 3 ? 106 : 0;
-    const current = { battle, slot: earlier.length, left, width: SKETCH_WIDTH.narrow - left };
+    const current = { battle, slot: earlier.length, left, width: canvas.width - left };
     return left === 0
       ? [current]
       : [{ battle: earlier.at(-1)!, slot: earlier.length - 1, left: 0, width: 100 }, current];
@@ -62,13 +67,13 @@ function placePanels({ battle, earlier }: GeneralsState, layout: Layout): Panel[
     battle: each,
     slot,
     left: slot * pitch,
-    width: slot < earlier.length ? pitch - 6 : SKETCH_WIDTH.wide - slot * pitch,
+    width: slot < earlier.length ? pitch - 6 : canvas.width - slot * pitch,
   }));
 }
 
 const isInboxOnly = ({ width }: Panel): boolean => width < 200;
 
-function locate(panel: Panel, general: number): Position {
+function locate(panel: Panel, general: number): Point {
   const { battle, left, width } = panel;
   const middle = left + width / 2;
   if (general === COMMANDER || isInboxOnly(panel)) return [middle, COMMANDER_Y];
@@ -76,12 +81,12 @@ function locate(panel: Panel, general: number): Position {
   return [middle + span * ((general - 1) / (battle.generals - 2) - 0.5), LIEUTENANT_Y];
 }
 
-const locateRow = (panel: Panel, { from, to }: Route): Position => [
+const locateRow = (panel: Panel, { from, to }: Route): Point => [
   locate(panel, to)[0] + 9,
   INBOX_Y + 16 + listSenders(panel.battle, to).indexOf(from) * ROW_HEIGHT,
 ];
 
-function getEnds(panel: Panel, { from, to }: Route): readonly [Position, Position] {
+function getEnds(panel: Panel, { from, to }: Route): readonly [Point, Point] {
   const [[x1], [x2]] = [locate(panel, from), locate(panel, to)];
   const side = Math.sign(x2 - x1);
   if (from === COMMANDER)
@@ -97,21 +102,19 @@ function getEnds(panel: Panel, { from, to }: Route): readonly [Position, Positio
 }
 
 /** Returns the place of a message on its arrow; `null` if there is no room for it. */
-function locateOnArrow(panel: Panel, route: Route): Position | null {
+function locateOnArrow(panel: Panel, route: Route): Point | null {
   if (route.from !== COMMANDER && panel.battle.generals > 3) return null;
-  const [[x1, y1], [x2, y2]] = getEnds(panel, route);
-  const share = route.from === COMMANDER ? 0.58 : 0.46;
-  return [x1 + (x2 - x1) * share, y1 + (y2 - y1) * share];
+  return between(...getEnds(panel, route), route.from === COMMANDER ? 0.58 : 0.46);
 }
 
-function layOutMessage(
+function drawMessage(
   { battle }: Panel,
   route: Route,
-  at: Position,
+  at: Point,
   motion?: { id: string; from?: string },
 ): Shape {
   const order = getMessage(battle, route);
-  return card(at, [56, 22], [order], {
+  return card(boxAt(at, MESSAGE), order, {
     paint: order === 'attack' ? 'dark' : 'plain',
     isRound: order === 'retreat',
     isBold: true,
@@ -119,50 +122,51 @@ function layOutMessage(
   });
 }
 
-function layOutInbox(panel: Panel, to: number, tie: TieRule): Shape[] {
+function drawInbox(panel: Panel, to: number, tie: TieRule): Drawing {
   const { battle, slot } = panel;
   const [x] = locate(panel, to);
-  const height = (battle.generals - 1) * ROW_HEIGHT + 6;
+  const inbox = beside([x, INBOX_Y], 'bottom', [
+    INBOX_WIDTH,
+    (battle.generals - 1) * ROW_HEIGHT + 6,
+  ]);
   const paint = judge(battle, tie) === 'agreed' ? 'good' : 'bad';
   return [
-    box([x - 43, INBOX_Y], [86, height], { paint: 'soft' }),
-    ...(battle.round === ROUND.start
-      ? [label([x, INBOX_Y + height / 2], `${NAMES[to]}’s inbox`)]
-      : []),
-    ...listSenders(battle, to)
+    card(
+      inbox,
+      battle.round === ROUND.start ? { text: `${NAMES[to]}’s inbox`, paint: 'plain' } : '',
+      { paint: 'soft' },
+    ),
+    listSenders(battle, to)
       .filter((from) => isSent(battle, from))
-      .flatMap((from) => {
+      .map((from) => {
         const at = locateRow(panel, { from, to });
         return [
-          label([x - 31, at[1]], NAMES[from]!, { isBold: true }),
-          layOutMessage(panel, { from, to }, at, {
+          label([inbox.x + 12, at[1]], NAMES[from]!, { isBold: true }),
+          drawMessage(panel, { from, to }, at, {
             id: `message ${slot} ${from} ${to}`,
             from: `general ${slot} ${from}`,
           }),
         ];
       }),
-    ...(battle.round === ROUND.decided
-      ? [
-          label([x, INBOX_Y + height + 14], `${NAMES[to]} ${decide(battle, tie, to)}s`, {
-            id: `decision ${slot} ${to}`,
-            paint,
-            isBold: true,
-          }),
-        ]
-      : []),
+    battle.round === ROUND.decided &&
+      label(anchor(inbox, 'bottom', 14), `${NAMES[to]} ${decide(battle, tie, to)}s`, {
+        id: `decision ${slot} ${to}`,
+        paint,
+        isBold: true,
+      }),
   ];
 }
 
-function layOutRoute(panel: Panel, route: Route): Shape[] {
+function drawRoute(panel: Panel, route: Route): Drawing {
   const isTraitor = panel.battle.traitors.includes(route.from);
   const at = locateOnArrow(panel, route);
   return [
     arrow(...getEnds(panel, route), { paint: isTraitor ? 'bad' : 'plain', isBold: isTraitor }),
-    ...(at ? [layOutMessage(panel, route, at)] : []),
+    at && drawMessage(panel, route, at),
   ];
 }
 
-function layOutRole(panel: Panel, general: number): Shape {
+function drawRole(panel: Panel, general: number): Shape {
   const [x, y] = locate(panel, general);
   return label([x, y + 30], general === COMMANDER ? 'commander' : 'lieutenant', { isBold: true });
 }
@@ -172,7 +176,7 @@ export function describeTraitors({ traitors }: Battle): string {
   return `${formatList(traitors.map((each) => NAMES[each]!))} ${traitors.length > 1 ? 'are traitors' : 'is the traitor'}`;
 }
 
-function layOutPanel(panel: Panel, tie: TieRule): Shape[] {
+function drawPanel(panel: Panel, tie: TieRule): Drawing {
   const { battle, left, width, slot } = panel;
   const headings = [
     label(
@@ -183,47 +187,42 @@ function layOutPanel(panel: Panel, tie: TieRule): Shape[] {
     label([left + 8, 34], describeTraitors(battle), { anchor: 'start', paint: 'soft' }),
   ];
   if (isInboxOnly(panel))
-    return [...headings, ...layOutInbox(panel, listLoyalLieutenants(battle)[0]!, tie)];
+    return [headings, drawInbox(panel, listLoyalLieutenants(battle)[0]!, tie)];
   const generals = listGenerals(battle);
   const routes = generals
     .slice(1)
     .flatMap((to) => listSenders(battle, to).map((from) => ({ from, to })));
   const verdict = judge(battle, tie);
   return [
-    ...headings,
-    ...(battle.round === ROUND.start ? generals.map((each) => layOutRole(panel, each)) : []),
-    ...routes
-      .filter(({ from }) => isSent(battle, from))
-      .flatMap((route) => layOutRoute(panel, route)),
-    ...generals.flatMap((each) =>
-      layOutGeneral(
+    headings,
+    battle.round === ROUND.start && generals.map((each) => drawRole(panel, each)),
+    routes.filter(({ from }) => isSent(battle, from)).map((route) => drawRoute(panel, route)),
+    generals.map((each) =>
+      drawGeneral(
         locate(panel, each),
         each,
         battle.traitors.includes(each),
         `general ${slot} ${each}`,
       ),
     ),
-    ...listLoyalLieutenants(battle).flatMap((each) => layOutInbox(panel, each, tie)),
-    ...(battle.round === ROUND.decided
-      ? [
-          label(
-            [left + width / 2, 367],
-            verdict === 'agreed' && !battle.traitors.includes(COMMANDER)
-              ? 'A loyal A is obeyed.'
-              : VERDICTS[verdict],
-            { id: `verdict ${slot}`, paint: verdict === 'agreed' ? 'good' : 'bad', isBold: true },
-          ),
-        ]
-      : []),
+    listLoyalLieutenants(battle).map((each) => drawInbox(panel, each, tie)),
+    battle.round === ROUND.decided &&
+      label(
+        [left + width / 2, VERDICT_Y],
+        verdict === 'agreed' && !battle.traitors.includes(COMMANDER)
+          ? 'A loyal A is obeyed.'
+          : VERDICTS[verdict],
+        { id: `verdict ${slot}`, paint: verdict === 'agreed' ? 'good' : 'bad', isBold: true },
+      ),
   ];
 }
 
-function layOutBracket([first, second]: readonly Panel[]): Shape[] {
+function drawBracket([first, second]: readonly Panel[]): Drawing {
   if (!first || !second || !looksSame(first.battle, second.battle)) return [];
   const [[x1], [x2]] = [locate(first, B), locate(second, B)];
   return [
-    curve(`M${x1} 317V339H${x2}V317`, { isBold: true }),
-    card([(x1 + x2) / 2, 339], [160, 24], ['B sees no difference'], {
+    curve(`M${x1} ${BRACKET_TOP}V${BRACKET_Y}H${x2}V${BRACKET_TOP}`, { isBold: true }),
+    card(boxAt([(x1 + x2) / 2, BRACKET_Y], BRACKET_NOTE), 'B sees no difference', {
       id: 'no difference',
       paint: 'active',
       isBold: true,
@@ -231,25 +230,25 @@ function layOutBracket([first, second]: readonly Panel[]): Shape[] {
   ];
 }
 
-export function layOutGenerals(state: GeneralsState, layout: Layout): Shape[] {
-  const panels = placePanels(state, layout);
+export function drawGenerals(canvas: Canvas, state: GeneralsState): Drawing {
+  const panels = placePanels(canvas, state);
   return [
-    ...panels.map(({ left, width }) => box([left, 0], [width, HEIGHT], { paint: 'sheet' })),
-    ...panels.flatMap((panel) => layOutPanel(panel, state.config.tie)),
-    ...layOutBracket(panels),
+    panels.map(({ left, width }) =>
+      rectangle({ x: left, y: 0, width, height: HEIGHT }, { paint: 'sheet' }),
+    ),
+    panels.map((panel) => drawPanel(panel, state.config.tie)),
+    drawBracket(panels),
   ];
 }
 
-export function listTargets(
-  state: GeneralsState,
-  layout: Layout,
-): Target<Route & { type: 'flip' }>[] {
-  const panel = placePanels(state, layout).at(-1)!;
+export function drawButtons(canvas: Canvas, state: GeneralsState): Drawing {
+  const panel = placePanels(canvas, state).at(-1)!;
   return listTraitorRoutes(state.battle)
     .filter(({ from }) => isSent(state.battle, from))
-    .map((route) => ({
-      at: locateOnArrow(panel, route) ?? locateRow(panel, route),
-      size: [58, 44],
-      action: { type: 'flip', ...route },
-    }));
+    .map((route) =>
+      button(boxAt(locateOnArrow(panel, route) ?? locateRow(panel, route), MESSAGE_BUTTON), {
+        type: 'flip',
+        ...route,
+      }),
+    );
 }

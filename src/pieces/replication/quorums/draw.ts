@@ -1,21 +1,21 @@
+import type { Paint } from '#drawing/paints.ts';
+import { beside, boxAt, enclose, inset, type Size } from '#drawing/sketch/boxes.ts';
+import type { Canvas } from '#drawing/sketch/canvas.ts';
 import {
   arrow,
   badge,
-  box,
+  button,
   card,
-  type Layout,
+  type Drawing,
   label,
   line,
-  loop,
   machine,
-  type Paint,
+  rectangle,
   type Shape,
-  SKETCH_WIDTH,
   shade,
-  type Target,
-} from '#drawing/sketch/sketch.ts';
+} from '#drawing/sketch/shapes.ts';
+import { bold, firstThatFits } from '#drawing/sketch/text.ts';
 import { CARD_WIDTH, type Column, LANE_START } from './columns.ts';
-import type { QuorumAction } from './engine.ts';
 import {
   FALLBACKS,
   isStaleRead,
@@ -26,6 +26,10 @@ import {
   type Write,
 } from './model.ts';
 
+const QUORUM_MARGIN = 19;
+const QUORUM_SIZE_Y = 60;
+const VERSION: Size = [27, 26];
+const MESSAGE_BUTTON: Size = [60, 42];
 const READER_Y = 22;
 const WRITER_Y = 346;
 const PARTITION_Y = 172;
@@ -40,7 +44,7 @@ const getVersionPaint = (version: number): Paint =>
 /** Draws the version that a node has in a column. */
 function drawVersion({ x, state, index }: Column, node: number, from?: string): Shape {
   const version = state.stored[node]!;
-  return card([x, getY(node)], [27, 26], [`v${version}`], {
+  return card(boxAt([x, getY(node)], VERSION), `v${version}`, {
     paint: getVersionPaint(version),
     isRound: true,
     isBold: true,
@@ -50,17 +54,23 @@ function drawVersion({ x, state, index }: Column, node: number, from?: string): 
 }
 
 /** Encloses the nodes of a quorum: together if they are adjacent, and otherwise each alone. */
-function drawQuorum(column: Column, nodes: readonly number[], paint: Paint): readonly Shape[] {
+function drawQuorum(column: Column, nodes: readonly number[], paint: Paint): Drawing {
   const [first, last] = [Math.min(...nodes), Math.max(...nodes)];
-  if (last - first >= nodes.length)
-    return nodes.flatMap((node) => drawQuorum(column, [node], paint));
-  return [
-    loop([column.x - 18, getY(first) - 19], [36, getY(last) - getY(first) + 38], {
-      paint,
+  if (last - first >= nodes.length) return nodes.map((node) => drawQuorum(column, [node], paint));
+  return rectangle(
+    inset(
+      enclose([column.x, getY(first)], [column.x, getY(last)]),
+      1 - QUORUM_MARGIN,
+      -QUORUM_MARGIN,
+    ),
+    {
+      paint: 'clear',
+      outline: paint,
+      isRound: true,
       isBold: true,
       id: `quorum ${column.index} ${first}`,
-    }),
-  ];
+    },
+  );
 }
 
 const drawCard = (
@@ -69,9 +79,10 @@ const drawCard = (
   lines: readonly string[],
   paint: Paint,
   from?: string,
-): Shape => card([x, y], CARD_SIZE, lines, { paint, isBold: true, id: `card ${index}`, from });
+): Shape =>
+  card(boxAt([x, y], CARD_SIZE), lines, { paint, isBold: true, id: `card ${index}`, from });
 
-function drawWrite(column: Column, { nodes, lost, version, isSloppy }: Write): readonly Shape[] {
+function drawWrite(column: Column, { nodes, lost, version, isSloppy }: Write): Drawing {
   const { x, index } = column;
   const { w } = column.state.config;
   const isConfirmed = nodes.length >= w;
@@ -81,19 +92,19 @@ function drawWrite(column: Column, { nodes, lost, version, isSloppy }: Write): r
   ];
   return [
     line([x - TRUNK, WRITER_Y - 20], [x - TRUNK, getY(Math.min(...nodes, ...lost))]),
-    ...nodes.map((node) => arrow([x - TRUNK, getY(node)], [x - 20, getY(node)])),
-    ...lost.flatMap((node) => [
+    nodes.map((node) => arrow([x - TRUNK, getY(node)], [x - 20, getY(node)])),
+    lost.map((node) => [
       line([x - TRUNK, getY(node)], [x - 8, getY(node)]),
       badge([x - 8, getY(node)], 'cross'),
     ]),
     drawCard(column, WRITER_Y, lines, isConfirmed ? 'good' : 'bad'),
-    ...nodes.map((node) => drawVersion(column, node, `card ${index}`)),
-    ...(isConfirmed ? drawQuorum(column, nodes.slice(0, w), 'plain') : []),
-    ...(isConfirmed && nodes[0] === 0 ? [label([x, 60], `W = ${w}`, { isBold: true })] : []),
+    nodes.map((node) => drawVersion(column, node, `card ${index}`)),
+    isConfirmed && drawQuorum(column, nodes.slice(0, w), 'plain'),
+    isConfirmed && nodes[0] === 0 && label([x, QUORUM_SIZE_Y], `W = ${w}`, { isBold: true }),
   ];
 }
 
-function drawRead(column: Column, { nodes, version }: Read): readonly Shape[] {
+function drawRead(column: Column, { nodes, version }: Read): Drawing {
   const { x, state, index } = column;
   const isStale = isStaleRead(state);
   const newest = nodes.find((node) => state.stored[node] === version);
@@ -101,13 +112,17 @@ function drawRead(column: Column, { nodes, version }: Read): readonly Shape[] {
   const choice = nodes.length === 1 ? 'only reply' : `newest of ${nodes.length}`;
   const verdict = shared.length === 1 ? `${NODE_NAMES[shared[0]!]} is in both` : choice;
   return [
-    arrow([x, getY(Math.min(...nodes)) - 19], [x, READER_Y + 23], {
+    arrow([x, getY(Math.min(...nodes)) - QUORUM_MARGIN], [x, READER_Y + 23], {
       paint: 'accent',
       isBold: true,
     }),
-    label([x + 7, 60], `R = ${nodes.length}`, { paint: 'accent', isBold: true, anchor: 'start' }),
-    ...nodes.map((node) => drawVersion(column, node)),
-    ...drawQuorum(column, nodes, 'accent'),
+    label([x + 7, QUORUM_SIZE_Y], `R = ${nodes.length}`, {
+      paint: 'accent',
+      isBold: true,
+      anchor: 'start',
+    }),
+    nodes.map((node) => drawVersion(column, node)),
+    drawQuorum(column, nodes, 'accent'),
     drawCard(
       column,
       READER_Y,
@@ -118,7 +133,7 @@ function drawRead(column: Column, { nodes, version }: Read): readonly Shape[] {
   ];
 }
 
-function drawOperation(column: Column): readonly Shape[] {
+function drawOperation(column: Column): Drawing {
   const { x, index } = column;
   const { last, config, sent } = column.state;
   switch (last.kind) {
@@ -132,10 +147,10 @@ function drawOperation(column: Column): readonly Shape[] {
         drawCard(column, WRITER_Y, [`write v${sent + 1}`, `refused: 1 of ${config.w}`], 'bad'),
       ];
     case 'refused-read':
-      return [drawCard(column, READER_Y, ['read', `refused: 2 of ${config.r}`], 'bad')];
+      return drawCard(column, READER_Y, ['read', `refused: 2 of ${config.r}`], 'bad');
     case 'repair':
       return [
-        ...last.nodes.flatMap((node) => [
+        last.nodes.map((node) => [
           arrow(
             [x - 33, getY(last.source)],
             [x - 7, getY(node) + 16 * Math.sign(last.source - node)],
@@ -151,7 +166,7 @@ function drawOperation(column: Column): readonly Shape[] {
       ];
     case 'handoff':
       return [
-        ...last.nodes.flatMap((node) => [
+        last.nodes.map((node) => [
           arrow(
             [x - (node ? 0 : 34), getY(FALLBACKS[node]!) - 12],
             [x - (node ? 0 : 14), getY(node) + 16],
@@ -182,96 +197,87 @@ function listPeriods<Value>(
   }));
 }
 
-function drawLane(
-  columns: readonly Column[],
-  now: number,
-  node: number,
-  layout: Layout,
-): readonly Shape[] {
+function drawLane(canvas: Canvas, columns: readonly Column[], now: number, node: number): Drawing {
   const y = getY(node);
-  const start = LANE_START[layout];
+  const start = LANE_START[canvas.layout];
   const owner = NODE_NAMES[FALLBACKS.indexOf(node)];
   const periods = listPeriods(columns, now, ({ state }) => state.stored[node]!).filter(
     ({ value }) => !owner || value > 0,
   );
-  const shapes = [
+  const shapes: Drawing[] = [
     machine([start - 18, y - 1], NODE_NAMES[node]!),
-    line([start, y], [SKETCH_WIDTH[layout], y], { paint: 'soft', isDashed: true }),
+    line([start, y], [canvas.width, y], { paint: 'soft', isDashed: true }),
   ];
   for (const [i, { x, width, value }] of periods.entries()) {
     const paint = getVersionPaint(value);
-    shapes.push(box([x, y - 12], [width, 24], { paint, id: `bar ${node} ${value}` }));
+    shapes.push(
+      rectangle({ x, y: y - 12, width, height: 24 }, { paint, id: `bar ${node} ${value}` }),
+    );
     if (x === start) shapes.push(label([x + 12, y], `v${value}`, { paint }));
     if (owner && width > 55 && i === periods.length - 1)
       shapes.push(
-        label([x + 23, y], `${width > 95 ? 'hint ' : ''}for ${owner}`, {
-          paint,
-          anchor: 'start',
-          id: `hint ${node}`,
-        }),
+        label(
+          beside([x + 23, y], 'right', [width - 23, 0]),
+          firstThatFits(`hint for ${owner}`, `for ${owner}`),
+          { paint, anchor: 'start', id: `hint ${node}` },
+        ),
       );
   }
   return shapes;
 }
 
-const drawPartitions = (columns: readonly Column[], now: number): readonly Shape[] =>
+const drawPartitions = (canvas: Canvas, columns: readonly Column[], now: number): Drawing =>
   listPeriods(columns, now, ({ state }) => state.isCut)
     .filter(({ value }) => value)
-    .flatMap(({ x, width }, i) => [
+    .map(({ x, width }, i) => [
       shade(`M${x} 46h${width}V322H${x}Z`, { paint: 'bad' }),
       line([x, PARTITION_Y], [x + width, PARTITION_Y], {
         paint: 'bad',
         isBold: true,
         isDashed: true,
       }),
-      ...(width < 60
-        ? []
-        : [
-            label([x + 3, PARTITION_Y - 11], 'partition', {
-              isBold: true,
-              anchor: 'start',
-              id: `partition ${i}`,
-            }),
-          ]),
+      width > canvas.measure('partition', { isBold: true }) &&
+        label([x + 3, PARTITION_Y - 11], bold('partition'), {
+          anchor: 'start',
+          id: `partition ${i}`,
+        }),
     ]);
 
-/** Lays out each node's version over time, between the reads above and the writes below. */
-export function layOutHistory(
+/** Draws each node's version over time, between the reads above and the writes below. */
+export function drawHistory(
+  canvas: Canvas,
   columns: readonly Column[],
   hasFallbacks: boolean,
-  layout: Layout,
-): readonly Shape[] {
-  const now = Math.min(SKETCH_WIDTH[layout], columns.at(-1)!.x + 64);
+): Drawing {
+  const now = Math.min(canvas.width, columns.at(-1)!.x + 64);
   const heading = { isBold: true, anchor: 'start' } as const;
-  const shapes = [
-    ...drawPartitions(columns, now),
+  const shapes: Drawing[] = [
+    drawPartitions(canvas, columns, now),
     label([0, READER_Y], 'Reader', heading),
     label([0, WRITER_Y], 'Writer', heading),
-    label([SKETCH_WIDTH[layout], 315], 'time →', { anchor: 'end' }),
-    ...[...REPLICAS, ...(hasFallbacks ? FALLBACKS : [])].flatMap((node) =>
-      drawLane(columns, now, node, layout),
+    label([canvas.width, 315], 'time →', { anchor: 'end' }),
+    [...REPLICAS, ...(hasFallbacks ? FALLBACKS : [])].map((node) =>
+      drawLane(canvas, columns, now, node),
     ),
-    ...columns.slice(1).flatMap(drawOperation),
+    columns.slice(1).map(drawOperation),
   ];
-  if (layout === 'narrow') return shapes;
+  if (canvas.isNarrow) return shapes;
   shapes.push(
     machine([78, READER_Y], ''),
     machine([78, WRITER_Y], ''),
-    label([0, 132], 'Replicas', heading),
-    label([0, 150], 'N = 3', { anchor: 'start', paint: 'soft' }),
+    label([0, getY(1)], 'Replicas', heading),
+    label([0, getY(1) + 18], 'N = 3', { anchor: 'start', paint: 'soft' }),
   );
   if (hasFallbacks)
-    shapes.push(label([0, 264], 'Fallback', heading), label([0, 282], 'nodes', heading));
+    shapes.push(label([0, (getY(3) + getY(4)) / 2], ['Fallback', 'nodes'], heading));
   return shapes;
 }
 
 /** Lists the messages of the latest write, which a press loses. */
-export function listTargets(columns: readonly Column[]): readonly Target<QuorumAction>[] {
+export function drawButtons(columns: readonly Column[]): Drawing {
   const { x, state } = columns.at(-1)!;
   if (state.last.kind !== 'write') return [];
-  return state.last.nodes.map((node) => ({
-    at: [x - 10, getY(node)],
-    size: [60, 42],
-    action: { type: 'lose', node },
-  }));
+  return state.last.nodes.map((node) =>
+    button(boxAt([x - 10, getY(node)], MESSAGE_BUTTON), { type: 'lose', node }),
+  );
 }

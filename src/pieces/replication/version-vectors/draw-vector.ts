@@ -1,17 +1,19 @@
 import { range } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
+import type { Paint } from '#drawing/paints.ts';
+import { boxAt, type Point } from '#drawing/sketch/boxes.ts';
+import type { Canvas } from '#drawing/sketch/canvas.ts';
 import {
   arrow,
   card,
   curve,
-  type Layout,
+  type Drawing,
   label,
   line,
   machine,
-  type Paint,
-  type Position,
-  type Shape,
   shade,
-} from '#drawing/sketch/sketch.ts';
+} from '#drawing/sketch/shapes.ts';
+import { firstThatFits } from '#drawing/sketch/text.ts';
 import { type CartState, type Entry, REPLICA_NAMES } from './engine.ts';
 import { covers, formatVector, type Vector } from './versions.ts';
 
@@ -23,17 +25,16 @@ const GEOMETRY = {
 } as const;
 const NODE_SIZE = [44, 21] as const;
 
-type Place = (vector: Vector) => Position;
+type Locate = (vector: Vector) => Point;
 
 /** Draws the arrows from the versions that a write has read to the version that it has made. */
-function drawWrite({ own, incoming, items, replica }: Entry, place: Place): readonly Shape[] {
+function drawWrite({ own, incoming, items, replica }: Entry, place: Locate): Drawing {
   const [x, y] = place(incoming[0]!.vector);
   const style = { paint: REPLICA_PAINTS[replica]!, isBold: true };
-  return own.flatMap(({ vector }) => {
+  return own.map(({ vector }) => {
     const start = place(vector);
     const [dx, dy] = [x - start[0], y - start[1]];
-    const inset = Math.min((NODE_SIZE[0] / 2 + 3) / dx, (NODE_SIZE[1] / 2 + 3) / Math.abs(dy));
-    const edge = arrow(start, [x - dx * inset, y - dy * inset], {
+    const edge = arrow(start, boxAt([x, y], NODE_SIZE), {
       ...style,
       isDashed: own.length > 1,
     });
@@ -54,23 +55,20 @@ function drawWrite({ own, incoming, items, replica }: Entry, place: Place): read
 }
 
 /** Lists the versions that a replica holds, each with its cart. */
-function drawCarts(
-  { versions, log }: CartState,
-  replica: number,
-  layout: Layout,
-): readonly Shape[] {
-  const { carts, cartPitch, cartWidth } = GEOMETRY[layout];
+function drawCarts(canvas: Canvas, { versions, log }: CartState, replica: number): Drawing {
+  const { carts, cartPitch, cartWidth } = GEOMETRY[canvas.layout];
   const y = carts + replica * cartPitch;
   const held = versions[replica]!;
   const paint = REPLICA_PAINTS[replica]!;
   const areSiblings = held.length > 1;
   const cards = held.map(({ cart, vector }, i) => {
-    const prefix = areSiblings && cart.length < 8 ? 'sibling ' : '';
-    const text = `${prefix}${formatVector(vector)}: ${cart.join(', ') || 'empty cart'}`;
+    const text = `${formatVector(vector)}: ${cart.join(', ') || 'empty cart'}`;
     return card(
-      [33 + cartWidth / 2, y + (i - (held.length - 1) / 2) * 22],
-      [cartWidth, areSiblings ? 20 : 28],
-      [text],
+      boxAt(
+        [33 + cartWidth / 2, y + (i - (held.length - 1) / 2) * 22],
+        [cartWidth, areSiblings ? 20 : 28],
+      ),
+      areSiblings ? firstThatFits(`sibling ${text}`, text) : text,
       {
         paint: areSiblings ? 'active' : paint,
         id: `cart ${replica} ${vector}`,
@@ -78,25 +76,24 @@ function drawCarts(
       },
     );
   });
-  return [machine([14, y - 1], REPLICA_NAMES[replica]!, { paint }), ...cards];
+  return [machine([14, y - 1], REPLICA_NAMES[replica]!, { paint }), cards];
 }
 
-/** Lays out every version at the coordinates of its vector, above the replicas' carts. */
-export function layOutVectors(state: CartState, layout: Layout): readonly Shape[] {
-  const { left, right, top, bottom } = GEOMETRY[layout];
+/** Draws every version at the coordinates of its vector, above the replicas' carts. */
+export function drawVectors(canvas: Canvas, state: CartState): Drawing {
+  const { left, right, top, bottom } = GEOMETRY[canvas.layout];
   const held = state.versions.flat();
   const columns = Math.max(4, ...held.map(({ vector }) => vector[0]!));
   const rows = Math.max(2, ...held.map(({ vector }) => vector[1]!));
-  const place: Place = ([a, b]) => [
-    left + (a! * (right - left)) / columns,
-    bottom - (b! * (bottom - top)) / rows,
-  ];
+  const toX = scaleLinear([0, columns], [left, right]);
+  const toY = scaleLinear([0, rows], [bottom, top]);
+  const place: Locate = ([a, b]) => [toX(a!), toY(b!)];
   const writes = state.log.filter(({ kind }) => kind !== 'receive');
   const siblings = state.versions.filter(({ length }) => length > 1).flat();
   const current = writes.filter(({ incoming }) => held.includes(incoming[0]!));
   const areConcurrent = held.some((a) => held.some((b) => !covers(a, b) && !covers(b, a)));
 
-  const areas = current.flatMap(({ incoming, replica }) => {
+  const areas = current.map(({ incoming, replica }) => {
     const [x, y] = place(incoming[0]!.vector);
     const outline = `M${left} ${bottom}H${x}V${y}H${left}Z`;
     const style = { paint: REPLICA_PAINTS[replica]! };
@@ -104,7 +101,7 @@ export function layOutVectors(state: CartState, layout: Layout): readonly Shape[
   });
   const nodes = writes.map(({ own, incoming }) => {
     const version = incoming[0]!;
-    return card(place(version.vector), NODE_SIZE, [formatVector(version.vector)], {
+    return card(boxAt(place(version.vector), NODE_SIZE), formatVector(version.vector), {
       paint: siblings.includes(version) ? 'active' : 'plain',
       isRound: true,
       isBold: held.includes(version),
@@ -112,33 +109,30 @@ export function layOutVectors(state: CartState, layout: Layout): readonly Shape[
       from: `version ${own[0]!.vector}`,
     });
   });
-  const noteY = layout === 'wide' ? 36 : 24;
+  const noteY = canvas.pick(36, 24);
   const ticks = [
-    ...range(1, columns + 1).map((a) => line(place([a, 0]), place([a, -0.07]), { paint: 'soft' })),
-    ...range(1, rows + 1).map((b) => line(place([0, b]), place([-0.07, b]), { paint: 'soft' })),
+    range(1, columns + 1).map((a) => line(place([a, 0]), place([a, -0.07]), { paint: 'soft' })),
+    range(1, rows + 1).map((b) => line(place([0, b]), place([-0.07, b]), { paint: 'soft' })),
   ];
   return [
-    label([0, layout === 'wide' ? 14 : 7], 'Version vectors: [writes at A, writes at B]', {
+    label([0, canvas.pick(14, 7)], 'Version vectors: [writes at A, writes at B]', {
       anchor: 'start',
       isBold: true,
     }),
-    ...areas,
-    ...ticks,
+    areas,
+    ticks,
     arrow([left, bottom], [right + 22, bottom], { paint: 'soft' }),
     arrow([left, bottom], [left, noteY + 11], { paint: 'soft' }),
     label([right + 24, bottom + 20], 'writes at A', { paint: 'a', anchor: 'end', isBold: true }),
     label([0, noteY], 'writes at B', { paint: 'b', anchor: 'start', isBold: true }),
-    ...(areConcurrent
-      ? [
-          label([left, bottom + 20], 'Concurrent: neither covers the other', {
-            anchor: 'start',
-            isBold: true,
-          }),
-        ]
-      : []),
-    ...writes.flatMap((entry) => drawWrite(entry, place)),
-    card(place([0, 0]), NODE_SIZE, ['[0, 0]'], { isRound: true, id: 'version 0,0' }),
-    ...nodes,
-    ...[0, 1].flatMap((replica) => drawCarts(state, replica, layout)),
+    areConcurrent &&
+      label([left, bottom + 20], 'Concurrent: neither covers the other', {
+        anchor: 'start',
+        isBold: true,
+      }),
+    writes.map((entry) => drawWrite(entry, place)),
+    card(boxAt(place([0, 0]), NODE_SIZE), '[0, 0]', { isRound: true, id: 'version 0,0' }),
+    nodes,
+    [0, 1].map((replica) => drawCarts(canvas, state, replica)),
   ];
 }
