@@ -34,8 +34,8 @@ const getPlace = (shape: Shape): string =>
 
 const toDashed = (shape: Shape): Shape => ({
   ...shape,
-  paint: 'soft',
-  outline: undefined,
+  paint: shape.paint === 'clear' ? 'clear' : 'soft',
+  outline: 'soft',
   thickness: undefined,
   isDashed: true,
   isBold: false,

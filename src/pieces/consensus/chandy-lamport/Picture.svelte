@@ -47,7 +47,7 @@ describePicture(() => ({
   isPanelBrief={config.isGame}
   keys={[
     { paint: 'done', meaning: 'recorded' },
-    { paint: 'accent', outline: 'clear', meaning: 'before the cut' },
+    { paint: 'accent', outline: 'sheet', meaning: 'before the cut' },
     { paint: 'data', meaning: 'money' },
   ]}
 >

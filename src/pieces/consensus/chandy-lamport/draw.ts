@@ -75,7 +75,7 @@ function drawChannelNotes({ pick }: Canvas, box: Box, run: Run, bank: number): D
     'top',
     'bottom',
   ]);
-  const area = pick(box, boxAt(box, [box.width, 2 * size[1]]));
+  const area = pick(inset(box, 10, 0), boxAt(box, [box.width, 2 * size[1]]));
   return [
     label(inside(area, sides[0], size), `Channel ${nameChannel(bank)}`, { paint: 'soft' }),
     (isClosed(run, bank) || isRecording(run, bank)) &&

@@ -126,7 +126,11 @@ function drawMessages(
   arrived: number,
   isLost: boolean,
 ): Drawing {
-  const row = rows(canvas.turnBox(box), { names: 18, times: '1fr', gap: 6 });
+  const row = rows(inset(canvas.turnBox(box), canvas.pick(0, 5), 0), {
+    names: 18,
+    times: '1fr',
+    gap: 6,
+  });
   const toX = scaleSides(row.times);
   const toY = scaleLinear([0, messages], yRange(row.times));
   const locate = (side: number, time: number): Point => [toX(side), toY(time)];

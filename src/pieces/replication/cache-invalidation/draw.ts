@@ -127,7 +127,7 @@ function drawBar(
   return changes.map(({ y, content: [paint, text] }, i) => {
     const bar = enclose([getX(left), y], [getX(right), (changes[i + 1]?.y ?? bottom) - 2]);
     return [
-      rectangle(bar, { paint, isDashed: paint === 'soft' }),
+      rectangle(bar, paint === 'soft' ? { outline: paint, isDashed: true } : { paint }),
       label(inside(bar, 'top', [bar.width, ROW_HEIGHT - 2]), bold(text), { paint }),
     ];
   });
@@ -248,7 +248,10 @@ export function drawCaches(
     const isPressed = index === chosen;
     const [paint, text]: Content = verdict ?? ['plain', isPressed ? '' : 'Press to show'];
     return [
-      card(tab, [bold(name), bold(text)], { paint, outline: paint === 'bad' ? paint : 'soft' }),
+      card(tab, [bold(name), bold(text)], {
+        paint,
+        outline: paint === 'bad' || paint === 'good' ? paint : 'soft',
+      }),
       state.systems.length > 1 && button(tab, { index }, { name, isPressed }),
       isPressed && [
         rectangle(row.diagram, { outline: 'clear' }),

@@ -172,7 +172,7 @@ function drawLink(canvas: Canvas, { state, action }: Frame, from: number, to: nu
   return [
     arrow([start, level], [end, level], {
       via,
-      ...(isAck ? { paint: 'good', isDashed: true } : writeStyle),
+      ...(isAck ? { paint: 'good', isDashed: true, thickness: 1.5 } : writeStyle),
     }),
     shown.map((message, i) => {
       const x = middle + direction * (width + 3) * ((shown.length - 1) / 2 - i);

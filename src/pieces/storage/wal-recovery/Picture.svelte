@@ -55,7 +55,7 @@ describePicture(() => ({
     { paint: 'blue', meaning: 'T1' },
     { paint: 'pink', meaning: 'T2' },
     { paint: 'bad', meaning: 'wrong or lost' },
-    { paint: 'soft', isDashed: true, meaning: 'record not on disk' },
+    { outline: 'soft', isDashed: true, meaning: 'record not on disk' },
   ]}
 >
   {#snippet panel()}

@@ -40,7 +40,7 @@ export function listRecords(
       id: `record ${lsn}`,
       lsn,
       lines,
-      look: lsn > forced ? { paint: 'soft', isDashed: true } : getRecordLook(record),
+      look: lsn > forced ? { outline: 'soft', isDashed: true } : getRecordLook(record),
     };
   };
   return {

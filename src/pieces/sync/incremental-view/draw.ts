@@ -89,7 +89,8 @@ function drawPipeline(canvas: Canvas, { changes, view }: FlowState): Drawing {
       canvas.pick(lines, [lines.join(' ')]),
       { paint: 'dark', isBold: true },
     );
-  const lastShow = anchor(boxAt(locateShow(canvas, SHOWS.length - 1), ROW), 'bottom', 4);
+  const table = boxAt(locateShow(canvas, SHOWS.length - 1), ROW);
+  const lastShow = anchor(anchor(table, 'bottom', 4), 'right', canvas.pick(0, 8));
   const join = anchor(lastShow, 'bottom', canvas.pick(44, 91));
   const lookup = [
     arrow(join, lastShow, { paint: 'active', isBold: true }),
