@@ -77,6 +77,13 @@ module.exports = {
       to: { path: '^src/topics/([^/]+)/', pathNot: '^src/topics/$1/' },
     },
     {
+      name: 'topics-import-no-pieces',
+      comment: 'This includes tests and recorders, whose shared code belongs in core/testing.',
+      severity: 'error',
+      from: { path: '^src/topics/' },
+      to: { path: '^src/pieces/' },
+    },
+    {
       name: 'headless-topic',
       comment: 'The descriptor, its scenarios and its commands run in Node without a browser.',
       severity: 'error',

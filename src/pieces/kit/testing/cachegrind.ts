@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { inTemporaryDirectory } from './programs.ts';
+import { inTemporaryDirectory } from '#core/testing/programs.ts';
 
 /** Counts by the name of Cachegrind's event, such as `D1mr` for reads that miss the data cache. */
 type Counts = Readonly<Record<string, number>>;

@@ -1,10 +1,10 @@
+import { loadReference } from '#core/testing/recorder.ts';
 import {
   type Database,
   type QueryResult,
   type Server,
   TransactionAborted,
 } from '#core/testing/servers/servers.ts';
-import { loadReference } from '#pieces/kit/testing/recorder.ts';
 
 /** The parts of `@duckdb/node-api` that the recorder uses. */
 interface Api {

@@ -1,5 +1,5 @@
+import { loadReference } from '#core/testing/recorder.ts';
 import { LOOPBACK } from '#core/testing/servers/servers.ts';
-import { loadReference } from '#pieces/kit/testing/recorder.ts';
 
 export interface Session {
   readonly processID: number;

@@ -1,7 +1,7 @@
 /** Passes the recorded waits to folly's CoDel. Needs `g++`; pass a conda environment with `folly`. */
 import { resolve } from 'node:path';
+import { runCpp } from '#core/testing/programs.ts';
 import { loadRecording, saveRecording } from '#core/testing/recorded.ts';
-import { runCpp } from '#pieces/kit/testing/programs.ts';
 
 const prefix = process.argv[2];
 if (!prefix) throw new Error('Pass the directory of a conda environment that has folly.');

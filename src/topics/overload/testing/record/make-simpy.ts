@@ -1,6 +1,7 @@
 /** Runs the recorded requests through `queues.py`. Pass the path of a Python that has SimPy. */
+
+import { runPython } from '#core/testing/python.ts';
 import { loadRecording, saveRecording } from '#core/testing/recorded.ts';
-import { runPython } from '#pieces/kit/testing/python.ts';
 
 const url = new URL('../../engine/testing/recordings/queue-simpy.json.gz', import.meta.url);
 const recording = loadRecording<{ cases: { id: string; config: object; requests: object[] }[] }>(

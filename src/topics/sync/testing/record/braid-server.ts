@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { loadReference } from '#pieces/kit/testing/recorder.ts';
+import { loadReference } from '#core/testing/recorder.ts';
 import { FREE } from '../../engine/seats.ts';
 
 export interface Patch {

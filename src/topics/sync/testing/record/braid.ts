@@ -1,4 +1,4 @@
-import { loadReference } from '#pieces/kit/testing/recorder.ts';
+import { loadReference } from '#core/testing/recorder.ts';
 import { applyWrite, evaluate, LETTERS } from '../../engine/seats.ts';
 import { applyPatch, diff, EMPTY, startBraidServer } from './braid-server.ts';
 import { type Deployment, Link, type Phone, settle } from './harness.ts';

@@ -1,4 +1,4 @@
-import { loadReference } from '#pieces/kit/testing/recorder.ts';
+import { loadReference } from '#core/testing/recorder.ts';
 import { FREE } from '../../engine/seats.ts';
 import type { SyncConfig, Table } from '../../engine/types.ts';
 import { applyBooking } from './booking.ts';

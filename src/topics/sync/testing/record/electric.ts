@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { loadReference } from '#pieces/kit/testing/recorder.ts';
+import { loadReference } from '#core/testing/recorder.ts';
 import { applyWrite, evaluate, FREE } from '../../engine/seats.ts';
 import type { SyncConfig, Write } from '../../engine/types.ts';
 import { type Deployment, Link, type Phone } from './harness.ts';

@@ -1,4 +1,4 @@
-import { loadReference } from '#pieces/kit/testing/recorder.ts';
+import { loadReference } from '#core/testing/recorder.ts';
 import { FREE, LETTERS } from '../../engine/seats.ts';
 import type { SyncConfig } from '../../engine/types.ts';
 import { applyBooking, type Booking, createBooking } from './booking.ts';

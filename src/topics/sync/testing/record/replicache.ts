@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { loadReference } from '#pieces/kit/testing/recorder.ts';
+import { loadReference } from '#core/testing/recorder.ts';
 import { FREE } from '../../engine/seats.ts';
 import type { SyncConfig, Table } from '../../engine/types.ts';
 import { applyBooking, type Booking, createBooking } from './booking.ts';

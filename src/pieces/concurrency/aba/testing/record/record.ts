@@ -1,5 +1,5 @@
-import { getPackageVersion, runC, runSpin } from '../../../../kit/testing/programs.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { getPackageVersion, runC, runSpin } from '#core/testing/programs.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 
 const locate = (path: string) => new URL(path, import.meta.url);
 

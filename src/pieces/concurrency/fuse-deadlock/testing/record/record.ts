@@ -1,6 +1,6 @@
 import { release } from 'node:os';
-import { getPackageVersion, runC, runSpin } from '../../../../kit/testing/programs.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { getPackageVersion, runC, runSpin } from '#core/testing/programs.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { listInterleavings } from '../../../../kit/testing/search.ts';
 
 const locate = (path: string) => new URL(path, import.meta.url);

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { getPackageVersion } from '../../../../kit/testing/programs.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { getPackageVersion } from '#core/testing/programs.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { listInterleavings } from '../../../../kit/testing/search.ts';
 
 const program = fileURLToPath(new URL('Rings.java', import.meta.url));

@@ -6,8 +6,8 @@ import { createServer } from 'node:http';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { findFreePort, LOOPBACK } from '#core/testing/servers/servers.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
 
 const SETTINGS = {
   none: '',

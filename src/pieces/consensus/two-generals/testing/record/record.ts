@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { promisify } from 'node:util';
-import { loadReference, writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { FAULTS, type Fault, POLICIES, type Policy } from '../../rpc.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: the package's types are not installed

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { openSession } from './client.ts';
 import { createEnsemble } from './ensemble.ts';
 

@@ -1,5 +1,5 @@
 /** Records binomial probabilities from the npm package below. Pass a directory that has it. */
-import { loadReference, writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 
 const { exports: cdf, version } = loadReference<(k: number, n: number, p: number) => number>(
   '@stdlib/stats-base-dists-binomial-cdf',

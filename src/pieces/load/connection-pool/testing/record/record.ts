@@ -1,10 +1,10 @@
 /** Records Debian's PgBouncer in front of PostgreSQL 15, on loopback. Run it with Node, as root. */
 import { writeFileSync } from 'node:fs';
+import { getDebianVersion } from '#core/testing/programs.ts';
 import { readRecording } from '#core/testing/recorded.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { createTemplate } from '#core/testing/servers/postgres.ts';
 import { listSteps } from '../../../../kit/testing/main-run.ts';
-import { getDebianVersion } from '../../../../kit/testing/programs.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
 import { CLIENTS, type Pool } from '../../model.ts';
 import piece from '../../piece.ts';
 import { runHistory, type Step } from './history.ts';

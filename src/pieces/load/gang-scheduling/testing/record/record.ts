@@ -1,7 +1,7 @@
 /** Records where kube-scheduler binds pods. Needs conda-forge's kubernetes-server and etcd. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { startControlPlane } from '#pieces/kit/testing/kubernetes.ts';
-import { writeRecording } from '#pieces/kit/testing/recorder.ts';
 import { createDraw } from '#topics/overload/engine/chance.ts';
 
 const GPU = 'example.com/gpu';

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { release } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 
 /** The limit ends a process even if the recorder fails. */
 const BUSY = ['sh', '-c', 'ulimit -t 8; while :; do :; done'];

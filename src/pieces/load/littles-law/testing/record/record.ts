@@ -1,6 +1,6 @@
 /** Records the bulkheads of the npm package cockatiel. Pass a directory in which it is installed. */
 import { setImmediate as settle } from 'node:timers/promises';
-import { loadReference, writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import {
   LIMITS,
   listArrivals,

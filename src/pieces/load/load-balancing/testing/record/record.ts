@@ -9,13 +9,13 @@ import { Agent, createServer, get, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { writeRecording } from '#core/testing/recorder.ts';
 import {
   findFreePort,
   LOOPBACK,
   retryUntilReady,
   superviseServer,
 } from '#core/testing/servers/servers.ts';
-import { writeRecording } from '#pieces/kit/testing/recorder.ts';
 import { BALANCERS, FAILURE_MS, LONG_RUN, listArrivals, SERVERS } from '../../model.ts';
 import { summarize } from '../summary.ts';
 

@@ -1,7 +1,7 @@
 /** Records the statistics of the open-loop latencies. Pass a directory with `hdr-histogram-js`. */
 
 import { range } from 'd3-array';
-import { loadReference, writeRecording } from '../../../../kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { measureOpenLoop } from '../../model.ts';
 
 interface Histogram {

@@ -1,6 +1,6 @@
 /** Records the npm package hashring. Pass a directory in which it is installed. */
 import { writeFileSync } from 'node:fs';
-import { loadReference } from '../../../../kit/testing/recorder.ts';
+import { loadReference } from '#core/testing/recorder.ts';
 
 const { exports: HashRing, version } =
   loadReference<new (servers: string[]) => { get(key: string): string }>('hashring');

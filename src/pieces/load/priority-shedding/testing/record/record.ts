@@ -1,5 +1,5 @@
 /** Records the npm package node-pid-controller. Pass a directory in which it is installed. */
-import { loadReference, writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { SURGE_FROM_S } from '../../engine.ts';
 import { clamp, GAINS, simulate, TICK_S } from '../../model.ts';
 

@@ -1,6 +1,7 @@
 /** Records the ReplicaSet controller. Needs conda-forge's kubernetes-server and etcd. */
+
+import { writeRecording } from '#core/testing/recorder.ts';
 import { startControlPlane } from '#pieces/kit/testing/kubernetes.ts';
-import { writeRecording } from '#pieces/kit/testing/recorder.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const SETS = '/apis/apps/v1/namespaces/default/replicasets';

@@ -1,5 +1,5 @@
 /** Records the token bucket of the npm package limiter. Pass a directory in which it is installed. */
-import { loadReference, writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { BURSTS, LIMIT, listRequests, SCAN_COSTS } from '../../model.ts';
 
 const { exports, version } = loadReference<{

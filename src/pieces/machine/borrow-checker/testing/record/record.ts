@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 
 const TEXTS: Readonly<Record<string, string>> = {
   borrow: 'let a = &v[0];',

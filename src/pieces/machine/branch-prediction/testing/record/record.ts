@@ -1,6 +1,6 @@
 /** Records the mispredicted values under Cachegrind. Needs `gcc` and `valgrind` on x86-64. */
-import { getPackageVersion } from '../../../../kit/testing/programs.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { getPackageVersion } from '#core/testing/programs.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { listLoops } from '../../engine.ts';
 import { measure } from '../../second/testing/record/measure.ts';
 

@@ -1,6 +1,6 @@
 import { release } from 'node:os';
-import { runC } from '../../../../kit/testing/programs.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { runC } from '#core/testing/programs.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { GUARDS } from '../../verifier.ts';
 
 const locate = (path: string) => new URL(path, import.meta.url);

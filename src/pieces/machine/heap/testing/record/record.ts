@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { getPackageVersion, runC } from '../../../../kit/testing/programs.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { getPackageVersion, runC } from '#core/testing/programs.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 
 const locate = (path: string) => new URL(path, import.meta.url);
 const settings = ['4', '8', '16'].flatMap((every) => [

@@ -1,7 +1,7 @@
 import { release } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import { getPackageVersion, inTemporaryDirectory } from '../../../../kit/testing/programs.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { getPackageVersion, inTemporaryDirectory } from '#core/testing/programs.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 
 const locate = (path: string) => new URL(path, import.meta.url);
 const TRACED = 'trace=epoll_wait,read,write,io_uring_enter';

@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { getPackageVersion, inTemporaryDirectory } from '../../../../kit/testing/programs.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { getPackageVersion, inTemporaryDirectory } from '#core/testing/programs.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 
 const locate = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 const LOOKUP = /symbol=(parse|report); +lookup in file=(\S+)/g;

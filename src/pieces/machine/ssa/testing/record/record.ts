@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
-import { getDebianVersion } from '../../../../kit/testing/programs.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { getDebianVersion } from '#core/testing/programs.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 
 const createSource = (addend: number) => `
 define i32 @f(i1 %c) {

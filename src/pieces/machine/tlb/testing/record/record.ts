@@ -1,7 +1,7 @@
 import { release } from 'node:os';
+import { getPackageVersion, runC } from '#core/testing/programs.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { runCachegrind } from '../../../../kit/testing/cachegrind.ts';
-import { getPackageVersion, runC } from '../../../../kit/testing/programs.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
 
 const locate = (path: string) => new URL(path, import.meta.url);
 

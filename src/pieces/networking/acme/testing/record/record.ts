@@ -5,8 +5,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { setTimeout } from 'node:timers/promises';
 import { setDefaultCACertificates } from 'node:tls';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { isolateNetwork } from '#pieces/kit/testing/network.ts';
-import { writeRecording } from '#pieces/kit/testing/recorder.ts';
 
 isolateNetwork();
 

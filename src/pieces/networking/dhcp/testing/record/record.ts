@@ -1,7 +1,8 @@
 /** Records two DHCP clients. Needs dnsmasq and busybox; pass the path of a Python. */
+
+import { runPython } from '#core/testing/python.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { isolateNetwork } from '#pieces/kit/testing/network.ts';
-import { runPython } from '#pieces/kit/testing/python.ts';
-import { writeRecording } from '#pieces/kit/testing/recorder.ts';
 
 isolateNetwork();
 const script = new URL('leases.py', import.meta.url);

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { release } from 'node:os';
-import { writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 
 const FLOWS = 10_000;
 const HOPS = [1, 2, 3, 4, 5];

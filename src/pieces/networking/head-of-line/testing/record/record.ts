@@ -1,7 +1,8 @@
 /** Records when Linux's TCP and aioquic deliver data. Pass the path of a Python with aioquic. */
+
+import { runPython } from '#core/testing/python.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { isolateNetwork, LINUX_VERSION } from '#pieces/kit/testing/network.ts';
-import { runPython } from '#pieces/kit/testing/python.ts';
-import { writeRecording } from '#pieces/kit/testing/recorder.ts';
 
 isolateNetwork();
 const script = new URL('deliveries.py', import.meta.url);

@@ -1,6 +1,6 @@
 /** Records the jitter that aiortc reports for the trace. Pass the path of a Python with aiortc. */
-import { runPython } from '#pieces/kit/testing/python.ts';
-import { writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { runPython } from '#core/testing/python.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { getArrival, INTERVAL_MS, PACKETS } from '../../trace.ts';
 
 const { version, jitterMs } = runPython<{ version: string; jitterMs: number[] }>(

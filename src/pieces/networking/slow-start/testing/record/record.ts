@@ -1,6 +1,6 @@
+import { runPython } from '#core/testing/python.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { isolateNetwork, LINUX_VERSION } from '#pieces/kit/testing/network.ts';
-import { runPython } from '#pieces/kit/testing/python.ts';
-import { writeRecording } from '#pieces/kit/testing/recorder.ts';
 
 isolateNetwork();
 const runs = runPython<object[]>(new URL('rounds.py', import.meta.url), null);

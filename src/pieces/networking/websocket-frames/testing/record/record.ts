@@ -1,7 +1,7 @@
 /** Records the frames of the npm package ws. Pass a directory in which it is installed. */
 import { once } from 'node:events';
 import type { Writable } from 'node:stream';
-import { loadReference, writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { KEYS } from '../../frame.ts';
 
 const { exports: ws, version } = loadReference<{

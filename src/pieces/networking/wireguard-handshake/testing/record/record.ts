@@ -6,8 +6,8 @@ import { once } from 'node:events';
 import { existsSync, writeFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { blake2s } from '@noble/hashes/blake2.js';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { isolateNetwork } from '#pieces/kit/testing/network.ts';
-import { writeRecording } from '#pieces/kit/testing/recorder.ts';
 import { EMPTY, getPublicKey, hash, initiate } from '../noise.ts';
 
 isolateNetwork();

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { setTimeout } from 'node:timers/promises';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 
 const PROGRAMS = { LZ4: ['lz4'], zstd: ['zstd', '--single-thread'], zlib: ['gzip'] } as const;
 const LINKS_GBIT = [0.1, 1, 10];

@@ -1,7 +1,7 @@
 /** Records reads of encrypted Parquet files. The README of the recordings has the command. */
 import { createDraw } from '#core/random.ts';
-import { runPython } from '../../../../kit/testing/python.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { runPython } from '#core/testing/python.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { COLUMNS, keysEngine, PLACES } from '../../engine.ts';
 
 const [HISTORIES, STEPS] = [30, 16];

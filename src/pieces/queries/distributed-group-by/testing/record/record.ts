@@ -1,6 +1,6 @@
 /** Records DuckDB's answers for random tables and the figure's. Pass a directory with `@duckdb/node-api`. */
 import { createDraw } from '#core/random.ts';
-import { loadReference, writeRecording } from '../../../../kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { listRows } from '../../model.ts';
 
 interface Connection {

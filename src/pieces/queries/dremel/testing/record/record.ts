@@ -2,7 +2,7 @@
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { createDraw } from '#core/random.ts';
-import { loadReference, writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { COLUMNS, ORDERS, type Order } from '../../orders.ts';
 
 const { version } = loadReference('hyparquet-writer');

@@ -1,8 +1,8 @@
 /** Builds the figure's index, and records searches on it. Needs Debian's `libhnswlib-dev` and `g++`. */
 import { deepStrictEqual } from 'node:assert';
+import { getDebianVersion, runCpp } from '#core/testing/programs.ts';
 import { loadRecording } from '#core/testing/recorded.ts';
-import { getDebianVersion, runCpp } from '../../../../kit/testing/programs.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import graph from '../../graph.json' with { type: 'json' };
 
 const RECORDING = new URL('../recordings/hnswlib.json', import.meta.url);

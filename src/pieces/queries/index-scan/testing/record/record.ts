@@ -1,6 +1,7 @@
 /** Records the costs and choices of PostgreSQL 15's planner, on loopback. Run it with Node, as root. */
+
+import { writeRecording } from '#core/testing/recorder.ts';
 import { createTemplate } from '#core/testing/servers/postgres.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
 import { COLUMNS, MATCH_COUNTS, PLANS, type Plan, RANDOM_PAGE_COSTS } from '../../model.ts';
 
 const SETTINGS: Readonly<Record<Plan, string>> = {

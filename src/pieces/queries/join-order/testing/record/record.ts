@@ -1,6 +1,7 @@
 /** Records join orders and row counts of PostgreSQL 15, on loopback. Run it as root. */
+
+import { writeRecording } from '#core/testing/recorder.ts';
 import { createTemplate } from '#core/testing/servers/postgres.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
 
 interface PlanNode {
   readonly 'Join Type'?: string;

@@ -1,7 +1,7 @@
 /** Records which tasks Spark repeats after an executor crashes. Pass a Python that has PySpark. */
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { INPUTS, WORDS } from '../../job.ts';
 
 const python = process.argv[2];

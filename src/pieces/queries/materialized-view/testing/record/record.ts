@@ -1,5 +1,5 @@
 /** Records the figure's statements in ClickHouse. Pass a directory with `chdb`. */
-import { loadReference, writeRecording } from '../../../../kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { BLOCKS, DASHBOARD_SQL, getPackage, VIEW_SQL } from '../../engine.ts';
 
 const { exports: chdb, version } = loadReference<{

@@ -1,6 +1,6 @@
 /** Records copy-on-write updates in Delta Lake. The README of the recordings has the command. */
-import { runPython } from '../../../../kit/testing/python.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { runPython } from '#core/testing/python.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { BATCH_SIZES, COMMITS, listUpdates, SPREADS } from '../../model.ts';
 
 const cases = SPREADS.flatMap((spread) =>

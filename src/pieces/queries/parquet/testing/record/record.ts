@@ -8,7 +8,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { loadReference, writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { COLUMNS, createRows, GROUP_ROWS, PAGE_ROWS, SORT_COLUMNS } from '../../model.ts';
 
 interface Reader {

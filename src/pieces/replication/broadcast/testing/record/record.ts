@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import * as Automerge from '@automerge/automerge';
-import { writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 
 type Document = Automerge.Doc<Record<number, boolean>>;
 const ARRIVALS = ['012', '021', '102', '120', '201', '210'].map((text) => [...text].map(Number));

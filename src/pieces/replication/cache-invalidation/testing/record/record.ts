@@ -5,9 +5,9 @@ import { connect } from 'node:net';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { getPackageVersion } from '#core/testing/programs.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { retryUntilReady, superviseServer } from '#core/testing/servers/servers.ts';
-import { getPackageVersion } from '../../../../kit/testing/programs.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
 import { NEW_PRICE, OLD_PRICE, WRITERS } from '../../cache.ts';
 import { ORDERS } from '../../orders.ts';
 

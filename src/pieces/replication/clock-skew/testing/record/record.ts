@@ -1,6 +1,6 @@
 /** Records ntplib's estimates under every setting. Pass the path of a Python that has ntplib. */
-import { runPython } from '#pieces/kit/testing/python.ts';
-import { writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { runPython } from '#core/testing/python.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { OUTWARD_DELAYS, SKEWS } from '../../model.ts';
 
 const exchanges = SKEWS.flatMap((skew) =>

@@ -1,5 +1,5 @@
 /** Records lookups of the npm package hashring. Pass a directory in which it is installed. */
-import { loadReference, writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 
 interface HashRing {
   get(key: string): string;

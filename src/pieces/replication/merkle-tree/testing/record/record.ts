@@ -1,6 +1,6 @@
 /** Records trees of the npm package merkletreejs. Pass a directory in which it is installed. */
 import { createHash } from 'node:crypto';
-import { loadReference, writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 
 const sha256 = (data: string | Buffer): Buffer => createHash('sha256').update(data).digest();
 const { exports, version } = loadReference<{

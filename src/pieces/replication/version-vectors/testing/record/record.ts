@@ -1,6 +1,7 @@
 /** Records two registers of the npm package delta-crdts. Pass a directory in which it is installed. */
+
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { computeFrames, createMainRun } from '#core/timeline.ts';
-import { loadReference, writeRecording } from '#pieces/kit/testing/recorder.ts';
 import { type CartAction, ITEMS } from '../../engine.ts';
 import piece from '../../piece.ts';
 

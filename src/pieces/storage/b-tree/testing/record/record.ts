@@ -1,6 +1,7 @@
 /** Records the leaves of PostgreSQL 15's B-tree indexes, on loopback. Run it with Node, as root. */
+
+import { writeRecording } from '#core/testing/recorder.ts';
 import { createTemplate } from '#core/testing/servers/postgres.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
 import { KEYS } from '../../keys.ts';
 import { createKeys } from '../keys.ts';
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createDraw } from '#core/random.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 
 interface Dump {
   files: {

@@ -5,13 +5,13 @@ import { chownSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { release } from 'node:os';
 import { basename, join } from 'node:path';
 import postgres, { type Sql } from 'postgres';
+import { writeRecording } from '#core/testing/recorder.ts';
 import {
   createHome,
   findFreePort,
   LOOPBACK,
   retryUntilReady,
 } from '#core/testing/servers/servers.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
 import { IO_MODES, type IoMode, TABLE_PAGES } from '../../page-cache.ts';
 
 const PAGE_BYTES = 8192;

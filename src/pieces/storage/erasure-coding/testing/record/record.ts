@@ -1,7 +1,7 @@
 /** Records the XOR of ISA-L. Pass the directory in which the library is installed. */
 
-import { runC } from '../../../../kit/testing/programs.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { runC } from '#core/testing/programs.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { DATA } from '../../model.ts';
 
 const prefix = process.argv[2];

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { DEVICES, getServiceTime, listDepths, SIZES, type Workload } from '../../model.ts';
 
 /** `slowdown` is the factor by which QEMU's device is slower, so that the host's delays hardly matter. */

@@ -12,7 +12,7 @@ import {
   statSync,
 } from 'node:fs';
 import { release } from 'node:os';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { type Entry, FILES, MB } from '../../model.ts';
 
 const folder = process.argv[2];

@@ -1,9 +1,9 @@
 /** Records the pages of a table in PostgreSQL 15, on loopback. Run it with Node, as root. */
 import { writeFileSync } from 'node:fs';
 import { readRecording } from '#core/testing/recorded.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { createTemplate } from '#core/testing/servers/postgres.ts';
 import { listSteps } from '../../../../kit/testing/main-run.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
 import piece from '../../piece.ts';
 import { recordBatches, recordDrop } from './retention.ts';
 import { createTable } from './table.ts';

@@ -1,5 +1,5 @@
-import { runPython } from '../../../../kit/testing/python.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { runPython } from '#core/testing/python.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 
 const STEPS = [
   { kind: 'update', page: 0, value: 70 },

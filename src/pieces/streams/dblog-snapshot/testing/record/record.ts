@@ -1,8 +1,8 @@
 /** Records each interleaving in PostgreSQL 15 on loopback. Run it with Node, as root. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { createTemplate } from '#core/testing/servers/postgres.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
 import { INTERLEAVINGS } from '../interleavings.ts';
 
 const { instance: server, version } = await createTemplate();

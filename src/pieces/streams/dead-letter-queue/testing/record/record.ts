@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { range } from 'd3-array';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { startRabbitMq } from './rabbitmq.ts';
 
 const MAX_DELIVERIES = 12;

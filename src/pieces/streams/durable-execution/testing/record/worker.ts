@@ -1,5 +1,5 @@
 /** Starts a DBOS workflow and exits at the crash point. Without a crash point, recovers the workflow. */
-import { loadReference } from '../../../../kit/testing/recorder.ts';
+import { loadReference } from '#core/testing/recorder.ts';
 
 type Task = () => Promise<void>;
 const { DBOS } = loadReference<{

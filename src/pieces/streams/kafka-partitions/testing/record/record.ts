@@ -1,5 +1,5 @@
 /** Records KafkaJS's default partitioner. Pass a directory in which `kafkajs` is installed. */
-import { loadReference, writeRecording } from '../../../../kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { RECORDED_KEYS } from '../keys.ts';
 
 type Partitioner = (request: object) => number;

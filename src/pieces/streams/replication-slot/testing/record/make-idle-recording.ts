@@ -3,8 +3,8 @@
 import { execFileSync } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { createTemplate, Instance, waitUntil } from '#core/testing/servers/postgres.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
 
 const TIMEOUT_SECONDS = 5;
 const [CONFIRMED_FILES, UNCONFIRMED_FILES] = [3, 3];

@@ -1,7 +1,7 @@
 /** Records the WAL files that a slot retains. Needs root and PostgreSQL 15. */
 
+import { writeRecording } from '#core/testing/recorder.ts';
 import { createTemplate, Instance } from '#core/testing/servers/postgres.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
 
 const [STOPS_AT, LAST_FILE] = [7, 18];
 const template = await createTemplate();

@@ -1,9 +1,9 @@
 /** Records the retries of a job. Needs `redis-server`; pass a directory with `bullmq` and `ioredis`. */
 import { type EventEmitter, once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { startRedis } from '#core/testing/servers/redis.ts';
 import { LOOPBACK } from '#core/testing/servers/servers.ts';
-import { loadReference, writeRecording } from '../../../../kit/testing/recorder.ts';
 
 interface Closable extends EventEmitter {
   close(): Promise<void>;

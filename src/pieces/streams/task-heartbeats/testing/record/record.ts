@@ -1,10 +1,10 @@
 /** Records one job on two workers. Needs `redis-server`; pass a directory with `bullmq` and `ioredis`. */
 import { fork } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
+import { loadReference } from '#core/testing/recorder.ts';
 import { waitUntil } from '#core/testing/servers/postgres.ts';
 import { startRedis } from '#core/testing/servers/redis.ts';
 import { LOOPBACK } from '#core/testing/servers/servers.ts';
-import { loadReference } from '../../../../kit/testing/recorder.ts';
 
 interface JobQueue {
   add(name: string, data: object): Promise<unknown>;

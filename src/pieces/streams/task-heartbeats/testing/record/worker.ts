@@ -1,8 +1,8 @@
 /** A BullMQ worker in a process of its own, which sends each event to the recorder. */
 import type { EventEmitter } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { loadReference } from '#core/testing/recorder.ts';
 import { LOOPBACK } from '#core/testing/servers/servers.ts';
-import { loadReference } from '../../../../kit/testing/recorder.ts';
 
 const JOB_MS = 6000;
 const [port, queue, name, behaviour] = process.argv.slice(3) as [string, string, string, string];

@@ -2,7 +2,7 @@
  * Records the attempts and lookups of an xor filter that is so small that peeling often gets stuck.
  * Pass a directory in which npm has installed `bloom-filters`.
  */
-import { loadReference, writeRecording } from '../../../../kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 
 interface XorFilter {
   seed: number;

@@ -1,8 +1,8 @@
 /** Records a cuckoo filter in Go. Needs Debian's `golang-go` and the package below. */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { getDebianVersion } from '../../../../kit/testing/programs.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { getDebianVersion } from '#core/testing/programs.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 
 const PACKAGE = 'golang-github-seiflotfy-cuckoofilter-dev';
 

@@ -1,5 +1,5 @@
-import { runPython } from '#pieces/kit/testing/python.ts';
-import { writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { runPython } from '#core/testing/python.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { WEIGHTS } from '../../search.ts';
 
 const graphs = [4, -5, -8].map((ED) => ({ ...WEIGHTS, ED }));

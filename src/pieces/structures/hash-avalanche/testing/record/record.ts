@@ -3,8 +3,8 @@
  * `@sindresorhus/fnv1a` and `imurmurhash`.
  */
 import { crc32 } from 'node:zlib';
-import { runJava } from '../../../../kit/testing/programs.ts';
-import { loadReference, writeRecording } from '../../../../kit/testing/recorder.ts';
+import { runJava } from '#core/testing/programs.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { INPUTS } from '../inputs.ts';
 
 const fnv = loadReference<{ default(bytes: Uint8Array): bigint }>('@sindresorhus/fnv1a');

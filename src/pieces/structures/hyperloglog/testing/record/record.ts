@@ -1,8 +1,8 @@
 /** Records HyperLogLogs of Redis on loopback, and writes the figure's crowds. Needs `redis-server`. */
 import { writeFileSync } from 'node:fs';
 import { readRecording } from '#core/testing/recorded.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { startRedis } from '#core/testing/servers/redis.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
 import { fromLetters, ZERO } from '../../letters.ts';
 import { shrink } from '../../sketch.ts';
 import { MIXED_NAMES } from '../names.ts';

@@ -1,6 +1,6 @@
 /** Records the order of keys in `tsl::robin_set`. Needs Debian's `robin-map-dev` and `g++`. */
-import { getDebianVersion, runCpp } from '../../../../kit/testing/programs.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { getDebianVersion, runCpp } from '#core/testing/programs.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { KEYS, SIZE } from '../../engine.ts';
 import { getHome } from '../../table.ts';
 

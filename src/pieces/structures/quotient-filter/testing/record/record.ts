@@ -1,7 +1,8 @@
 /** Records quotient filters of pyprobables. Pass the path of a Python that has that package. */
+
+import { runPython } from '#core/testing/python.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { mix } from '../../../../kit/murmur3.ts';
-import { runPython } from '../../../../kit/testing/python.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
 
 const filters = Array.from({ length: 60 }, (_, run) => {
   const [size, count] = run < 40 ? [8, 7] : [32, 28];

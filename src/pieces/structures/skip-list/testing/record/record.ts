@@ -2,9 +2,10 @@
  * Records the keys that each lookup compares in LevelDB's memtable, Java's TreeMap and `avl`. Needs
  * Debian's `libleveldb-dev`, `g++` and a JDK. Pass a directory in which npm has installed `avl`.
  */
+
+import { getDebianVersion, runCpp, runJava } from '#core/testing/programs.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { mix } from '../../../../kit/murmur3.ts';
-import { getDebianVersion, runCpp, runJava } from '../../../../kit/testing/programs.ts';
-import { loadReference, writeRecording } from '../../../../kit/testing/recorder.ts';
 
 interface AvlTree {
   insert(key: number): unknown;

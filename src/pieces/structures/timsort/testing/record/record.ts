@@ -1,6 +1,6 @@
+import { runPython } from '#core/testing/python.ts';
 import { saveRecording } from '#core/testing/recorded.ts';
-import { runPython } from '#pieces/kit/testing/python.ts';
-import { writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { THREE_RUNS } from '../../engine.ts';
 import { INPUTS } from '../../second/inputs.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { listSteps } from '../../../../kit/testing/main-run.ts';
-import { loadReference, writeRecording } from '../../../../kit/testing/recorder.ts';
 import { type CrdtType, NAMES } from '../../crdt.ts';
 import { type CounterAction, type CounterState, counterEngine } from '../../engine.ts';
 import piece from '../../piece.ts';

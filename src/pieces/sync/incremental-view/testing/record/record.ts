@@ -1,7 +1,7 @@
 /** Records a join and a count. Pass a directory in which `@electric-sql/d2mini` is installed. */
 import { writeFileSync } from 'node:fs';
 import { loadRecording } from '#core/testing/recorded.ts';
-import { loadReference, writeRecording } from '../../../../kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { BOOKED, SHOWS } from '../../engine.ts';
 
 type Changes = readonly (readonly [show: number, value: number | string, weight: number])[];

@@ -1,8 +1,8 @@
 /** Records the log in SQLite, and two timings of it in PostgreSQL 15. Needs root. */
 
 import { DatabaseSync } from 'node:sqlite';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { createTemplate, waitUntil } from '#core/testing/servers/postgres.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
 
 const SETUP = `DROP TABLE IF EXISTS accounts;
   CREATE TABLE accounts (name text, balance int);

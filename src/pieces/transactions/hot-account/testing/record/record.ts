@@ -1,6 +1,7 @@
 /** Times concurrent payments in PostgreSQL 15 on loopback. Run it with Node, as root. */
+
+import { writeRecording } from '#core/testing/recorder.ts';
 import { createTemplate } from '#core/testing/servers/postgres.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
 import { configSchema } from '../../engine.ts';
 
 /** Delay before each commit, which stands in for a slow commit and dwarfs all other costs. */

@@ -1,4 +1,4 @@
-import { loadReference, writeRecording } from '../../../../kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import type { ClockEvent } from '../../second/model.ts';
 
 interface Timestamp {

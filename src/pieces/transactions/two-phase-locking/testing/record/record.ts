@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { createTemplate } from '#core/testing/servers/postgres.ts';
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
 import { PROGRAMS, ROWS } from '../../model.ts';
 
 /** Each digit runs the next line of that transaction. */

@@ -1,5 +1,5 @@
 /** Records two increments. Needs `mongod`; pass a directory with the npm package `mongodb`. */
-import { writeRecording } from '../../../../kit/testing/recorder.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { type CounterState, counterEngine } from '../../engine.ts';
 import { startMongoDb } from '../../second/testing/record/mongodb.ts';
 

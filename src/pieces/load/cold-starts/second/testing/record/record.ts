@@ -1,6 +1,6 @@
 /** Records the npm packages hashring and lru-cache. Pass a directory in which both are installed. */
 import { createHash } from 'node:crypto';
-import { loadReference, writeRecording } from '#pieces/kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import {
   BUSY_REQUESTS,
   CAPACITIES,

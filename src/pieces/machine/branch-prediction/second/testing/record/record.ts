@@ -1,5 +1,5 @@
-import { getPackageVersion } from '../../../../../kit/testing/programs.ts';
-import { writeRecording } from '../../../../../kit/testing/recorder.ts';
+import { getPackageVersion } from '#core/testing/programs.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { listValues, ORDERS, STRIDES } from '../../model.ts';
 import { measure } from './measure.ts';
 

@@ -1,7 +1,8 @@
 /** Records how aioquic treats a new client address. Pass the path of a Python with aioquic. */
+
+import { runPython } from '#core/testing/python.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { isolateNetwork } from '#pieces/kit/testing/network.ts';
-import { runPython } from '#pieces/kit/testing/python.ts';
-import { writeRecording } from '#pieces/kit/testing/recorder.ts';
 
 isolateNetwork();
 const script = new URL('migrate.py', import.meta.url);

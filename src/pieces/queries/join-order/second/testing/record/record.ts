@@ -1,6 +1,7 @@
 /** Records join orders and row counts of PostgreSQL 15, on loopback. Run it with Node, as root. */
+
+import { writeRecording } from '#core/testing/recorder.ts';
 import { createTemplate } from '#core/testing/servers/postgres.ts';
-import { writeRecording } from '../../../../../kit/testing/recorder.ts';
 import { CATEGORY_COUNTS, TABLES } from '../../model.ts';
 
 interface PlanNode {

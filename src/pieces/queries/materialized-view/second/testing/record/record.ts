@@ -1,6 +1,6 @@
 /** Records both tables after random statements in ClickHouse. Pass a directory with `chdb`. */
 import { createDraw } from '#core/random.ts';
-import { loadReference, writeRecording } from '../../../../../kit/testing/recorder.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { viewEngine } from '../../engine.ts';
 import { BLOCKS, DELETED_ID, getPackage, type Tables } from '../../model.ts';
 

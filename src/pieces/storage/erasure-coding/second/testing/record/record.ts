@@ -5,8 +5,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { findFreePort, LOOPBACK } from '#core/testing/servers/servers.ts';
-import { writeRecording } from '../../../../../kit/testing/recorder.ts';
 
 const DRIVES = [0, 1, 2, 3, 4, 5];
 const folder = mkdtempSync(join(tmpdir(), 'minio-'));

@@ -1,7 +1,7 @@
 /** Sends each scenario's writes to OpenSearch. Needs root; pass a conda environment with `opensearch`. */
 
+import { writeRecording } from '#core/testing/recorder.ts';
 import { computeFrames, createMainRun } from '#core/timeline.ts';
-import { writeRecording } from '../../../../../kit/testing/recorder.ts';
 import { type ConsumerState, getKey } from '../../engine.ts';
 import second from '../../runs.ts';
 import { startOpenSearch } from './opensearch.ts';

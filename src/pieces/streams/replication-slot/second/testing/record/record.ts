@@ -2,9 +2,9 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { createTemplate, waitUntil } from '#core/testing/servers/postgres.ts';
 import { LOOPBACK } from '#core/testing/servers/servers.ts';
-import { writeRecording } from '../../../../../kit/testing/recorder.ts';
 import { WAL_CAPACITY } from '../../engine.ts';
 
 const OFFSETS = [0, 2, 4, 6];

@@ -1,7 +1,8 @@
 /** Records best paths from NetworkX. Pass the path of a Python that has that package. */
+
+import { runPython } from '#core/testing/python.ts';
+import { writeRecording } from '#core/testing/recorder.ts';
 import { mix } from '../../../../../kit/murmur3.ts';
-import { runPython } from '../../../../../kit/testing/python.ts';
-import { writeRecording } from '../../../../../kit/testing/recorder.ts';
 import { EDGES, MEASURE_IDS, MEASURES } from '../../graph.ts';
 
 /** Numbers that turn a draw from 1 to 100 into a weight. */

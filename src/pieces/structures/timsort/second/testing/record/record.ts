@@ -5,9 +5,9 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { runInNewContext } from 'node:vm';
+import { getDebianVersion, runCpp } from '#core/testing/programs.ts';
+import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { mix } from '../../../../../kit/murmur3.ts';
-import { getDebianVersion, runCpp } from '../../../../../kit/testing/programs.ts';
-import { loadReference, writeRecording } from '../../../../../kit/testing/recorder.ts';
 import { INPUTS } from '../../inputs.ts';
 
 const { version } = loadReference('timsort');

@@ -2,13 +2,13 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { loadReference } from '#core/testing/recorder.ts';
 import {
   findFreePort,
   LOOPBACK,
   retryUntilReady,
   superviseServer,
 } from '#core/testing/servers/servers.ts';
-import { loadReference } from '../../../../../kit/testing/recorder.ts';
 
 interface Session {
   startTransaction(options: object): void;
