@@ -4,7 +4,8 @@ import { fromHex, isHex, toHex } from '../engine/stun/bytes.ts';
 import { type DecodedMessage, decode } from '../engine/stun/decode.ts';
 import { describeMessage as linesOf } from '../engine/stun/describe.ts';
 import { checkFingerprint, checkIntegrity, deriveShortTermKey } from '../engine/stun/integrity.ts';
-import { encodeJson, type MessageJson, toJson } from '../engine/stun/json.ts';
+import { encodeJson } from '../engine/stun/json.ts';
+import { type MessageJson, toJson } from '../engine/stun/to-json.ts';
 
 export interface DecodeStunOptions {
   /** Short-term password with which MESSAGE-INTEGRITY is verified. */

@@ -2,7 +2,7 @@ import { BadInput, type CliCommand, type CommandContext } from '#core/command.ts
 import { defineCommand } from '#core/options.ts';
 import { type BirthdayOptions, birthday } from '../api/simulations.ts';
 import { type DecodeStunOptions, decodeStun, encodeStun } from '../api/stun.ts';
-import type { MessageJson } from '../engine/stun/json.ts';
+import type { MessageJson } from '../engine/stun/to-json.ts';
 
 /** Parses inline JSON, or reads it from the file of that name. */
 async function loadJson(text: string, context: CommandContext): Promise<MessageJson> {

@@ -3,7 +3,8 @@ import { explainsFailure, formatDrop } from './net/reasons.ts';
 import { createNetState } from './net/start.ts';
 import { advance } from './net/step.ts';
 import type { NetEvent, NetState } from './net/types.ts';
-import { buildPairTopology, type PairConfig } from './pair.ts';
+import type { PairConfig } from './pair.ts';
+import { buildPairTopology } from './pair-topology.ts';
 
 /** Result of a connection attempt between two peers, as `nat connect` prints it. */
 export interface ConnectionOutcome {

@@ -7,7 +7,8 @@ import { expireEntries } from './net/expiry.ts';
 import { processInbound, processOutbound } from './net/nat-device.ts';
 import { createNatTable, createNetState } from './net/start.ts';
 import type { Device, NatTable, Packet } from './net/types.ts';
-import { buildPairTopology, CARRIER, CARRIER_HAIRPIN, DEFAULT_PAIR } from './pair.ts';
+import { CARRIER, CARRIER_HAIRPIN, DEFAULT_PAIR } from './pair.ts';
+import { buildPairTopology } from './pair-topology.ts';
 
 /** Observed Linux behavior as engine tests; `npm run test:kernel` runs the real kernel. */
 

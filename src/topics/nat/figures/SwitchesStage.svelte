@@ -5,7 +5,7 @@ import { getStage } from '#player/stage-context.ts';
 import { isSettled } from '../engine/connect.ts';
 import { createNetState } from '../engine/net/start.ts';
 import { advance } from '../engine/net/step.ts';
-import { buildPairTopology } from '../engine/pair.ts';
+import { buildPairTopology } from '../engine/pair-topology.ts';
 import { getSetting, SETTING_LABELS, type switchesEngine } from '../engine/switches/engine.ts';
 import { getFullCast } from './network/cast.ts';
 import type { NetFrame } from './network/history.ts';

@@ -1,5 +1,5 @@
 import { type Endpoint, isSameEndpoint } from '../net/address.ts';
-import type { Payload } from '../net/types.ts';
+import type { Payload } from '../net/payloads.ts';
 import { hasGatewayRebooted } from './epoch.ts';
 import {
   type AgentUpdate,

@@ -1,5 +1,6 @@
 import type { Endpoint } from '../net/address.ts';
-import type { Admission, Payload, Protocol } from '../net/types.ts';
+import type { Payload } from '../net/payloads.ts';
+import type { Admission, Protocol } from '../net/types.ts';
 import type { BirthdayProbingConfig } from './birthday-probing.ts';
 import type { EpochSample } from './epoch.ts';
 import type { AgentEffect, Candidate, Signal } from './types.ts';

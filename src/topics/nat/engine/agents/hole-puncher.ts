@@ -1,6 +1,7 @@
 import type { RandomState } from '#core/random.ts';
 import { formatEndpoint } from '../net/address.ts';
-import type { Packet, Payload } from '../net/types.ts';
+import type { Payload } from '../net/payloads.ts';
+import type { Packet } from '../net/types.ts';
 import { openSockets, probeRandomPort } from './birthday-probing.ts';
 import {
   finishGathering,

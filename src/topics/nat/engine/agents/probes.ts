@@ -1,5 +1,6 @@
 import { isSameEndpoint } from '../net/address.ts';
-import type { Packet, Payload } from '../net/types.ts';
+import type { Payload } from '../net/payloads.ts';
+import type { Packet } from '../net/types.ts';
 import { type AgentUpdate, createSendEffect, type HolePuncherState } from './hole-puncher-state.ts';
 
 export const isFromSignalledCandidate = (

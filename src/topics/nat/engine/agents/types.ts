@@ -2,7 +2,8 @@ import type { DiscoveryClientConfig, DiscoveryClientState } from '../discovery/c
 import type { TurnServerConfig, TurnServerState } from '../ice/turn-server.ts';
 import type { IceConfig, IceDescription, IceState } from '../ice/types.ts';
 import type { Endpoint } from '../net/address.ts';
-import type { Packet, Payload, Protocol } from '../net/types.ts';
+import type { Payload } from '../net/payloads.ts';
+import type { Packet, Protocol } from '../net/types.ts';
 import type { MigratingPeerConfig, MigratingPeerState } from '../path/migrating-peer.ts';
 import type { HolePuncherConfig, HolePuncherState } from './hole-puncher-state.ts';
 import type { ManualHostConfig, ManualHostState } from './manual-host.ts';

@@ -5,8 +5,9 @@ import { CREDENTIALS } from '../ice/pair.ts';
 import { getIceAgents } from '../ice/run.ts';
 import { hasPermission } from '../ice/schedule.ts';
 import type { CandidatePair, IceState, PairTransition, ValidPair } from '../ice/types.ts';
+import type { Payload } from '../net/payloads.ts';
 import { describeDropper } from '../net/reasons.ts';
-import type { NetEvent, NetState, Packet, Payload } from '../net/types.ts';
+import type { NetEvent, NetState, Packet } from '../net/types.ts';
 import type { PeerId } from '../pair.ts';
 import type { ChecklistEvent, CheckReason, SentCheck } from './types.ts';
 

@@ -5,7 +5,8 @@ import { roundTripRun } from '#core/testing/round-trip.ts';
 import { createMainRun } from '#core/timeline.ts';
 import { customNetworkScenarios } from '../../scenarios/custom-network.ts';
 import { simulateConnection } from '../connect.ts';
-import { buildPairTopology, type PairConfig } from '../pair.ts';
+import type { PairConfig } from '../pair.ts';
+import { buildPairTopology } from '../pair-topology.ts';
 import {
   DEVICE_OPTIONS,
   DEVICE_SLOTS,

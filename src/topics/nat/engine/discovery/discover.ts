@@ -1,8 +1,9 @@
 import type { DeviceKindId } from '../kinds.ts';
 import { formatEndpoint } from '../net/address.ts';
+import type { ChangeRequest } from '../net/payloads.ts';
 import { createNetState } from '../net/start.ts';
 import { advance } from '../net/step.ts';
-import type { ChangeRequest, NetState } from '../net/types.ts';
+import type { NetState } from '../net/types.ts';
 import type { DiscoveryClientState } from './client.ts';
 import { type BehaviorVerdict, inferBehavior, type TestId, type TestRun } from './tests.ts';
 import { buildDiscoveryTopology, DEFAULT_DISCOVERY, type DiscoveryConfig } from './topology.ts';

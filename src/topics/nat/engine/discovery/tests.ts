@@ -1,5 +1,6 @@
 import { type Endpoint, isSameEndpoint } from '../net/address.ts';
-import type { ChangeRequest, EndpointDependence } from '../net/types.ts';
+import type { ChangeRequest } from '../net/payloads.ts';
+import type { EndpointDependence } from '../net/types.ts';
 
 /** The tests of RFC 5780 §4.3 and §4.4 in the order they are run; both begin with mapping test I. */
 export const TEST_IDS = [

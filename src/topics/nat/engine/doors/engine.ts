@@ -6,7 +6,8 @@ import { getDeviceKind } from '../kinds.ts';
 import type { Endpoint } from '../net/address.ts';
 import { expireEntries, getNextExpiry } from '../net/expiry.ts';
 import { createNetState } from '../net/start.ts';
-import { advance, schedule } from '../net/step.ts';
+import { advance } from '../net/step.ts';
+import { schedule } from '../net/tasks.ts';
 import { buildTopology, createLosslessLink } from '../net/topology.ts';
 import type { FilterRule, NetEvent, NetState } from '../net/types.ts';
 

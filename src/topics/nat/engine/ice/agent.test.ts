@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { seedRandom } from '#core/random.ts';
 import type { Signal } from '../agents/types.ts';
+import type { Payload } from '../net/payloads.ts';
 import { createNetState } from '../net/start.ts';
 import { advance } from '../net/step.ts';
-import type { NetEvent, NetState, Payload } from '../net/types.ts';
+import type { NetEvent, NetState } from '../net/types.ts';
 import { STUN, STUN_OTHER } from '../pair.ts';
 import { stepIceAgent } from './agent.ts';
 import { createIceState } from './initial-state.ts';

@@ -3,7 +3,8 @@ import type { AgentReaction } from '../agents/react.ts';
 import { registerAgent } from '../agents/registry.ts';
 import type { AgentEffect, AgentInput } from '../agents/types.ts';
 import { type Endpoint, isSameEndpoint } from '../net/address.ts';
-import type { Packet, TurnPayload } from '../net/types.ts';
+import type { TurnPayload } from '../net/payloads.ts';
+import type { Packet } from '../net/types.ts';
 import { isSameFiveTuple } from './candidates.ts';
 import {
   failUnpermittedPairs,

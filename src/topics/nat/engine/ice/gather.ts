@@ -1,6 +1,6 @@
 import type { Candidate } from '../agents/types.ts';
 import { type Endpoint, formatEndpoint, isSameEndpoint } from '../net/address.ts';
-import type { Payload, TurnPayload } from '../net/types.ts';
+import type { Payload, TurnPayload } from '../net/payloads.ts';
 import {
   addCandidate,
   computeLocalPreference,

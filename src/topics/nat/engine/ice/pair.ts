@@ -5,7 +5,6 @@ import type { Endpoint } from '../net/address.ts';
 import { INTERNET } from '../net/topology.ts';
 import type { DeviceBehavior, Host, Link, Protocol, Topology } from '../net/types.ts';
 import {
-  buildPairTopology,
   DEFAULT_PAIR,
   getDeviceBehavior,
   type PeerId,
@@ -15,6 +14,7 @@ import {
   TURN_PORT,
   type UpstreamDevices,
 } from '../pair.ts';
+import { buildPairTopology } from '../pair-topology.ts';
 import type { IceConfig, Role } from './types.ts';
 
 /** Setup of two ICE agents; `a` and `b` are the kinds of their devices. */

@@ -1,6 +1,7 @@
 import type { AgentEffect } from '../agents/types.ts';
 import type { Endpoint } from '../net/address.ts';
-import type { Payload, Protocol } from '../net/types.ts';
+import type { Payload } from '../net/payloads.ts';
+import type { Protocol } from '../net/types.ts';
 import { type AgentContext, addEffects, findPair, updateAgent, updatePair } from './context.ts';
 import type { LocalCandidate, Transaction, TransactionPurpose } from './types.ts';
 

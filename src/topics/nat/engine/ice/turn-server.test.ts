@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { seedRandom } from '#core/random.ts';
 import type { Endpoint } from '../net/address.ts';
-import type { Packet, Payload, Protocol } from '../net/types.ts';
+import type { Payload } from '../net/payloads.ts';
+import type { Packet, Protocol } from '../net/types.ts';
 import {
   initialTurnServerState,
   LIFETIME_SECONDS,

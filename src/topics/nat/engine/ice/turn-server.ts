@@ -3,7 +3,8 @@ import type { AgentReaction } from '../agents/react.ts';
 import { registerAgent } from '../agents/registry.ts';
 import type { AgentEffect, AgentInput } from '../agents/types.ts';
 import { type Endpoint, isSameEndpoint } from '../net/address.ts';
-import type { Packet, Payload, Protocol, TurnPayload } from '../net/types.ts';
+import type { Payload, TurnPayload } from '../net/payloads.ts';
+import type { Packet, Protocol } from '../net/types.ts';
 
 export interface TurnServerConfig {
   readonly is: 'turn-server';

@@ -1,5 +1,6 @@
 import type { Endpoint } from '../net/address.ts';
-import type { IcePayload, Payload, Protocol } from '../net/types.ts';
+import type { IcePayload, Payload } from '../net/payloads.ts';
+import type { Protocol } from '../net/types.ts';
 
 /** RFC 8445 §5.1.1. */
 export type CandidateType = 'host' | 'peer-reflexive' | 'server-reflexive' | 'relayed';

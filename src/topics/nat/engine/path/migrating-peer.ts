@@ -3,7 +3,8 @@ import type { AgentReaction } from '../agents/react.ts';
 import { registerAgent } from '../agents/registry.ts';
 import type { AgentEffect, AgentInput, Candidate } from '../agents/types.ts';
 import { type Endpoint, isSameEndpoint } from '../net/address.ts';
-import type { Packet, Payload } from '../net/types.ts';
+import type { Payload } from '../net/payloads.ts';
+import type { Packet } from '../net/types.ts';
 import type { Route } from './types.ts';
 
 /**

@@ -4,7 +4,7 @@ import { scaleRuns } from '#core/testing/thorough.ts';
 import { fromHex, toHex } from './bytes.ts';
 import { type DecodedMessage, decode } from './decode.ts';
 import { encode } from './encode.ts';
-import { encodeJson, MessageJsonError, toJson } from './json.ts';
+import { encodeJson, MessageJsonError } from './json.ts';
 import { anyMessage } from './testing/random-message.ts';
 import {
   LONG_TERM,
@@ -13,6 +13,7 @@ import {
   REQUEST_LONG_TERM,
   REQUEST_SHA256,
 } from './testing/vectors.ts';
+import { toJson } from './to-json.ts';
 
 const SEED = 8259;
 

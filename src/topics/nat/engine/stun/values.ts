@@ -1,35 +1,28 @@
-import { formatAddress } from './address.ts';
-import { encodeUint, formatHexNumber, readUint, toHex, toSpacedHex, xor } from './bytes.ts';
+import { formatXor, readAddress, readXorAddress } from './address-values.ts';
+import { encodeUint, formatHexNumber, readUint, toHex, xor } from './bytes.ts';
 import { DecodeError, formatByteCount } from './decode-error.ts';
 import { formatValue, quoteText } from './format.ts';
-import type { AttributeValue, Field, XorMasking } from './message.ts';
+import type { AttributeValue } from './message.ts';
 import {
   type AttributeFormat,
   findAttributeEntry,
   getAttributeName,
   REASON_PHRASES,
 } from './registry.ts';
+import {
+  createReservedField,
+  createSingleFieldValue,
+  createWholeField,
+  expectLength,
+  keepReservedBits,
+  type ParsedValue,
+  type ValueSpan,
+} from './value-fields.ts';
 
 /** Longest text that a receiver must accept (RFC 8489 §14.3 and §14.8 to 14.14). */
 export const MAX_TEXT_BYTES = 763;
 /** XOR mask of FINGERPRINT: “STUN” in ASCII (RFC 8489 §14.7). */
 export const FINGERPRINT_MASK = 0x5354554e;
-
-/** Range of an attribute's value in `bytes`, the whole message, which also holds the XOR mask. */
-interface ValueSpan {
-  readonly bytes: Uint8Array;
-  readonly type: number;
-  readonly from: number;
-  readonly to: number;
-}
-
-type ValueField = Omit<Field, 'attribute'>;
-
-interface ParsedValue {
-  readonly value: AttributeValue;
-  /** Fields that cover the value without gaps. */
-  readonly fields: readonly ValueField[];
-}
 
 /** Parses an attribute's value into fields. Throws `DecodeError` if it is malformed. */
 export function readValue(span: ValueSpan): ParsedValue {
@@ -66,125 +59,6 @@ const READERS: Readonly<Record<AttributeFormat, (span: ValueSpan) => ParsedValue
     return { value: { kind: 'data', data }, fields: createWholeField(span, 'Data', toHex(data)) };
   },
 };
-
-/** One piece for the whole value, or none where the value is empty. */
-function createWholeField(
-  { from, to }: ValueSpan,
-  name: string,
-  meaning: string,
-): readonly ValueField[] {
-  return from === to ? [] : [{ from, to, name, meaning }];
-}
-
-function createSingleFieldValue(span: ValueSpan, name: string, value: AttributeValue): ParsedValue {
-  return { value, fields: createWholeField(span, name, formatValue(span.type, value)) };
-}
-
-function expectLength({ type, from, to }: ValueSpan, length: number): void {
-  if (to - from === length) return;
-  throw new DecodeError(
-    from - 2,
-    `${getAttributeName(type)} at byte ${from - 4} says it is ${formatByteCount(to - from)} long, and it is always ${formatByteCount(length)}.`,
-  );
-}
-
-const IGNORED = 'Sent as zero, and ignored by the receiver.';
-
-function createReservedField(from: number, to: number, name = 'Reserved'): ValueField {
-  return { from, to, name, meaning: IGNORED };
-}
-
-/** `{ reserved }` where a sender did not leave those bits zero. */
-function keepReservedBits(reserved: number): { readonly reserved?: number } {
-  return reserved === 0 ? {} : { reserved };
-}
-
-/** RFC 8489 §14.1: zero, family, port, address. Returns the pieces before the port. */
-function readAddressHeader(span: ValueSpan): { bits: number; pieces: readonly ValueField[] } {
-  const { bytes, type, from, to } = span;
-  const name = getAttributeName(type);
-  if (to - from < 4) {
-    throw new DecodeError(
-      from - 2,
-      `${name} at byte ${from - 4} is ${formatByteCount(to - from)} long; an IPv4 address takes 8, and an IPv6 address 20.`,
-    );
-  }
-  const family = bytes[from + 1]!;
-  if (family !== 1 && family !== 2) {
-    throw new DecodeError(
-      from + 1,
-      `${name} at byte ${from - 4} has the address family ${family}; 1 is IPv4, and 2 is IPv6.`,
-    );
-  }
-  expectLength(span, family === 1 ? 8 : 20);
-  const meaning = `${family}: the address is IPv${family === 1 ? 4 : 6}.`;
-  return {
-    bits: bytes[from]!,
-    pieces: [
-      createReservedField(from, from + 1),
-      { from: from + 1, to: from + 2, name: 'Family', meaning },
-    ],
-  };
-}
-
-function readAddress(span: ValueSpan): ParsedValue {
-  const { bytes, from, to } = span;
-  const { bits, pieces } = readAddressHeader(span);
-  const port = readUint(bytes, from + 2, from + 4);
-  const address = formatAddress(bytes.subarray(from + 4, to));
-  return {
-    value: { kind: 'address', address: { address, port }, ...keepReservedBits(bits) },
-    fields: [
-      ...pieces,
-      { from: from + 2, to: from + 4, name: 'Port', meaning: `${port}` },
-      { from: from + 4, to, name: 'Address', meaning: address },
-    ],
-  };
-}
-
-/**
- * RFC 8489 §14.2. The mask is the cookie, its first two bytes for the port, and
- * for IPv6 the transaction id after it: in each case the header from byte 4.
- */
-function readXorAddress(span: ValueSpan): ParsedValue {
-  const { bytes, from, to } = span;
-  const { bits, pieces } = readAddressHeader(span);
-  const unmask = (start: number, end: number): XorMasking => {
-    const maskAt = { from: 4, to: 4 + end - start };
-    const raw = bytes.slice(start, end);
-    const mask = bytes.slice(maskAt.from, maskAt.to);
-    return { raw, mask, result: xor(raw, mask), maskAt };
-  };
-  const xPort = unmask(from + 2, from + 4);
-  const xAddress = unmask(from + 4, to);
-  const port = readUint(xPort.result, 0, 2);
-  const address = formatAddress(xAddress.result);
-  const source = xAddress.raw.length === 4 ? 'the cookie' : 'the cookie and the transaction ID';
-  return {
-    value: { kind: 'xor-address', address: { address, port }, ...keepReservedBits(bits) },
-    fields: [
-      ...pieces,
-      {
-        from: from + 2,
-        to: from + 4,
-        name: 'X-Port',
-        meaning: `${formatXor(xPort)}, port ${port}. The mask is the cookie’s first half.`,
-        xor: xPort,
-      },
-      {
-        from: from + 4,
-        to,
-        name: 'X-Address',
-        meaning: `${formatXor(xAddress)}, ${address}. The mask is ${source}.`,
-        xor: xAddress,
-      },
-    ],
-  };
-}
-
-function formatXor({ raw, mask, result }: XorMasking): string {
-  return `${toSpacedHex(raw)} XOR ${toSpacedHex(mask)} is ${toSpacedHex(result)}`;
-}
 
 function readText(span: ValueSpan): ParsedValue {
   return createSingleFieldValue(span, getAttributeName(span.type), {

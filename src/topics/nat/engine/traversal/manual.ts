@@ -2,10 +2,10 @@ import { MANUAL_TRANSACTION } from '../agents/manual-peer.ts';
 import { getHolePunchers } from '../connect.ts';
 import type { Endpoint } from '../net/address.ts';
 import { expireEntries, getNextExpiry } from '../net/expiry.ts';
-import { advance, dispatchToAgent, emit, type NetStep } from '../net/step.ts';
+import { advance, dispatchToAgent, emit } from '../net/step.ts';
+import type { NetStep } from '../net/tasks.ts';
 import type { NetState, Packet } from '../net/types.ts';
 import {
-  buildPairTopology,
   getLocalPort,
   getOtherPeer,
   getServerEndpoints,
@@ -13,6 +13,7 @@ import {
   PEER_IDS,
   type PeerId,
 } from '../pair.ts';
+import { buildPairTopology } from '../pair-topology.ts';
 import { createTurnFields, getTurnRefusal, TURN_MESSAGES } from './turn.ts';
 import type { Message, TraversalState } from './types.ts';
 

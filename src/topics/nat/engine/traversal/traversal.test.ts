@@ -5,7 +5,7 @@ import { findViolation } from '#core/engine.ts';
 import { scaleRuns } from '#core/testing/thorough.ts';
 import { DEVICE_KIND_IDS } from '../kinds.ts';
 import { formatEndpoint } from '../net/address.ts';
-import { schedule } from '../net/step.ts';
+import { schedule } from '../net/tasks.ts';
 import type { NetEvent } from '../net/types.ts';
 import { CARRIER, DEFAULT_PAIR, getDeviceBehavior } from '../pair.ts';
 import { anyCarriers } from '../testing/carriers.ts';

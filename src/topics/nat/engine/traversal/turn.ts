@@ -1,8 +1,9 @@
 import { getHolePunchers } from '../connect.ts';
 import { LIFETIME_SECONDS, type TurnAllocation } from '../ice/turn-server.ts';
 import { type Endpoint, isSameEndpoint } from '../net/address.ts';
+import type { Payload } from '../net/payloads.ts';
 import { getPublicIp, listGateways } from '../net/topology.ts';
-import type { DropReason, NetEvent, NetState, Packet, Payload } from '../net/types.ts';
+import type { DropReason, NetEvent, NetState, Packet } from '../net/types.ts';
 import { getServerEndpoints } from '../pair.ts';
 import type { Message, TraversalState, TurnGrant } from './types.ts';
 

@@ -1,7 +1,8 @@
 import { capitalize } from '#core/format.ts';
 import { type Endpoint, formatEndpoint } from '../../engine/net/address.ts';
+import type { Payload } from '../../engine/net/payloads.ts';
 import { getPublicIp } from '../../engine/net/topology.ts';
-import type { NetEvent, NetState, Packet, Payload } from '../../engine/net/types.ts';
+import type { NetEvent, NetState, Packet } from '../../engine/net/types.ts';
 import { PEER_IDS } from '../../engine/pair.ts';
 import { findPortForSender, findPortMismatch } from '../../engine/traversal/packet-drops.ts';
 import { formatPacketName, listInFlight } from '../../engine/traversal/packets.ts';

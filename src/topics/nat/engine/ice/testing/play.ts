@@ -1,6 +1,7 @@
+import type { Payload } from '../../net/payloads.ts';
 import { createNetState } from '../../net/start.ts';
 import { advance } from '../../net/step.ts';
-import type { NetState, Payload, ScheduledTask } from '../../net/types.ts';
+import type { NetState, ScheduledTask } from '../../net/types.ts';
 import { buildIceTopology, type IcePairConfig } from '../pair.ts';
 import { isIceSettled } from '../run.ts';
 import type { IceFrame } from './run.ts';
