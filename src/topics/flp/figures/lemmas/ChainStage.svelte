@@ -7,11 +7,11 @@ import { getBriefProgress, type inputChainEngine } from '../../engine/lemmas/inp
 import type { twinRunsEngine } from '../../engine/lemmas/twin-runs.ts';
 
 import { formatValency } from '../valency-style.ts';
-import { CHAIN_Y, getChainX, layOutChainScene } from './chain-scene.ts';
 import { getChainView } from './chain-view.ts';
-import DiagramItem from './DiagramItem.svelte';
+import { CHAIN_Y, drawChain, getChainX } from './draw-chain.ts';
 import LemmaPicture from './LemmaPicture.svelte';
-import type { Knowledge } from './scene.ts';
+import NodeSymbol from './NodeSymbol.svelte';
+import type { Knowledge } from './parts.ts';
 
 /** Lemma 2: a chain of initial configurations, and the runs from two of them that look the same. */
 const stage = getStage<typeof inputChainEngine | typeof twinRunsEngine>();
@@ -51,10 +51,7 @@ describePicture(() => ({
 }));
 </script>
 
-<LemmaPicture
-  heights={{ wide: isBrief ? 276 : 300, narrow: 356 }}
-  layOut={(canvas) => layOutChainScene(view, canvas)}
->
+<LemmaPicture height={isBrief ? 276 : 300} draw={(canvas) => drawChain(canvas, view)}>
   {#snippet overlay()}
     {#if controller && !isBrief && view.protocol}
       <div>
@@ -74,11 +71,11 @@ describePicture(() => ({
     {/if}
   {/snippet}
   {#snippet legendItem()}
-    <LegendItem meaning="the input that differs" shortMeaning="differs" drawnAs=".yellow">
+    <LegendItem meaning="the input that differs" shortMeaning="differs">
       <rect x="-6" y="-8" width="12" height="16" rx="2" />
     </LegendItem>
     <LegendItem meaning="can decide 0" drawnAs=".reaches-zero" width={24}>
-      <DiagramItem item={{ type: 'node', id: 'half', x: 0, y: 0, look: 'reaches-zero', r: 8 }} />
+      <NodeSymbol look="reaches-zero" r={8} />
     </LegendItem>
   {/snippet}
 </LemmaPicture>

@@ -15,11 +15,7 @@ const wideHeight = $derived('example' in state.facts ? 330 : 276);
 describePicture(() => ({ 'This frame is': view.source, 'The diagram shows': view.statements }));
 </script>
 
-<LemmaPicture
-  heights={{ wide: wideHeight, narrow: 356 }}
-  layOut={view.layOut}
-  valencySuffix="after e"
->
+<LemmaPicture height={wideHeight} draw={view.draw} valencySuffix="after e">
   {#snippet legendItem()}
     <LegendItem meaning="reached without e" shortMeaning="before e" drawnAs=".plain">
       <circle r="7" />

@@ -1,21 +1,29 @@
-import { getValencyColours } from '../valency-style.ts';
+import { pairs } from 'd3-array';
+import type { Paint } from '#drawing/paints.ts';
+import { anchor, between, type Point, rows } from '#drawing/sketch/boxes.ts';
+import type { Canvas } from '#drawing/sketch/canvas.ts';
+import { arrow, type Drawing, label } from '#drawing/sketch/shapes.ts';
 import {
-  createGround,
-  createResult,
-  getResultSpot,
+  BOLD,
+  drawEdge,
+  drawHeading,
+  drawNode,
+  drawPill,
+  flow,
+  getBody,
+  labelCorner,
+} from './parts.ts';
+import {
+  drawGround,
+  drawResult,
+  extendToEnd,
+  locateResult,
   NODE_RADIUS,
   nameArrow,
   nameGround,
+  THICKNESS,
+  VALENCY_PAINTS,
 } from './region-parts.ts';
-import {
-  type Canvas,
-  createHeading,
-  createPill,
-  createText,
-  getBetween,
-  type Scene,
-  shift,
-} from './scene.ts';
 
 /** The schematic region of the proof, in which e is assumed to have no bivalent result. */
 
@@ -54,113 +62,118 @@ const TITLES: Readonly<Record<Step, string>> = {
   flip: 'Walk from C to the other value',
 };
 
-function getSpot(name: Name, { flow, pick }: Canvas) {
+/** Positions of the columns, and the corner of the 1-valent results, as fractions of the body. */
+const COLUMNS = {
+  wide: [0.05, 0.21, 0.38, 0.58, 0.73],
+  narrow: [0.08, 0.22, 0.38, 0.6, 0.77],
+} as const;
+const BORDER = [0.525, 0.325] as const;
+/** Distance of a label from the centre of what it names. */
+const LABEL_GAP = 22;
+const NAME_GAP = 15;
+
+function locateNode(canvas: Canvas, name: Name): Point {
   const [column, across] = NODES[name];
-  return flow(pick([0.05, 0.21, 0.38, 0.58, 0.73], [0.08, 0.22, 0.38, 0.6, 0.77])[column]!, across);
+  return flow(canvas, COLUMNS[canvas.layout][column], across);
 }
 
-function layOutPath(path: readonly Name[], colour: string, width: number, canvas: Canvas): Scene {
-  return path.slice(1).map((name, i) => ({
-    type: 'edge',
-    from: getSpot(path[i]!, canvas),
-    to: getSpot(name, canvas),
-    colour,
-    width,
-    gap: NODE_RADIUS,
-  }));
+function drawEdges(canvas: Canvas, step: Step): Drawing {
+  const drawPath = (path: readonly Name[], highlight?: Paint): Drawing =>
+    pairs(path.map((name) => locateNode(canvas, name))).map(([from, to]) =>
+      drawEdge(from, to, NODE_RADIUS, {
+        paint: highlight ?? (step === 'flip' ? 'sheet' : 'soft'),
+        thickness: highlight ? THICKNESS.bold : THICKNESS.normal,
+      }),
+    );
+  const highlights = step === 'both-values' ? VALENCY_PAINTS : {};
+  return [
+    OTHER_PATHS.map((path) => drawPath(path)),
+    drawPath(RUNS.zero, highlights.zero),
+    drawPath(RUNS.one, step === 'flip' ? 'plain' : highlights.one),
+  ];
 }
 
-function layOutEdges(step: Step, canvas: Canvas): Scene {
-  const colour = step === 'flip' ? 'rule' : 'soft';
-  const others = OTHER_PATHS.flatMap((path) => layOutPath(path, colour, 1.2, canvas));
-  const runs = (['zero', 'one'] as const).flatMap((value) => {
-    if (step === 'both-values')
-      return layOutPath(RUNS[value], getValencyColours(value).line, 3, canvas);
-    const isWalked = step === 'flip' && value === 'one';
-    return layOutPath(RUNS[value], isWalked ? 'ink' : colour, isWalked ? 3 : 1.2, canvas);
-  });
-  return [...others, ...runs];
-}
-
-function layOutNodes(step: Step, canvas: Canvas): Scene {
-  return (Object.keys(NODES) as Name[]).flatMap((id): Scene => {
-    const spot = getSpot(id, canvas);
+function drawNodes(canvas: Canvas, step: Step): Drawing {
+  return (Object.keys(NODES) as Name[]).map((id) => {
+    const at = locateNode(canvas, id);
     const isFlip = step === 'flip';
     const isFaint = isFlip && !(RUNS.one as readonly Name[]).includes(id);
     const look = step === 'assumption' ? 'unknown' : NODES[id][2];
     const name = id === 'C' || (isFlip && id in RESULT_NAMES) ? id : undefined;
-    const result = { id: RESULT_NAMES[id] ?? `${id} result`, from: id, look, isFaint } as const;
     return [
-      ...createResult(canvas, spot, result),
-      { type: 'node', id, ...spot, look: 'plain', r: NODE_RADIUS + (name ? 2 : 0), name, isFaint },
+      drawResult(canvas, at, { id: RESULT_NAMES[id] ?? `${id} result`, from: id, look, isFaint }),
+      drawNode(at, { id, look: 'plain', r: NODE_RADIUS + (name ? 2 : 0), name, isFaint }),
     ];
   });
 }
 
 /** Marks the two decisions: one run decides before e is added, and the other after it applies e. */
-function layOutDecisions(canvas: Canvas): Scene {
+function drawDecisions(canvas: Canvas): Drawing {
   const { pick } = canvas;
-  const decided = getSpot('a4', canvas);
-  const from = getResultSpot(getSpot('b4', canvas), canvas);
-  const to = pick({ x: from.x + 0.08, y: from.y }, shift(from, 38));
+  const onward = pick('right', 'bottom');
+  const decided = anchor(locateNode(canvas, 'a4'), pick('right', 'bottom-left'), LABEL_GAP);
+  const from = locateResult(canvas, locateNode(canvas, 'b4'));
+  const to = anchor(from, onward, pick(56, 38));
   return [
-    createText('decides 0,\nand e is added', shift(decided, pick(4, 33)), {
-      colour: 'a-ink',
+    label(anchor(decided, 'bottom', pick(8, 15)), ['decides 0,', 'and e is added'], {
+      ...BOLD,
+      paint: 'a',
       anchor: 'start',
-      dx: pick(22, -20),
     }),
-    { type: 'edge', from, to, colour: 'b', width: 2, isDashed: true, gap: 0 },
-    createText('decides 1', shift(to, pick(4, 15)), {
-      colour: 'b-ink',
-      ...pick({ anchor: 'start', dx: 6 } as const, {}),
+    arrow(from, to, { ...BOLD, paint: 'b', isDashed: true }),
+    label(anchor(to, onward, pick(6, 11)), 'decides 1', {
+      ...BOLD,
+      paint: 'b',
+      anchor: pick('start', 'middle'),
     }),
   ];
 }
 
-function nameFlip(canvas: Canvas): Scene {
-  const spots = [getSpot('C₀', canvas), getSpot('C₁', canvas)] as const;
-  const middle = getBetween(...spots, 0.45);
+function nameFlip(canvas: Canvas): Drawing {
+  const { pick } = canvas;
+  const ends = [locateNode(canvas, 'C₀'), locateNode(canvas, 'C₁')] as const;
+  const middle = between(...ends, 0.45);
   return [
-    createPill('e′', middle),
-    createText(
-      'the flip',
-      shift(middle, canvas.pick(-18, 4)),
-      canvas.pick({}, { anchor: 'end', dx: -16 }),
-    ),
-    ...['D₀', 'D₁'].map((name, i) =>
-      createText(name, shift(getResultSpot(spots[i]!, canvas), 5), { anchor: 'start', dx: 15 }),
+    drawPill(canvas, middle, 'e′'),
+    label(anchor(middle, pick('top', 'left'), pick(LABEL_GAP, NAME_GAP)), 'the flip', {
+      ...BOLD,
+      anchor: pick('middle', 'end'),
+    }),
+    ['D₀', 'D₁'].map((name, i) =>
+      label(anchor(locateResult(canvas, ends[i]!), 'right', NAME_GAP), name, {
+        ...BOLD,
+        anchor: 'start',
+      }),
     ),
   ];
 }
 
-function layOutGrounds(step: Step, canvas: Canvas): Scene {
-  const { at, flow, pick, isNarrow } = canvas;
+function drawGrounds(canvas: Canvas, step: Step): Drawing {
+  const { pick, isNarrow } = canvas;
+  const body = getBody(canvas);
   if (step === 'assumption') {
-    const spot = shift(at(1, pick(0.5, 1)), pick(0, -9));
-    const text = pick('Each “?” is\n0-valent or\n1-valent', 'Each “?” is 0-valent or 1-valent');
+    const lines = ['Each “?” is', '0-valent or', '1-valent'];
+    const [upperPart] = rows(body, ['5fr', '3fr']);
     return [
-      createGround(canvas, at(0, 0), null),
-      createText(text, spot, { anchor: 'end', dx: -8 }),
+      drawGround(body),
+      labelCorner(pick(upperPart, body), 'bottom-right', pick(lines, [lines.join(' ')])),
     ];
   }
   return [
-    createGround(canvas, at(0, 0), 'zero'),
-    createGround(canvas, flow(pick(0.52, 0.53), pick(0.33, 0.32)), 'one'),
-    nameGround(shift(at(pick(0, 1), 0), 19), 'zero', pick('start', 'end'), isNarrow),
-    nameGround(shift(at(1, 1), -25), 'one', 'end', true),
+    drawGround(body, 'zero'),
+    drawGround(extendToEnd(canvas, flow(canvas, ...BORDER)), 'one'),
+    nameGround(body, pick('top-left', 'top-right'), 'zero', isNarrow),
+    nameGround(body, 'bottom-right', 'one', true),
   ];
 }
 
-export function layOutAssumedRegion(step: Step, canvas: Canvas): Scene {
-  const eventSpot = shift(canvas.at(0, canvas.pick(1, 0)), canvas.pick(-9, 19));
-  return [
-    ...createHeading(TITLES[step], null, canvas),
-    ...layOutGrounds(step, canvas),
-    ...layOutEdges(step, canvas),
-    ...(step === 'both-values' ? layOutDecisions(canvas) : []),
-    ...layOutNodes(step, canvas),
-    ...(step === 'flip' ? nameFlip(canvas) : []),
-    nameArrow(getSpot('C', canvas), canvas),
-    createText('e is a step of p', eventSpot, { anchor: 'start', dx: 8 }),
-  ];
-}
+export const drawAssumedRegion = (canvas: Canvas, step: Step): Drawing => [
+  drawHeading(canvas, TITLES[step], null),
+  drawGrounds(canvas, step),
+  drawEdges(canvas, step),
+  step === 'both-values' && drawDecisions(canvas),
+  drawNodes(canvas, step),
+  step === 'flip' && nameFlip(canvas),
+  nameArrow(canvas, locateNode(canvas, 'C')),
+  labelCorner(getBody(canvas), canvas.pick('bottom-left', 'top-left'), ['e is a step of p']),
+];

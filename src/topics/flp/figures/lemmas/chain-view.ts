@@ -1,6 +1,6 @@
 import type { ChainFacts, ChainProgress } from '../../engine/lemmas/input-chain.ts';
 import { getProtocolText } from '../../engine/run/captions.ts';
-import type { Knowledge } from './scene.ts';
+import type { Knowledge } from './parts.ts';
 
 /** Initial configuration in the chain. */
 interface ChainEntry {

@@ -1,3 +1,5 @@
+import type { Canvas } from '#drawing/sketch/canvas.ts';
+import type { Drawing } from '#drawing/sketch/shapes.ts';
 import type { DelayFacts, delayEngine } from '../../engine/lemmas/delay.ts';
 import {
   type delayProofEngine,
@@ -5,16 +7,15 @@ import {
   type ProofStep,
 } from '../../engine/lemmas/delay-proof.ts';
 import { formatValency } from '../valency-style.ts';
-import { layOutAssumedRegion } from './assumed-region.ts';
-import { describeProcess, layOutComputedRegion, type RegionProgress } from './computed-region.ts';
-import type { Canvas, Scene } from './scene.ts';
-import { layOutFirstCase, layOutSecondCase } from './two-cases.ts';
+import { drawAssumedRegion } from './assumed-region.ts';
+import { describeProcess, drawComputedRegion, type RegionProgress } from './computed-region.ts';
+import { drawFirstCase, drawSecondCase } from './two-cases.ts';
 
 export type DelayEngine = typeof delayEngine | typeof delayProofEngine;
 
 /** One frame of Lemma 3: its picture, and what the picture states for screen readers. */
 interface DelayView {
-  layOut(canvas: Canvas): Scene;
+  draw(canvas: Canvas): Drawing;
   readonly source: string;
   readonly statements: readonly string[];
 }
@@ -31,7 +32,7 @@ function showComputed(facts: DelayFacts, progress: RegionProgress): DelayView {
   });
   const isBlocked = progress.isConcluded && afterCrash === 'blocked';
   return {
-    layOut: (canvas) => layOutComputedRegion(facts, progress, canvas),
+    draw: (canvas) => drawComputedRegion(canvas, facts, progress),
     source: `computed: ${protocolTitle}`,
     statements: [
       `e is ${eventName}`,
@@ -42,11 +43,8 @@ function showComputed(facts: DelayFacts, progress: RegionProgress): DelayView {
   };
 }
 
-const showSchematic = (
-  layOut: DelayView['layOut'],
-  ...statements: readonly string[]
-): DelayView => ({
-  layOut,
+const showSchematic = (draw: DelayView['draw'], ...statements: readonly string[]): DelayView => ({
+  draw,
   source: 'schematic',
   statements,
 });
@@ -83,29 +81,29 @@ function showProofStep(step: ProofStep, example: DelayFacts, exception: DelayFac
       });
     case 'assumption':
       return showSchematic(
-        (canvas) => layOutAssumedRegion(step, canvas),
+        (canvas) => drawAssumedRegion(canvas, step),
         'Every result of e is univalent',
       );
     case 'both-values':
       return showSchematic(
-        (canvas) => layOutAssumedRegion(step, canvas),
+        (canvas) => drawAssumedRegion(canvas, step),
         'On a run that decides 0, the result of e is 0-valent',
         'On a run that decides 1, the result of e is 1-valent',
       );
     case 'flip':
-      return showSchematic((canvas) => layOutAssumedRegion(step, canvas), ...FLIP);
+      return showSchematic((canvas) => drawAssumedRegion(canvas, step), ...FLIP);
     case 'case-1':
-      return showSchematic((canvas) => layOutFirstCase(false, canvas), ...FLIP);
+      return showSchematic((canvas) => drawFirstCase(canvas, false), ...FLIP);
     case 'case-1-refuted':
       return showSchematic(
-        (canvas) => layOutFirstCase(true, canvas),
+        (canvas) => drawFirstCase(canvas, true),
         ...FLIP,
         'e′ leads from D₀ to D₁',
       );
     default: {
       const stage = PROOF_STEPS.indexOf(step) - PROOF_STEPS.indexOf('case-2');
       return showSchematic(
-        (canvas) => layOutSecondCase(stage, canvas),
+        (canvas) => drawSecondCase(canvas, stage),
         ...FLIP,
         ...SECOND_CASE.slice(0, stage + 1),
       );

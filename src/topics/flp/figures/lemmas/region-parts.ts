@@ -1,65 +1,59 @@
+import type { Paint } from '#drawing/paints.ts';
+import { anchor, type Box, between, enclose, type Point } from '#drawing/sketch/boxes.ts';
+import type { Canvas } from '#drawing/sketch/canvas.ts';
+import { type Drawing, label, rectangle } from '#drawing/sketch/shapes.ts';
 import { VALENCY_NAMES } from '../../engine/run/captions.ts';
 import type { Valency } from '../../engine/valency.ts';
-import { getValencyColours } from '../valency-style.ts';
-import {
-  type Canvas,
-  createText,
-  type Knowledge,
-  type Part,
-  type Scene,
-  type Spot,
-} from './scene.ts';
+import { BOLD, type Corner, drawEdge, drawNode, labelCorner, type NodeStyle } from './parts.ts';
 
 /** Parts of the pictures in which the event e is applied to every configuration of a region. */
 
 /** CSS pixels. */
 export const NODE_RADIUS = 13;
-export const RESULT_RADIUS = 10;
+export const RESULT_DISTANCE = 43;
+export const THICKNESS = { normal: 1.2, bold: 3 } as const;
+const RESULT_RADIUS = 10;
+const LETTER_GAP = 12;
+
+export const VALENCY_PAINTS: Readonly<Partial<Record<Valency, Paint>>> = {
+  zero: 'a',
+  one: 'b',
+  conflicted: 'bad',
+};
 
 /** Returns the position of e's result: below its configuration, or on a phone to its right. */
-export const getResultSpot = ({ x, y }: Spot, { pick }: Canvas): Spot =>
-  pick({ x, y: y + 42 }, { x: x + 0.125, y });
+export const locateResult = ({ pick }: Canvas, node: Point): Point =>
+  anchor(node, pick('bottom', 'right'), RESULT_DISTANCE);
 
-/** Creates the arrow of e and its result, which drops out of the configuration with the ID `from`. */
-export function createResult(
-  canvas: Canvas,
-  spot: Spot,
-  node: {
-    readonly id: string;
-    readonly from: string;
-    readonly look: Knowledge;
-    readonly isFaint?: boolean;
-  },
-): Scene {
-  const to = getResultSpot(spot, canvas);
-  const colour = node.isFaint ? 'rule' : 'active-line';
-  // The line ends early, since a faint symbol would not hide it.
-  const tip = canvas.pick({ x: to.x, y: to.y - RESULT_RADIUS - 2 }, { x: to.x - 0.035, y: to.y });
+/** Draws the arrow of e from a configuration, and its result. */
+export function drawResult(canvas: Canvas, node: Point, result: Omit<NodeStyle, 'r'>): Drawing {
+  const at = locateResult(canvas, node);
   return [
-    { type: 'edge', from: spot, to: tip, colour, width: 1.5, gap: 0 },
-    { type: 'node', ...to, r: RESULT_RADIUS, ...node },
+    drawEdge(node, at, NODE_RADIUS, { paint: result.isFaint ? 'sheet' : 'active', thickness: 1.5 }),
+    drawNode(at, { ...result, r: RESULT_RADIUS }),
   ];
 }
 
-/** Creates the letter e beside the arrow that leaves a configuration. */
-export function nameArrow({ x, y }: Spot, { pick }: Canvas): Part {
-  const spot = pick({ x, y: y + 27 }, { x: x + 0.062, y: y - 9 });
-  return createText('e', spot, { colour: 'active-ink', dx: pick(12, 0) });
+/** Draws the letter e beside the arrow that leaves a configuration. */
+export function nameArrow(canvas: Canvas, node: Point): Drawing {
+  const middle = between(node, locateResult(canvas, node));
+  return label(anchor(middle, canvas.pick('right', 'top'), LETTER_GAP), 'e', {
+    ...BOLD,
+    paint: 'active',
+  });
 }
 
-/** Creates the background of the configurations where e has one result, from a corner to the end. */
-export function createGround(canvas: Canvas, corner: Spot, result: Valency | null): Part {
-  const size = { width: 1 - corner.x, height: canvas.top + canvas.height - corner.y };
-  return { type: 'area', ...corner, ...size, fill: getValencyColours(result).wash };
-}
+/** Returns the box from a point to the lower right corner of the picture. */
+export const extendToEnd = (canvas: Canvas, corner: Point): Box =>
+  enclose(corner, anchor(canvas, 'bottom-right'));
 
-export function nameGround(
-  spot: Spot,
-  result: Valency,
-  anchor: 'start' | 'end',
-  isBrief: boolean,
-): Part {
-  const text = `Here e gives a${isBrief ? '\n' : ' '}${VALENCY_NAMES[result]} result`;
-  const dx = anchor === 'start' ? 8 : -8;
-  return createText(text, spot, { anchor, dx, colour: getValencyColours(result).ink });
+/** Draws the background of the configurations where e has one result. */
+export const drawGround = (box: Box, result?: Valency): Drawing =>
+  rectangle(box, { paint: result && VALENCY_PAINTS[result], outline: 'clear' });
+
+export function nameGround(box: Box, corner: Corner, result: Valency, isWrapped: boolean): Drawing {
+  const lines = ['Here e gives a', `${VALENCY_NAMES[result]} result`];
+  return labelCorner(box, corner, isWrapped ? lines : [lines.join(' ')], {
+    paint: VALENCY_PAINTS[result],
+  });
 }

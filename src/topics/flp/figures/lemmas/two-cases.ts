@@ -1,211 +1,230 @@
-import { createGround } from './region-parts.ts';
+import type { Paint } from '#drawing/paints.ts';
+import { anchor, beside, between, enclose, inset, type Point } from '#drawing/sketch/boxes.ts';
+import type { Canvas } from '#drawing/sketch/canvas.ts';
+import { type Drawing, label, rectangle, type Style } from '#drawing/sketch/shapes.ts';
+import { bold } from '#drawing/sketch/text.ts';
 import {
-  type Canvas,
-  createHeading,
-  createPill,
-  createText,
-  getBetween,
-  type Node,
-  type Scene,
-  type Spot,
-  shift,
-} from './scene.ts';
+  BOLD,
+  drawEdge,
+  drawHeading,
+  drawNode,
+  drawPill,
+  drawProcess,
+  flow,
+  getBody,
+  labelCorner,
+  locate,
+  type NodeStyle,
+  TITLE,
+} from './parts.ts';
+import { drawGround } from './region-parts.ts';
 
 /** The two cases of Lemma 3, as in Figures 2 and 3 of the paper. */
 
-/** CSS pixels. */
 const RADIUS = 19;
 /** Distance between the two valencies that D₁ would have. */
 const COPY_OFFSET = 42;
+/** Distance of a contradiction's red outline from its nodes. */
+const RING_GAP = 6;
+/** Distance of a label from the centre of its node. */
+const LABEL_GAP = 35;
+const LINE_HEIGHT = 16;
 
-/** Creates the arrow of an event or schedule. A dashed one follows from Lemma 1. */
+/** Positions along e′ and across it, as fractions of the body. */
+const FIRST_GRID = {
+  wide: { along: [0.28, 0.58], across: [0.17, 0.75] },
+  narrow: { along: [0.26, 0.68], across: [0.2, 0.76] },
+} as const;
+const SECOND_GRID = {
+  wide: { along: [0.23, 0.46, 0.69, 0.92], across: [0.19, 0.7] },
+  narrow: { along: [0.1, 0.35, 0.6, 0.85], across: [0.18, 0.62] },
+} as const;
+
+interface EventOptions {
+  /** Paint of an arrow that follows from Lemma 1, which is dashed. */
+  readonly derived?: Paint;
+  /** Further distance of the tip from its node. */
+  readonly gap?: number;
+}
+
+/** Draws the arrow of an event or schedule. */
 function connect(
-  from: Spot,
+  canvas: Canvas,
+  from: Point,
   name: 'e' | 'e′' | 'σ',
-  to: Spot,
-  derived?: 'ink' | 'a' | 'b',
-  extraGap = 0,
-): Scene {
-  const colour = name === 'e' ? 'active-line' : (derived ?? 'ink');
+  to: Point,
+  { derived, gap = 0 }: EventOptions = {},
+): Drawing {
+  const paint = name === 'e' ? 'active' : undefined;
   return [
-    {
-      type: 'edge',
-      from,
-      to,
-      colour,
-      width: 2.2,
-      gap: RADIUS + 1 + extraGap,
+    drawEdge(from, to, RADIUS + 2 + gap, {
+      ...BOLD,
+      paint: paint ?? derived,
       isDashed: derived !== undefined,
-    },
-    createPill(name, getBetween(from, to, extraGap > RADIUS ? 0.35 : 0.47), {
-      isYellow: name === 'e',
     }),
+    drawPill(canvas, between(from, to, gap > RADIUS ? 0.35 : 0.47), name, { paint }),
   ];
 }
 
-function createNode(id: string, spot: Spot, options: Partial<Node> = {}): Node {
-  return { type: 'node', id, ...spot, r: RADIUS, look: 'plain', name: id, ...options };
-}
+const drawConfiguration = (id: string, at: Point, style?: Partial<NodeStyle>): Drawing =>
+  drawNode(at, { id, r: RADIUS, look: 'plain', name: id, ...style });
 
-/** Creates a univalent configuration with its name above, below or beside it. */
-function createUnivalent(
+const drawValency = (id: string, at: Point, from?: string): Drawing =>
+  drawNode(at, { id, from, r: RADIUS - 1, look: id.endsWith('₀') ? 'zero' : 'one' });
+
+/** Draws a univalent configuration with its name on one side. */
+const drawUnivalent = (
   id: string,
-  spot: Spot,
-  side: 'above' | 'below' | 'left' | 'right',
-  options: Partial<Node> = {},
-): Scene {
-  const [dx, dy] = { above: [0, -27], below: [0, 41], left: [-36, 5], right: [38, 5] }[side];
-  return [
-    createNode(id, spot, { look: id.endsWith('₀') ? 'zero' : 'one', r: RADIUS - 1, ...options }),
-    createText(id, shift(spot, dy!), { dx: dx!, style: 'title' }),
-  ];
+  at: Point,
+  side: 'top' | 'bottom' | 'left' | 'right',
+  from?: string,
+): Drawing => [drawValency(id, at, from), label(anchor(at, side, LABEL_GAP), id, TITLE)];
+
+/** Draws a note below a point, or on a phone to its right. */
+function drawNote(
+  canvas: Canvas,
+  at: Point,
+  gap: number,
+  lines: readonly string[],
+  style?: Style,
+): Drawing {
+  const place = beside(at, canvas.pick('bottom', 'right'), [0, lines.length * LINE_HEIGHT], gap);
+  return label(place, lines, {
+    anchor: canvas.pick('middle', 'start'),
+    lineHeight: LINE_HEIGHT,
+    ...style,
+  });
 }
 
-/** Creates a process with a note on its role: below it, or on a phone to its right. */
-function createActor(id: string, name: string, note: string, spot: Spot, { pick }: Canvas): Scene {
-  return [
-    { type: 'process', id, ...spot, name, isSilent: false },
-    createText(note, shift(spot, pick(40, 4)), {
-      style: 'note',
-      ...pick({}, { anchor: 'start', dx: 22 } as const),
-    }),
-  ];
-}
+const drawActor = (canvas: Canvas, at: Point, name: string, role: readonly string[]): Drawing => [
+  drawProcess(at, name, name),
+  drawNote(canvas, at, canvas.pick(28, 22), role),
+];
 
 /** Draws D₁ with two valencies, each at the end of the arrow that gives it. */
-function layOutBothValencies(spot: Spot, { pick }: Canvas): Scene {
-  const [outlined, beside] = [{ contradiction: { extension: COPY_OFFSET } }, { dx: -COPY_OFFSET }];
-  const one = createUnivalent(
-    'D₁',
-    spot,
-    pick('below', 'right'),
-    pick<Partial<Node>>(outlined, beside),
-  );
-  const options = pick<Partial<Node>>(beside, outlined);
-  const zero = createNode('after D₀', spot, {
-    look: 'zero',
-    r: RADIUS - 1,
-    from: 'D₀',
-    ...options,
-  });
-  return pick([...one, zero], [zero, ...one]);
+function drawBothValencies(canvas: Canvas, d1: Point): Drawing {
+  const { pick } = canvas;
+  const copy = anchor(d1, 'left', COPY_OFFSET);
+  const reasons = [
+    bold('1-valent: it is e applied to C₁', 'b'),
+    bold('0-valent: it comes after D₀', 'a'),
+    bold('✕ D₁ cannot be both', 'bad'),
+  ];
+  return [
+    rectangle(inset(enclose(d1, copy), -RADIUS - RING_GAP), {
+      id: 'contradiction',
+      outline: 'bad',
+      thickness: 3,
+      isRound: true,
+    }),
+    drawValency('D₁', pick(d1, copy)),
+    drawValency('after D₀', pick(copy, d1), 'D₀'),
+    label(anchor(d1, pick('bottom', 'right'), LABEL_GAP + RING_GAP), 'D₁', TITLE),
+    label(pick(anchor(d1, 'right', LABEL_GAP), locate(getBody(canvas), 0.5, 0.88)), reasons, {
+      id: 'reasons',
+      anchor: pick('start', 'middle'),
+      lineHeight: 20,
+    }),
+  ];
 }
 
 /** Case 1: e and e′ belong to different processes, so their square closes. */
-export function layOutFirstCase(isRefuted: boolean, canvas: Canvas): Scene {
-  const { at, flow, pick } = canvas;
-  const [start, end, near, far] = pick([0.28, 0.58, 0.17, 0.75], [0.26, 0.68, 0.2, 0.76]) as [
-    number,
-    number,
-    number,
-    number,
-  ];
-  const [c0, c1, d0, d1] = [flow(start, near), flow(end, near), flow(start, far), flow(end, far)];
-  const noteSpot = pick(shift(d1, -15), at(0.5, 0.83));
-  const place = pick({ anchor: 'start', dx: 36 } as const, {});
-  const notes = [
-    ['1-valent: it is e applied to C₁', 'b-ink'],
-    ['0-valent: it comes after D₀', 'a-ink'],
-    ['✕ D₁ cannot be both', 'danger-ink'],
-  ] as const;
-  const refutation: Scene = [
-    ...connect(d0, 'e′', d1, 'a', pick(COPY_OFFSET + 7, 7)),
-    createText('Lemma 1:\nthe square closes', shift(getBetween(c0, d1), -4), { style: 'note' }),
-    ...notes.map(([text, colour], i) =>
-      createText(text, shift(noteSpot, 20 * i), { ...place, colour }),
-    ),
-  ];
+export function drawFirstCase(canvas: Canvas, isRefuted: boolean): Drawing {
+  const { pick } = canvas;
+  const body = getBody(canvas);
+  const { along, across } = FIRST_GRID[canvas.layout];
+  const getRow = (row: 0 | 1) =>
+    along.map((each) => flow(canvas, each, across[row])) as [Point, Point];
+  const [c0, c1] = getRow(0);
+  const [d0, d1] = getRow(1);
+  const outside = pick('bottom', 'right');
   return [
-    ...createHeading(
+    drawHeading(
+      canvas,
       pick('Case 1: e′ is a step of another process', 'Case 1: two processes'),
       null,
-      canvas,
     ),
-    createGround(canvas, at(0, 0), null),
-    ...createActor('other', 'p′', 'takes e′', pick(at(0.09, 0.17), at(0.1, 0.09)), canvas),
-    ...createActor('acting', 'p', 'takes e', pick(at(0.09, 0.5), at(0.6, 0.09)), canvas),
-    ...connect(c0, 'e′', c1),
-    ...connect(c0, 'e', d0),
-    ...connect(c1, 'e', d1, undefined, isRefuted ? pick(7, COPY_OFFSET + 7) : 0),
-    ...(isRefuted ? refutation : []),
-    createNode('C₀', c0),
-    createNode('C₁', c1),
-    ...createUnivalent('D₀', d0, pick('below', 'right')),
-    ...(isRefuted
-      ? layOutBothValencies(d1, canvas)
-      : createUnivalent('D₁', d1, pick('below', 'right'))),
+    drawGround(body),
+    drawActor(canvas, flow(canvas, 0.09, pick(0.17, 0.1)), 'p′', ['takes e′']),
+    drawActor(canvas, flow(canvas, 0.09, pick(0.5, 0.6)), 'p', ['takes e']),
+    connect(canvas, c0, 'e′', c1),
+    connect(canvas, c0, 'e', d0),
+    connect(canvas, c1, 'e', d1, { gap: isRefuted ? RING_GAP + pick(0, COPY_OFFSET) : 0 }),
+    isRefuted && [
+      connect(canvas, d0, 'e′', d1, { derived: 'a', gap: RING_GAP + pick(COPY_OFFSET, 0) }),
+      label(between(c0, d1), ['Lemma 1:', 'the square closes']),
+    ],
+    drawConfiguration('C₀', c0),
+    drawConfiguration('C₁', c1),
+    drawUnivalent('D₀', d0, outside),
+    isRefuted ? drawBothValencies(canvas, d1) : drawUnivalent('D₁', d1, outside),
+  ];
+}
+
+/** Explains p, and the schedule σ, whose name is at `sigma`. */
+function explainSchedule(canvas: Canvas, sigma: Point): Drawing {
+  const body = getBody(canvas);
+  if (canvas.isNarrow)
+    return [
+      labelCorner(body, 'bottom-left', ['e and e′ are steps of p'], { isBold: false }),
+      label(anchor(sigma, 'bottom', RADIUS), 'no step of p'),
+    ];
+  return [
+    drawActor(canvas, locate(body, 0.08, 0.3), 'p', ['takes e', 'and e′, but', 'no step in σ']),
+    label(anchor(sigma, 'right', RADIUS), ['σ: the others run', 'until one decides'], {
+      ...BOLD,
+      anchor: 'start',
+    }),
   ];
 }
 
 /** Case 2: both belong to p. `stage` 0 has σ, 1 adds its two copies, and 2 the lower row. */
-export function layOutSecondCase(stage: number, canvas: Canvas): Scene {
-  const { at, flow, pick } = canvas;
-  const columns = pick([0.23, 0.46, 0.69, 0.92], [0.1, 0.35, 0.6, 0.85]);
-  const getRow = (across: number) =>
-    columns.map((along) => flow(along, across)) as [Spot, Spot, Spot, Spot];
-  const [d0, c0, c1, d1] = getRow(pick(0.19, 0.18));
-  const [e0, a, afterA, e1] = getRow(pick(0.7, 0.62));
-  const besideA = (text: string, colour: string) =>
-    createText(text, shift(a, pick(44, -12)), {
-      colour,
-      ...pick({}, { anchor: 'start', dx: 31 } as const),
-    });
-  const schedule = pick(
-    createText('σ: the others run\nuntil one decides', shift(getBetween(c0, a, 0.47), -4), {
-      anchor: 'start',
-      dx: 18,
-    }),
-    createText('no step of p', shift(getBetween(c0, a, 0.47), 25), { style: 'note' }),
-  );
-  const copies: Scene = [
-    ...connect(d0, 'σ', e0, 'a'),
-    ...connect(d1, 'σ', e1, 'b'),
-    ...createUnivalent('E₀', e0, pick('below', 'right'), { from: 'D₀' }),
-    ...createUnivalent('E₁', e1, pick('below', 'right'), { from: 'D₁' }),
-    createText(pick('Dashed: follows from Lemma 1', 'Dashed: Lemma 1'), shift(at(1, 1), -8), {
-      anchor: 'end',
-      dx: -8,
-      style: 'note',
-    }),
-  ];
-  const lowerRow: Scene = [
-    ...connect(a, 'e', e0, 'ink'),
-    ...connect(a, 'e′', afterA, 'ink'),
-    ...connect(afterA, 'e', e1, 'ink'),
-    createNode('after A', afterA, { name: undefined, from: 'A' }),
-    besideA(
-      pick(
-        'A has a decision,\nyet it can reach 0 and 1',
-        'A has a\ndecision, yet\nit can reach\n0 and 1',
-      ),
-      'danger-ink',
-    ),
-  ];
-  const actors = pick(
-    createActor('acting', 'p', 'takes e\nand e′, but\nno step in σ', at(0.08, 0.3), canvas),
-    [
-      createText('e and e′ are steps of p', shift(at(0, 1), -8), {
-        anchor: 'start',
-        dx: 8,
-        style: 'note',
+export function drawSecondCase(canvas: Canvas, stage: number): Drawing {
+  const { pick } = canvas;
+  const body = getBody(canvas);
+  const { along, across } = SECOND_GRID[canvas.layout];
+  const getRow = (row: 0 | 1) =>
+    along.map((each) => flow(canvas, each, across[row])) as [Point, Point, Point, Point];
+  const [d0, c0, c1, d1] = getRow(0);
+  const [e0, a, afterA, e1] = getRow(1);
+  const isRefuted = stage >= 2;
+  const verdict = isRefuted
+    ? pick(
+        ['A has a decision,', 'yet it can reach 0 and 1'],
+        ['A has a', 'decision, yet', 'it can reach', '0 and 1'],
+      )
+    : pick(['A has a decision'], ['A has a', 'decision']);
+  return [
+    drawHeading(canvas, 'Case 2: e′ is also a step of p', null),
+    drawGround(body),
+    connect(canvas, c0, 'e', d0),
+    connect(canvas, c0, 'e′', c1),
+    connect(canvas, c1, 'e', d1),
+    connect(canvas, c0, 'σ', a, { gap: isRefuted ? RING_GAP : 0 }),
+    explainSchedule(canvas, between(c0, a, 0.47)),
+    stage >= 1 && [
+      connect(canvas, d0, 'σ', e0, { derived: 'a' }),
+      connect(canvas, d1, 'σ', e1, { derived: 'b' }),
+      drawUnivalent('E₀', e0, pick('bottom', 'right'), 'D₀'),
+      drawUnivalent('E₁', e1, pick('bottom', 'right'), 'D₁'),
+      labelCorner(body, 'bottom-right', [pick('Dashed: follows from Lemma 1', 'Dashed: Lemma 1')], {
+        isBold: false,
       }),
     ],
-  );
-  return [
-    ...createHeading('Case 2: e′ is also a step of p', null, canvas),
-    createGround(canvas, at(0, 0), null),
-    ...actors,
-    ...connect(c0, 'e', d0),
-    ...connect(c0, 'e′', c1),
-    ...connect(c1, 'e', d1),
-    ...connect(c0, 'σ', a, undefined, stage >= 2 ? 6 : 0),
-    schedule,
-    ...(stage >= 1 ? copies : []),
-    ...(stage >= 2 ? lowerRow : [besideA(pick('A has a decision', 'A has a\ndecision'), 'ink')]),
-    createNode('C₀', c0),
-    createNode('C₁', c1),
-    createNode('A', a, { from: 'C₀', contradiction: stage >= 2 ? { extension: 0 } : undefined }),
-    ...createUnivalent('D₀', d0, pick('above', 'left')),
-    ...createUnivalent('D₁', d1, pick('above', 'left')),
+    isRefuted && [
+      connect(canvas, a, 'e', e0, { derived: 'plain' }),
+      connect(canvas, a, 'e′', afterA, { derived: 'plain' }),
+      connect(canvas, afterA, 'e', e1, { derived: 'plain' }),
+      drawConfiguration('after A', afterA, { name: undefined, from: 'A' }),
+    ],
+    drawNote(canvas, a, RADIUS + 2 * RING_GAP, verdict, {
+      ...BOLD,
+      paint: isRefuted ? 'bad' : 'plain',
+    }),
+    drawConfiguration('C₀', c0),
+    drawConfiguration('C₁', c1),
+    drawConfiguration('A', a, { from: 'C₀', isContradiction: isRefuted }),
+    drawUnivalent('D₀', d0, pick('top', 'left')),
+    drawUnivalent('D₁', d1, pick('top', 'left')),
   ];
 }

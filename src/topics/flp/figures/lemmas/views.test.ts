@@ -1,32 +1,37 @@
+import { least } from 'd3-array';
 import { expect, test } from 'vitest';
 import { computeFrames, createMainRun } from '#core/timeline.ts';
+import type { Point } from '#drawing/sketch/boxes.ts';
+import { createSketch } from '#drawing/sketch/canvas.ts';
+import type { Shape } from '#drawing/sketch/shapes.ts';
+import type { TextBlock } from '#drawing/sketch/text.ts';
 import { PROOF_STEPS, type ProofStep } from '../../engine/lemmas/delay-proof.ts';
 import { lemmaScenarios } from '../../scenarios/lemmas.ts';
 import type { Layout } from '../point.ts';
 import { getChainView } from './chain-view.ts';
 import { getDelayView } from './delay-view.ts';
-import { createCanvas, type Node, type Pill, type Scene, type Spot } from './scene.ts';
 
 function listStates(id: string) {
   const scenario = lemmaScenarios.find((each) => each.id === id)!;
   return computeFrames(scenario, createMainRun(scenario)).map(({ state }) => state);
 }
 
-function getScene(step: ProofStep, layout: Layout = 'wide') {
+function getShapes(step: ProofStep, layout: Layout = 'wide') {
   const state = listStates('lemma-3-proof')[PROOF_STEPS.indexOf(step)];
-  return getDelayView(state).layOut(createCanvas(layout, 330));
+  return createSketch(getDelayView(state).draw, layout, 330).shapes;
 }
 
 /** Lists the arrows between named configurations, such as “C₀ e D₀”. */
-function listArrows(scene: Scene) {
-  const nodes = scene.filter(
-    (part): part is Node => part.type === 'node' && part.id !== 'after D₀',
-  );
-  const findName = ({ x, y }: Spot) => nodes.find((node) => node.x === x && node.y === y)!.id;
-  return scene
-    .flatMap((part, i) =>
-      part.type === 'edge'
-        ? `${findName(part.from)} ${(scene[i + 1] as Pill).text} ${findName(part.to)}`
+function listArrows(shapes: readonly Shape[]) {
+  const nodes = shapes
+    .filter((shape) => shape.kind === 'symbol')
+    .filter(({ id }) => id !== 'after D₀');
+  const findName = ([x, y]: Point) =>
+    least(nodes, ({ at }) => Math.hypot(at[0] - x, at[1] - y))!.id;
+  return shapes
+    .flatMap((shape, i) =>
+      shape.kind === 'arrow'
+        ? `${findName(shape.start)} ${(shapes[i + 1] as TextBlock).text} ${findName(shape.end)}`
         : [],
     )
     .toSorted();
@@ -37,12 +42,12 @@ const FLIP = ['C₀ e D₀', 'C₀ e′ C₁', 'C₁ e D₁'];
 test.each(['wide', 'narrow'] as const)(
   'the %s cases have the arrows of the paper’s Figures 2 and 3',
   (layout) => {
-    expect(listArrows(getScene('case-1-refuted', layout))).toEqual(
+    expect(listArrows(getShapes('case-1-refuted', layout))).toEqual(
       [...FLIP, 'D₀ e′ D₁'].toSorted(),
     );
     const sigma = ['C₀ σ A', 'D₀ σ E₀', 'D₁ σ E₁'];
     const fromA = ['A e E₀', 'A e′ after A', 'after A e E₁'];
-    expect(listArrows(getScene('case-2-refuted', layout))).toEqual(
+    expect(listArrows(getShapes('case-2-refuted', layout))).toEqual(
       [...FLIP, ...sigma, ...fromA].toSorted(),
     );
   },
@@ -50,7 +55,7 @@ test.each(['wide', 'narrow'] as const)(
 
 test('only the example and the exception of Lemma 3 are marked as computed', () => {
   const hasTag = (step: ProofStep, tag: string) =>
-    getScene(step).some((part) => part.type === 'text' && part.lines[0]!.startsWith(tag));
+    getShapes(step).some((shape) => shape.kind === 'label' && String(shape.text).startsWith(tag));
   const computed = ['start', 'at-once', 'held-back', 'claim', 'exception'];
   expect(PROOF_STEPS.filter((step) => hasTag(step, 'Computed'))).toEqual(computed);
   expect(PROOF_STEPS.filter((step) => !hasTag(step, 'Schematic'))).toEqual(computed);
