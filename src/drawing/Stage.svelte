@@ -12,7 +12,7 @@ import { getPanelOutlet, hasPanelOutlet, type StageParts } from './panel-outlet.
 interface Props extends StageParts {
   /** Name of the picture for screen readers. Default: the titles of its description. */
   label?: string | undefined;
-  /** Height of the picture, in CSS pixels. */
+  /** Height of the picture, in CSS pixels. The CSS property `--picture-height` takes precedence. */
   height: number;
   /** Height of the narrow drawing of `TwoLayouts`. Default: `height`. */
   narrowHeight?: number;
@@ -53,7 +53,7 @@ if (outlet) onDestroy(outlet.register(parts));
   class:low={slideHeight !== undefined && slideHeight <= MAX_LOW_HEIGHT_PX}
   class:has-narrow-height={narrowHeight !== undefined}
   class:names={hasLaneNames}
-  style:height="{height}px"
+  style:height="var(--picture-height, {height}px)"
   style:--narrow-size={narrowHeight && `${narrowHeight}px`}
   style:--slide-height={slideHeight && `${slideHeight}px`}
   style:--aside={rightMargin}

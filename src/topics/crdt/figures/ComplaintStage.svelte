@@ -180,7 +180,7 @@ li span {
 }
 @container (min-width: 900px) {
   :global(.sheet):has(> .merge-overlay) {
-    height: 280px !important;
+    --picture-height: 280px;
   }
 }
 @container (max-width: 899px) {

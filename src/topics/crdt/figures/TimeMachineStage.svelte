@@ -279,7 +279,7 @@ describePicture(() => ({
 }
 @container (min-width: 560px) {
   :global([data-min-font] .sheet):has(.slide) {
-    height: var(--slide-height) !important;
+    --picture-height: var(--slide-height);
   }
   :global([data-min-font]) .slide {
     display: inline;

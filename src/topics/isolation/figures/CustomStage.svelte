@@ -171,10 +171,9 @@ const grid = $derived(createGridView(result.config, result.tiles, [], revealedCo
     <div
       class="tiles"
       class:stale={isStale}
-      style:--narrow-height="{measureGrid(grid, 'narrow')}px"
     >
       <Stage
-        height={measureGrid(grid, 'wide')}
+        height={measureGrid(grid, 'wide')} narrowHeight={measureGrid(grid, 'narrow')}
         overlay={controller && buttons}
         {panel}
         panelWidth={300}
@@ -328,9 +327,6 @@ const grid = $derived(createGridView(result.config, result.tiles, [], revealedCo
   }
   .console :global(.editor) {
     max-height: 200px;
-  }
-  .tiles > :global(.sheet) {
-    height: var(--narrow-height) !important;
   }
 }
 </style>

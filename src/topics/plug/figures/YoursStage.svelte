@@ -130,9 +130,7 @@ li {
 }
 @media (width >= 800px) {
   :global(.teaching) .fits-row {
-    :global(.sheet) {
-      height: var(--low-height) !important;
-    }
+--picture-height: var(--low-height);
     .usual {
       display: none;
     }

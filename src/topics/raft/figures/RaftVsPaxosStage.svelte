@@ -205,8 +205,8 @@ describePicture(() =>
   .piece {
     transform: translateY(2px) scale(var(--fit));
   }
-  .both :global(.sheet) {
-    height: 334px !important;
+  .both {
+    --picture-height: 334px;
   }
 }
 @container (max-width: 339px) {

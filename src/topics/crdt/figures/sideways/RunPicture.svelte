@@ -167,7 +167,7 @@ describePicture(() => describePanels(panels));
   }
 }
 .run-picture :global(.sheet) {
-  height: var(--height) !important;
+  --picture-height: var(--height);
 }
 .run-picture :global(.picture) {
   position: absolute;
@@ -240,7 +240,8 @@ describePicture(() => describePanels(panels));
 }
 .grows :global(.sheet),
 .grows .grid {
-  height: auto !important;
+  --picture-height: auto;
+  height: auto;
   min-height: var(--height);
 }
 .grows .tree-panel {

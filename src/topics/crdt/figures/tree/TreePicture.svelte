@@ -44,8 +44,8 @@ const layouts = $derived(
 );
 </script>
 
-<div class="trees" style:--narrow-height="{heights[1]}px">
-  <Stage height={heights[0]} overlay={controller && overlay} {...parts}>
+<div class="trees">
+  <Stage height={heights[0]} narrowHeight={heights[1]} overlay={controller && overlay} {...parts}>
     {#snippet picture()}
       {#each layouts as { name, boxes } (name)}
         <g class={name}>
@@ -86,9 +86,6 @@ const layouts = $derived(
 @container (width < 560px) {
   .wide {
     display: none;
-  }
-  .trees > :global(.sheet) {
-    height: var(--narrow-height) !important;
   }
 }
 </style>

@@ -90,8 +90,8 @@ describePicture(() => ({
   .dense .columns {
     --rows: 2;
   }
-  .dense :global(.sheet) {
-    height: 282px !important;
+  .dense {
+    --picture-height: 282px;
   }
   .dense .well {
     height: 124px;

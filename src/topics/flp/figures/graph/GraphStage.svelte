@@ -117,18 +117,18 @@ describePicture(() => ({
 
 <style>
 @container (max-width: 519px) {
-  .graph :global(.sheet) {
-    height: 190px !important;
+  .graph {
+    --picture-height: 190px;
   }
-  .small :global(.sheet) {
-    height: 208px !important;
+  .small {
+    --picture-height: 208px;
   }
 }
 /* A slide has to be wider than this figure, at a larger font size. */
-:global([data-min-font]) .graph :global(.sheet) {
-  height: 216px !important;
+:global([data-min-font]) .graph {
+  --picture-height: 216px;
 }
-:global([data-min-font]) .small :global(.sheet) {
-  height: 256px !important;
+:global([data-min-font]) .small {
+  --picture-height: 256px;
 }
 </style>

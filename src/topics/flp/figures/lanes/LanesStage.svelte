@@ -293,9 +293,7 @@ path {
 @container (max-width: 659px) {
   .lanes {
     grid-template: 'processes' 'past' 'tray' / minmax(0, 1fr);
-  }
-  .lanes > :global(.sheet) {
-    height: var(--past-height) !important;
+      --picture-height: var(--past-height);
   }
   .past {
     height: var(--past-height);

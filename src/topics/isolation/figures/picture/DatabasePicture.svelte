@@ -165,9 +165,7 @@ describePicture(() => ({
 }
 @container (max-width: 559px) {
   :global(.teaching) .database {
-    > :global(.sheet) {
-      height: calc(var(--narrow-height) - var(--saved-height)) !important;
-    }
+--picture-height: calc(var(--narrow-height) - var(--saved-height));
     .unabridged {
       display: none;
     }
@@ -179,26 +177,22 @@ describePicture(() => ({
       translate: 0 calc(-1 * var(--saved-height));
     }
   }
-  .database > :global(.sheet) {
-    height: var(--narrow-height) !important;
+  .database {
+    --picture-height: var(--narrow-height);
   }
   .setting {
     font-size: 12px;
   }
 }
 :global([data-min-font]) .full {
-  > :global(.sheet) {
-    height: var(--wide-grid-top) !important;
-  }
+--picture-height: var(--wide-grid-top);
   :global(:is(.grid, .tile-button)) {
     display: none;
   }
 }
 @media (max-width: 595px) {
   :global(.stage:not([data-min-font])) .full {
-    > :global(.sheet) {
-      height: var(--narrow-grid-top) !important;
-    }
+--picture-height: var(--narrow-grid-top);
     :global(:is(.grid, .tile-button)) {
       display: none;
     }

@@ -75,8 +75,8 @@ describePicture(() => ({
   />
 {/snippet}
 
-<div class="bill" style:--narrow-height="{HEIGHT.narrow}px">
-  <Stage height={HEIGHT.wide} hasLaneNames panelPlace="below" isPanelBrief {panel} {settings}>
+<div class="bill">
+  <Stage height={HEIGHT.wide} narrowHeight={HEIGHT.narrow} hasLaneNames panelPlace="below" isPanelBrief {panel} {settings}>
     {#snippet picture()}
       <TwoLayouts>
         {#snippet children(layout)}
@@ -125,11 +125,6 @@ describePicture(() => ({
 <style>
 .bill > :global(.sheet.sheet.names) {
   --names: max(36px, 2.7 * var(--min-font, 0px));
-}
-@container (max-width: 559px) {
-  .bill > :global(.sheet) {
-    height: var(--narrow-height) !important;
-  }
 }
 path {
   fill: var(--active);

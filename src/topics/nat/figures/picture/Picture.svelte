@@ -33,10 +33,9 @@ const shown = $derived(signalWidth === 0 ? undefined : signalWidth > 50 ? 'wide'
 <div
   class="network"
   class:shallow={layouts.wide.height < 200}
-  style:--narrow-picture="{layouts.narrow.height}px"
 >
   <div class="signal" bind:clientWidth={signalWidth}></div>
-  <Stage height={layouts.wide.height} {picture} overlay={overlay && buttons} {...parts} />
+  <Stage height={layouts.wide.height} narrowHeight={layouts.narrow.height} {picture} overlay={overlay && buttons} {...parts} />
 </div>
 
 {#snippet picture()}
@@ -73,9 +72,6 @@ const shown = $derived(signalWidth === 0 ? undefined : signalWidth > 50 ? 'wide'
 @container (max-width: 559px) {
   .signal {
     width: 10px;
-  }
-  .network :global(.sheet) {
-    height: var(--narrow-picture) !important;
   }
   .network :global(.placed) {
     top: var(--narrow-y);

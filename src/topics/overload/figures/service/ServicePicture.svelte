@@ -81,8 +81,8 @@ const chart = $derived({
 :global([data-min-font]) .both + .rates {
   display: inline;
 }
-:global([data-min-font]) .service :global(.sheet) {
-  height: 340px !important;
+:global([data-min-font]) .service {
+  --picture-height: 340px;
 }
 ol {
   display: flex;
@@ -99,8 +99,8 @@ ol {
   margin-top: 6px;
 }
 @container (width < 600px) {
-  .service :global(.sheet) {
-    height: 340px !important;
+  .service {
+    --picture-height: 340px;
   }
 }
 </style>

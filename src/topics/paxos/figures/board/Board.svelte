@@ -197,7 +197,7 @@ describePicture(() => describeBoard(view));
 /* The sheet's own height is that for an embed. */
 @media screen {
   :global(.figure.on-page .sheet):has(> .full) {
-    height: 330px !important;
+    --picture-height: 330px;
   }
 }
 @container (width >= 560px) {
@@ -252,14 +252,14 @@ describePicture(() => describeBoard(view));
   }
   :global(.sheet):has(> .full),
   :global(.figure.on-page .sheet):has(> .full) {
-    height: 334px !important;
+    --picture-height: 334px;
   }
   :global(.sheet):has(> .pressable),
   :global(.figure.on-page .sheet):has(> .pressable) {
-    height: 342px !important;
+    --picture-height: 342px;
   }
   :global(.sheet):has(> .compact) {
-    height: 244px !important;
+    --picture-height: 244px;
   }
 }
 </style>

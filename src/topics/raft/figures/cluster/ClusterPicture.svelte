@@ -155,7 +155,7 @@ describePicture(() => describeCluster(view, messages));
 }
 .ring > :global(.sheet) {
   width: var(--ring-width);
-  height: calc(var(--ring-width) / var(--aspect)) !important;
+  --picture-height: calc(var(--ring-width) / var(--aspect));
   margin: var(--radius) var(--margin) calc(var(--radius) + var(--label-height));
 }
 .ring :global(svg.picture) {

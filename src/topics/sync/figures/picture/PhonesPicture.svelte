@@ -109,7 +109,7 @@ describePicture(() => describePhones(sync, lanes));
   }
   /* The wider sheet makes each seat a touch target of 44 px on a phone. */
   .phones > :global(.sheet) {
-    height: var(--narrow-height) !important;
+    --picture-height: var(--narrow-height);
     margin-inline: -8px;
   }
   /* A view covers everything right of the stage. */
