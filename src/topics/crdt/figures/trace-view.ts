@@ -1,3 +1,4 @@
+import { scaleLinear } from 'd3-scale';
 import type { TraceSnapshot } from '../engine/trace/record.ts';
 
 /** Number of points that a chart can distinguish. */
@@ -14,12 +15,12 @@ export function createArea(
   maxValue: number,
 ): string {
   const lastEdit = snapshots.at(-1)!.editCount || 1;
-  const getX = ({ editCount }: TraceSnapshot) => Math.round((editCount / lastEdit) * 1000) / 10;
-  const getY = (snapshot: TraceSnapshot) =>
-    Math.round((1 - measure(snapshot) / maxValue) * 1000) / 10;
+const toX = scaleLinear([0, lastEdit], [0, 100]);
+const toY = scaleLinear([0, maxValue], [100, 0]);
+const formatPoint = (snapshot: TraceSnapshot): string => [toX(snapshot.editCount), toY(measure(snapshot))].map((value) => Number(value.toFixed(1))).join(' ');
   const step = Math.ceil(snapshots.length / MAX_POINTS);
   const drawn = snapshots.filter((_, i) => i === until || (i < until && i % step === 0));
-  return `M0 100${drawn.map((snapshot) => `L${getX(snapshot)} ${getY(snapshot)}`).join('')}V100z`;
+  return `M0 100${drawn.map((snapshot) => `L${formatPoint(snapshot)}`).join('')}V100z`;
 }
 
 /**

@@ -1,4 +1,6 @@
 <script lang="ts">
+import { measureText } from '#drawing/text-width.ts';
+import { scaleLinear } from 'd3-scale';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -49,12 +51,12 @@ const COLUMNS = [
   { id: 'read', heading: ['Read', 'amp.'], wide: '84%', narrow: '75%' },
   { id: 'peak', heading: ['Peak', 'disk'], wide: '100%', narrow: '100%' },
 ] as const;
-const DIGIT_WIDTH = { wide: 10.8, narrow: 8 } as const;
+const NUMBER_FONTS = { wide: { size: 17, isMono: true }, narrow: { size: 14, isBold: true } } as const;
 const WIDTHS = ['wide', 'narrow'] as const;
 
 const id = $props.id();
-const toX = (at: number) => at / raceState.race.bytes;
-const toY = (bytes: number) => HEIGHT * (1 - bytes / ceiling);
+const toX = $derived(scaleLinear([0, raceState.race.bytes], [0, 1]));
+const toY = $derived(scaleLinear([0, ceiling], [HEIGHT, 0]));
 const buildCurvePath = ({ diskHistory }: LaneSnapshot) =>
   `M${diskHistory.map(([at, disk]) => `${(100 * toX(at)).toFixed(2)} ${toY(disk).toFixed(1)}`).join('L')}`;
 
@@ -162,7 +164,8 @@ describePicture(() => describeRace(raceState, lanes));
           {#each COLUMNS as column (column.id)}
             {@const isCompared = captionLanes.includes(lane) && captionMeasures.includes(column.id)}
             {#if isCompared}
-              {@const size = 12 + numbers[column.id].length * DIGIT_WIDTH[width]}
+              {@const font = NUMBER_FONTS[width]}
+{@const size = 12 + measureText(numbers[column.id], font.size, font)}
               <svg class={width} x={column[width]} y={y + HEIGHT / 2} overflow="visible">
                 <rect class="highlight" x={6 - size} y="-13" width={size} height="25" rx="4" />
               </svg>

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { createXScale } from '#drawing/scale.ts';
 import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { getMainEffect, listPairOutcomes, type Subject } from '../engine/board-state.ts';
@@ -16,7 +17,7 @@ const effect = $derived(getMainEffect(lines));
 const [LEFT, TOP, FOOTER] = [0.2, 44, 26];
 const side = $derived(Math.sqrt(outcomes.length));
 const pitch = $derived((height - TOP - FOOTER) / side);
-const getX = (column: number): string => toPercent(LEFT + ((1 - LEFT) * column) / side);
+const getX = $derived(createXScale(0, side).range([LEFT, 1]));
 /** Least pitch at which a cell shows its count. Below it a bad cell is full, and a good one a dot. */
 const MIN_NUMBER_PITCH = 18;
 

@@ -1,8 +1,9 @@
 <script lang="ts">
+import { createXScale } from '#drawing/scale.ts';
+import { scaleLinear } from 'd3-scale';
 import Slider from '#drawing/controls/Slider.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import LegendItem from '#drawing/LegendItem.svelte';
-import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -20,9 +21,9 @@ const current = $derived(points.at(-1)!);
 /** Vertical positions of the shares 1 and 0. */
 const CHART = { top: 120, bottom: 238 };
 const TICKS = [20, 40, 60, 80, 100, 120];
-const toX = (load: number): string => toPercent((load + 13) / 142);
-const toY = ({ share }: Pick<LoadPoint, 'share'>): number =>
-  CHART.bottom + share * (CHART.top - CHART.bottom);
+const toX = createXScale(-13, 129);
+const shareScale = scaleLinear([CHART.bottom, CHART.top]);
+const toY = ({ share }: Pick<LoadPoint, 'share'>): number => shareScale(share);
 const segments = $derived(points.slice(1).map((to, i) => ({ from: points[i]!, to })));
 
 describePicture(() => ({

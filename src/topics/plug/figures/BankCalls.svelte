@@ -1,5 +1,5 @@
 <script lang="ts">
-import { toPercent } from '#drawing/percent.ts';
+import { createXScale } from '#drawing/scale.ts';
 import type { Execution } from '../engine/execution.ts';
 
 /** Calls from left to right, in one lane for each file. A write drops into its lane once durable. */
@@ -8,7 +8,7 @@ const { execution, callCount }: { execution: Execution; callCount: number } = $p
 const LANE = { top: 20, pitch: 56, height: 26 };
 const { calls } = $derived(execution.program);
 const sideFile = $derived(calls.find(([kind]) => kind === 'open')?.[1]);
-const getX = (position: number) => toPercent(position / calls.length);
+const getX = $derived(createXScale(0, calls.length));
 const getY = (file: unknown) => LANE.top + LANE.height + (file === 'database' ? LANE.pitch : 0);
 const BOTTOM = getY('database') + LANE.height;
 </script>

@@ -1,10 +1,11 @@
 <script lang="ts">
+import { createXScale } from '#drawing/scale.ts';
+import { scaleLinear } from 'd3-scale';
 import { formatInteger } from '#core/format.ts';
 import Slider from '#drawing/controls/Slider.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
-import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { type checkpointsEngine, RECORD_BYTES, VOLUMES } from '../engine/checkpoints.ts';
@@ -15,8 +16,8 @@ const { frame, controller } = $derived(stage);
 const index = $derived(frame.state);
 
 const BASELINE = 196;
-const getHeight = (bytes: number) => (bytes / VOLUMES.at(-1)!.bytes) * (BASELINE - 28);
-const getX = (position: number) => toPercent(position / VOLUMES.length);
+const getHeight = scaleLinear([0, VOLUMES.at(-1)!.bytes], [0, BASELINE - 28]);
+const getX = createXScale(0, VOLUMES.length);
 const format = (i: number) => `${formatInteger(VOLUMES[i]!.interval)} updates`;
 
 describePicture(() => ({

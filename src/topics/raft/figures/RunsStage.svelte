@@ -1,4 +1,5 @@
 <script lang="ts">
+import { createXScale } from '#drawing/scale.ts';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Hat from '#drawing/Hat.svelte';
 import Legend from '#drawing/Legend.svelte';
@@ -29,7 +30,7 @@ const TOP = 24;
 const pitch = $derived(Math.min(42, Math.floor(312 / order.length)));
 const size = $derived(Math.round(pitch * 0.6));
 const cell = $derived(pitch - 12);
-const getX = (index: number) => `${Math.round((1e4 * (index - first)) / width) / 100}%`;
+const getX = $derived(createXScale(first, first + width));
 const middle = (id: number) => TOP + (order.indexOf(id) + 0.5) * pitch;
 /** Formats a message as etcd’s scripts do, on one line. */
 const formatMessageLine = (message: Message): string =>

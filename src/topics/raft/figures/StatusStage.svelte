@@ -1,4 +1,5 @@
 <script lang="ts">
+import { createXScale } from '#drawing/scale.ts';
 import { formatInteger } from '#core/format.ts';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
@@ -33,7 +34,7 @@ function truncateName(name: string, room: number) {
 
 const MIDDLE = 132;
 const WIDTH = 100;
-const getX = (at: number) => `${Math.round((1e4 * (at + 0.5)) / members.length) / 100}%`;
+const getX = $derived(createXScale(-0.5, members.length - 0.5));
 /** Returns a machine’s gaze: towards the first member of the current finding. */
 const getGaze = (at: number): [number, number] => {
   const [first] = finding?.memberIndexes ?? [];

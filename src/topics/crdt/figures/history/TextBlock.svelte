@@ -1,5 +1,7 @@
 <script lang="ts" module>
-const LETTER_WIDTH = 8.4;
+import { measureText } from '#drawing/text-width.ts';
+
+const LETTER_WIDTH = measureText('0', 14, { isMono: true });
 const PADDING = 10;
 
 /** Returns the centre of a letter, in CSS pixels from the block's left edge. */

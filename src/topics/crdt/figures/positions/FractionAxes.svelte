@@ -1,4 +1,5 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import { getStage } from '#player/stage-context.ts';
 import { formatFraction, isInterleaved } from '../../engine/positions/captions.ts';
 import type { positionEngine } from '../../engine/positions/engine.ts';
@@ -16,7 +17,7 @@ const merged = $derived(events[0]?.kind === 'received' ? current.texts[0]! : [])
 const typed = $derived(events[0]?.kind === 'typed' ? events[0] : undefined);
 
 /** Returns the place of a number, in percent of the width. A phone has the names above the axes. */
-const getX = (fraction: number): number => (isWide ? 16 + 81 * fraction : 2.5 + 95 * fraction);
+const getX = $derived(scaleLinear(isWide ? [16, 97] : [2.5, 97.5]));
 /** CSS pixels. */
 const AXIS_YS = [66, 152, 238] as const;
 const radius = $derived(isWide ? 14 : 10);

@@ -1,3 +1,4 @@
+import { measureText } from '#drawing/text-width.ts';
 import { type Id, type Side, toKey } from '../../engine/algorithm.ts';
 import { computeLevels, fitLevels, type Span } from './levels.ts';
 import { formatId, getNotes, getStructure, showWhitespace, type TreeSource } from './source.ts';
@@ -184,7 +185,7 @@ function listTags(
     const name = `${side} origin${boundary}`;
     const text =
       origin && index < span.first ? `‹ ${name}` : index >= span.end ? `${name} ›` : name;
-    const width = Math.round(text.length * 5.6 + 10);
+    const width = Math.round(measureText(text, 12, { isBold: true }) + 10);
     const half = (50 * (width + 4)) / leastWidth;
     const wanted = origin ? getX(index) : side === 'left' ? 0 : 100;
     const x = Math.min(100 - half, Math.max(half, wanted));

@@ -1,3 +1,4 @@
+import { measureText } from '#drawing/text-width.ts';
 import type { Doc } from '../../engine/algorithm.ts';
 import { computeLevels, countLowerLevels, type Span } from './levels.ts';
 import { getFlatHeight, getTagRowHeight, type PanelBox } from './panel-view.ts';
@@ -23,7 +24,7 @@ const PANEL_GAP = 6;
 /** Returns the most columns whose labels do not touch. IDs get longer with the text. */
 function getMaxColumns(docs: readonly Doc[], { isNarrow }: PictureOptions): number {
   const latest = docs[0]?.reduce((most, { time }) => Math.max(most, time), 0) ?? 0;
-  const labelWidth = Math.max(27, 7.6 * `${latest}A`.length + 3);
+  const labelWidth = Math.max(27, measureText(`${latest}A`, 12, { isMono: true }) + 3);
   return Math.floor((isNarrow ? 278 : 478) / labelWidth);
 }
 

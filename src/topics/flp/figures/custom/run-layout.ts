@@ -1,3 +1,4 @@
+import { measureText } from '#drawing/text-width.ts';
 import { type Candidate, placeLabels } from '#player/views/timeline/place-labels.ts';
 import type { Box, Point } from '#player/views/timeline/plot.ts';
 import { abbreviateMessage } from '../../engine/custom/message-text.ts';
@@ -57,8 +58,6 @@ const COLUMN_WIDTHS = { min: 17, max: 130 } as const;
 export const DECISION_RADIUS = 14;
 const DOT_RADIUS = 5;
 export const LABEL_HEIGHT = 18;
-/** Upper estimates for messages at 12 px, and for other labels at 13 px. */
-const CHARACTER_WIDTHS = { code: 7.1, words: 7.2 } as const;
 const LOOP_LABEL_WIDTH = 136;
 const MAX_MESSAGE_LENGTH = 14;
 /** More messages without a receipt would hide those that matter. */
@@ -129,8 +128,8 @@ function placeRunLabels(
 ): readonly PlacedLabel[] {
   const bounds = { x: LANE_START, y: 1, width: width - LANE_START - 2, height: height - 2 };
   const toCandidate = (label: Label, rank: number, places: readonly Point[]): Label & Candidate => {
-    const characterWidth = CHARACTER_WIDTHS[label.kind === 'message' ? 'code' : 'words'];
-    const size = { width: label.text.length * characterWidth + 8, height: LABEL_HEIGHT };
+    const textWidth = label.kind === 'message' ? measureText(label.text, 12, { isMono: true }) : measureText(label.text, 13, { isBold: true });
+    const size = { width: textWidth + 8, height: LABEL_HEIGHT };
     return { ...label, ...size, rank, places, bounds };
   };
   const beside = ({ x, y }: Point, p: number, distance: number): readonly Point[] =>

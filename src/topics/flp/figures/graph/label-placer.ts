@@ -1,8 +1,9 @@
+import { measureText } from '#drawing/text-width.ts';
 import { least, sum } from 'd3-array';
 import { type Box, measureOverlap } from '../box.ts';
 import { type Layout, type Point, TYPICAL_SIZES } from '../point.ts';
 
-const CHARACTER_WIDTH = 6;
+const FONT_SIZE = 12;
 const LABEL_HEIGHT = 20;
 const NODE_SIZE = 18;
 /** Candidate places: fractions of the edge, and vertical offsets in CSS pixels. */
@@ -27,7 +28,7 @@ export class LabelPlacer {
   /** Returns the centre of a label; `null` if it would cover more than `maxOverlap` square pixels. */
   place(text: string, from: Point, to: Point, maxOverlap: number, minOffset = 0): Point | null {
     const size = this.#size;
-    const [width, height] = [text.length * CHARACTER_WIDTH + 8, LABEL_HEIGHT];
+    const [width, height] = [measureText(text, FONT_SIZE, { isBold: true }) + 8, LABEL_HEIGHT];
     const clamp = (value: number, margin: number, length: number) =>
       Math.min(Math.max(value, margin), length - margin);
     const offsets = OFFSETS.filter((offset) => Math.abs(offset) >= minOffset);

@@ -1,3 +1,4 @@
+import { measureText } from '#drawing/text-width.ts';
 import { least, max, range, sum } from 'd3-array';
 import { getProtocolText } from '../../engine/run/captions.ts';
 import { type Box, measureOverlap } from '../box.ts';
@@ -15,7 +16,7 @@ export interface LaneNote extends Box {
 }
 
 /** CSS pixels. The wide layout leaves room for the larger text of a slide. */
-const CHARACTER_WIDTHS = { wide: 7.6, narrow: 6.4 } as const;
+const FONT_SIZES = { wide: 15, narrow: 12.5 } as const;
 const LINE_HEIGHTS = { wide: 16, narrow: 13 } as const;
 const VALUE_SIZE = 18;
 const STATE_SIZES = { wide: { width: 52, height: 54 }, narrow: { width: 76, height: 19 } } as const;
@@ -100,7 +101,7 @@ function listStates({ cycle, frames, steps, opening }: LanesView, axes: LaneAxes
 /** Lists the places of a step's effect: outside an outer lane, or on either side of the middle one. */
 function listEffectPlaces({ step, p, reason, result }: LaneStep, axes: LaneAxes): LaneNote[] {
   const lines = reason ? [`${reason}, so`, result] : [result];
-  const width = max(lines, ({ length }) => length)! * CHARACTER_WIDTHS[axes.layout];
+  const width = max(lines, (line) => measureText(line, FONT_SIZES[axes.layout], { isBold: true }))!;
   const height = lines.length * LINE_HEIGHTS[axes.layout];
   const { x, y } = axes.locate(axes.getTime(step), p);
   const sides = p === 1 ? [-1, 1] : [p - 1];

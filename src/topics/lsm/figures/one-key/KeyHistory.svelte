@@ -1,4 +1,5 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import { cumsum, max, range } from 'd3-array';
 import { formatCount } from '#core/format.ts';
 import Toggle from '#drawing/controls/Toggle.svelte';
@@ -46,7 +47,7 @@ const lanes = $derived.by(() => {
 const totalY = $derived(lanes.at(-1)!.bottom + 22);
 const height = $derived(totalY + 8);
 
-const getX = (column: number): number => (column + 0.5) / COLUMNS;
+const getX = scaleLinear([-0.5, COLUMNS - 0.5], [0, 1]);
 /** Returns the middle of a version's row. The oldest version is at the bottom of its lane. */
 function getY(change: KeyChange, version: KeyVersion): number {
   const older = listInLevel(change, version.level).toReversed().indexOf(version);

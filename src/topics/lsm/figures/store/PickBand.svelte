@@ -9,8 +9,8 @@ import { getTableId } from './rows.ts';
 const { layout, pick, prefix }: { layout: Layout; pick: PickView; prefix: string } = $props();
 const band = $derived(layOutBand(layout, pick));
 
-/** Share of the picture's width that a character takes at most. */
-const CHARACTER_WIDTH = { wide: 0.014, narrow: 0.023 };
+/** Largest size of the label's font, as a share of the picture's width. */
+const FONT_SIZES = { wide: 0.028, narrow: 0.046 };
 </script>
 
 {#if band}
@@ -25,7 +25,7 @@ const CHARACTER_WIDTH = { wide: 0.014, narrow: 0.023 };
     y={top}
     height={bottom - top}
   />
-  {#each Object.entries(CHARACTER_WIDTH) as [name, share] (name)}
+  {#each Object.entries(FONT_SIZES) as [name, share] (name)}
     {@const { lines, x } = placeLabel(band, pick, share)}
     <text
       class="reason {name}"

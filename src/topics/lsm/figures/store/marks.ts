@@ -1,3 +1,4 @@
+import { measureText } from '#drawing/text-width.ts';
 import { listInputTables } from '../../engine/sim/merge.ts';
 import type { CompactionJob, Entry, ReadTrace } from '../../engine/sim/types.ts';
 import type { SimFrame } from '../sim-view.ts';
@@ -176,15 +177,15 @@ export function layOutBand({ rows, boxHeight }: Layout, pick: PickView): Band | 
 
 /**
  * Returns the lines and the centre of a band's label. It gets the longest wording that fits into
- * the band or beside it, unless a second label is there. `characterWidth` is a fraction of the width.
+ * the band or beside it, unless a second label is there. `fontSize` is a fraction of the width.
  */
 export function placeLabel(
   { left, right, untouchedX }: Pick<Band, 'left' | 'right' | 'untouchedX'>,
   { labels, isPreview }: PickView,
-  characterWidth: number,
+  fontSize: number,
 ): { readonly lines: readonly string[]; readonly x: number } {
   const measure = (lines: readonly string[]): number =>
-    characterWidth * (1 + Math.max(...lines.map(({ length }) => length)));
+    Math.max(...lines.map((line) => measureText(` ${line} `, fontSize, { isBold: true })));
   const middle = (left + right) / 2;
   for (const lines of isPreview || untouchedX === null ? labels : []) {
     const width = measure(lines);

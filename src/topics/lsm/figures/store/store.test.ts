@@ -1,3 +1,4 @@
+import { measureText } from '#drawing/text-width.ts';
 import { range, sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { createDraw } from '#core/random.ts';
@@ -146,12 +147,12 @@ describe('the forecast for a memtable that is wider than L0', () => {
   });
 
   test('has a label that crosses no edge of the band or of a phone’s picture', () => {
-    const characterWidth = 0.023;
+    const fontSize = 0.046;
     for (const start of range(12))
       for (const end of range(start + 1, 13)) {
         const [left, right] = [start / 12, end / 12];
-        const { lines, x } = placeLabel({ left, right, untouchedX: null }, pick!, characterWidth);
-        const half = (characterWidth * Math.max(...lines.map(({ length }) => length))) / 2;
+        const { lines, x } = placeLabel({ left, right, untouchedX: null }, pick!, fontSize);
+        const half = Math.max(...lines.map((line) => measureText(line, fontSize, { isBold: true }))) / 2;
         expect([0, left, right, 1].filter((edge) => Math.abs(edge - x) < half)).toEqual([]);
       }
   });

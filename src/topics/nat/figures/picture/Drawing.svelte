@@ -1,4 +1,5 @@
 <script lang="ts">
+import { measureText } from '#drawing/text-width.ts';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import { shareUnchanged } from '#drawing/share-unchanged.ts';
@@ -89,7 +90,7 @@ const share = (id: string | undefined): string | undefined => id && `${orientati
   </svg>
 {/each}
 {#each holes as { id, x, y, text, side, isUsed, isOpen } (id)}
-  {@const length = Math.max(1.9, 0.6 * text.length + 1)}
+  {@const length = Math.max(1.9, measureText(text, 1, { isMono: true }) + 0.85)}
   <svg x={toX(x)} {y} overflow="visible">
     <g class="hole {side}" class:used={isUsed} data-shared-id={share(id)} data-motion-phase="2">
       {#if isOpen}<circle r="2.7em" />{/if}

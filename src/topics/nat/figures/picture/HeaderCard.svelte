@@ -1,6 +1,6 @@
 <script lang="ts">
 import { toPercent } from '#drawing/percent.ts';
-import { CARD } from './card.ts';
+import { measureAddress, CARD } from './card.ts';
 import { type Card, type Orientation, WIDTHS } from './scene.ts';
 
 /** Header of the current packet. A field is rewritten once the card has passed the wall. */
@@ -26,12 +26,12 @@ const getY = (line: number, drop = 0.98): string =>
   toEm(top + CARD.padding / 2 + line * CARD.line + drop);
 </script>
 
-{#snippet highlight(line: number, { length }: string, tone: string)}
+{#snippet highlight(line: number, value: string, tone: string)}
   <rect
     class={tone}
     x={getX(CARD.name - 0.25)}
     y={getY(line, 0)}
-    width={toEm(length * CARD.digit + 0.55)}
+    width={toEm(measureAddress(value) + 0.55)}
     height={toEm(CARD.line)}
     rx="2"
   />
@@ -85,7 +85,7 @@ const getY = (line: number, drop = 0.98): string =>
         class="strike"
         x={getX(CARD.name)}
         y={getY(line, 0.58)}
-        width={toEm(value.length * CARD.digit)}
+        width={toEm(measureAddress(value))}
         height="1.3"
       />
       {@render highlight(line + 1, rewritten, 'marked')}

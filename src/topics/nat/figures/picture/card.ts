@@ -1,3 +1,4 @@
+import { measureText } from '#drawing/text-width.ts';
 import { type Box, boxAround, boxBetween, getDistance, getOverlap, mix } from './geometry.ts';
 import {
   type Card,
@@ -12,9 +13,15 @@ import {
 /** Size of a header card, and the place beside its packet where it hides the least. */
 
 /** Measures of a card's text, in `em`. */
-export const CARD = { padding: 0.5, line: 1.28, name: 2.15, digit: 0.6, letter: 0.53 } as const;
+export const CARD = { padding: 0.5, line: 1.28, name: 2.15 } as const;
 /** CSS pixels of one `em` when a card is placed. It leaves some room for a slide's larger text. */
 const EM_PX: Readonly<Record<Orientation, number>> = { wide: 13.2, narrow: 12.4 };
+
+/** `letter-spacing` of an address in `HeaderCard.svelte`, in `em`. */
+const ADDRESS_SPACING = -0.035;
+
+/** Returns the width of an address on a card, in `em`. */
+export const measureAddress = (address: string): number => measureText(address, 1, { isMono: true }) + address.length * ADDRESS_SPACING;
 
 function measure({ title, fields, payload }: Header, isWrapped: boolean) {
   const values = fields.flatMap(({ value, rewritten }) => [
@@ -22,11 +29,11 @@ function measure({ title, fields, payload }: Header, isWrapped: boolean) {
     ...(rewritten ? [rewritten] : []),
   ]);
   const payloadWidths = payload
-    ? [(payload.text.length + 1) * CARD.letter, payload.address.length * CARD.digit]
+    ? [measureText(`${payload.text} `, 1), measureAddress(payload.address)]
     : [];
   const widths = [
-    title.length * (CARD.letter + 0.02),
-    ...values.map(({ length }) => CARD.name + length * CARD.digit),
+    measureText(title, 1, { isBold: true }),
+    ...values.map((value) => CARD.name + measureAddress(value)),
     ...(isWrapped ? payloadWidths : [payloadWidths.reduce((sum, each) => sum + each, 0)]),
   ];
   const lines = 1 + values.length + (payload ? 1.2 + Number(isWrapped) : 0);

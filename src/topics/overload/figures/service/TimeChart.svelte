@@ -1,4 +1,5 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import { formatInteger } from '#core/format.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { getPolicyAt } from '../../engine/measure.ts';
@@ -81,8 +82,8 @@ const tickStep = $derived.by(() => {
   if (kind === 'queue') return plotHeight > 1.6 * TICK_PX ? max / 2 : max;
   return capacity * Math.ceil(((max / capacity) * TICK_PX) / plotHeight);
 });
-const toY = (value: number): number => plotHeight * (1 - value / max);
-const toFraction = (time: number): number => (time - CHART_START_MS) / (until - CHART_START_MS);
+const toY = $derived(scaleLinear([0, max], [plotHeight, 0]));
+const toFraction = $derived(scaleLinear([CHART_START_MS, until], [0, 1]));
 const formatValue = (value: number): string => {
   const real = value * units.rate;
   if (real >= 1e4) return `${formatInteger(real / 1000)}k`;

@@ -1,3 +1,4 @@
+import { measureText } from '#drawing/text-width.ts';
 import type { MessageView } from './cluster-view.ts';
 import { findCrossing, getPointOn, listCuts, type Point, RINGS, type Ring } from './ring.ts';
 
@@ -32,7 +33,7 @@ export interface PlacedMessage<Action = unknown> extends Spot<Action> {
 const COMPACT_WIDTH = 258;
 const SERVER_SIZE = { wide: 54, compact: 40 };
 const DOT_SIZE = 22;
-const LETTER_WIDTH = 6.3;
+const FONT_SIZE = 12;
 /** Overlap that rounded corners and margins absorb, in square pixels. */
 const TOLERATED_AREA = 30;
 const MAX_PER_LINK = 2;
@@ -58,7 +59,7 @@ function getBox(ring: Ring, layout: Layout, spot: Spot, isCard = needsCard(spot.
   if (!isCard) return createBox(ring, layout, spot, DOT_SIZE);
   const { title, payload, brief } = spot.message;
   const lines = layout === 'wide' && payload ? [title, payload.text] : [brief];
-  const width = Math.max(...lines.map(({ length }) => length)) * LETTER_WIDTH + 12;
+  const width = Math.max(...lines.map((line) => measureText(line, FONT_SIZE, { isBold: true }))) + 12;
   return createBox(ring, layout, spot, width, 5 + 18 * lines.length);
 }
 
