@@ -55,6 +55,7 @@ export const MODULES = {
     'player/controls/',
     'player/embed/',
     'player/feedback-address.ts',
+    'player/frame-state.svelte.ts',
     'player/frame/BranchMenu.svelte',
     'player/frame/branch-title.ts',
     'player/frame/saved-figure.ts',

@@ -9,11 +9,13 @@ interface Props {
   outlines?: readonly (readonly [outline: 'dashed' | 'bold', meaning: string])[];
   /** Entries for shapes, each a `LegendItem`. */
   children?: Snippet;
+/** Whether the entries are smaller on a phone, so that they fit one line. */
+isCompact?: boolean;
 }
-const { colours = [], outlines = [], children }: Props = $props();
+const { colours = [], outlines = [], children, isCompact }: Props = $props();
 </script>
 
-<ul aria-label="Legend">
+<ul aria-label="Legend" class:compact={isCompact}>
   {#each colours as [token, meaning, drawnAs] (token)}
     <li data-drawn-as={drawnAs}>
       <i data-colour={token} style:background="var(--{token})"></i>{meaning}
@@ -37,6 +39,9 @@ ul {
   color: var(--soft);
   font-size: 14px;
   line-height: 1.3;
+}
+@container (max-width: 559px) {
+.compact { justify-content: space-between; gap: 0 6px; font-size: 12px; }
 }
 ul > :global(li) {
   display: flex;

@@ -53,12 +53,12 @@ function ontoggle(): void {
     onexpire={controller && ((device, row) => onpress({ type: 'expire', device, row }))}
   />
 </div>
-<div class="key"><NetworkLegend /></div>
+<div class="key"><NetworkLegend isCompact /></div>
 
 {#snippet panel()}<div class="small-controls"><Controls {frame} {onpress} /></div>{/snippet}
 
 {#snippet settings()}
-  <div class="key late"><NetworkLegend /></div>
+  <div class="key late"><NetworkLegend isCompact /></div>
   <div class="small-controls">
     <NatTypes config={initial.config} sides={PEER_IDS} {onchange} />
     <div class="row">
@@ -86,11 +86,6 @@ function ontoggle(): void {
 @container (max-width: 559px) {
   .key {
     margin-top: 2px;
-  }
-  .key :global(ul) {
-    justify-content: space-between;
-    gap: 0 6px;
-    font-size: 12px;
   }
 }
 .late {

@@ -10,20 +10,16 @@ const stage = getStage<typeof fixEngine>();
 const { frame, controller } = $derived(stage);
 const game = $derived(frame.state);
 
-const editor = new LineEditor((edit) => controller?.act({ type: 'edit', edit }));
-$effect(() => {
-  void frame;
-  editor.pending = null;
-});
-const CONCEDE = { name: 'concede', label: 'No handler does better', action: null };
+const editor = new LineEditor(stage, (edit) => controller?.act({ type: 'edit', edit }));
+const CONCEDE = { name: 'concede', label: 'No handler does better', action: 'concede' } as const;
 const moves = $derived([
   ...listTools(game.subject.program).filter(
     ({ name }) => name !== `toggle-${game.config.lockedLine}`,
   ),
   ...(game.config.lockedLine === 'charge' ? [CONCEDE] : []),
 ]);
-const act = (action: Tool['action'] | null) =>
-  action ? editor.choose(action) : controller?.act({ type: 'concede' });
+const act = (action: Tool['action'] | 'concede') =>
+  action === 'concede' ? controller?.act({ type: 'concede' }) : editor.choose(action);
 </script>
 
 <div class="outcomes">

@@ -6,11 +6,7 @@ import { LineEditor, listTools } from './line-editor.svelte.ts';
 /** Creates the editor and the commands of a stage. Call it while the stage is initialized. */
 export function createBoardControls(stage: StageContext<typeof boardEngine>) {
   const act = (action: BoardAction) => stage.controller?.act(action);
-  const editor = new LineEditor((edit) => act({ type: 'edit', edit }));
-  $effect(() => {
-    void stage.frame;
-    editor.pending = null;
-  });
+  const editor = new LineEditor(stage, (edit) => act({ type: 'edit', edit }));
   return {
     act,
     editor,

@@ -1,3 +1,4 @@
+import { createFrameState } from '#player/frame-state.svelte.ts';
 import { describeEdit, type Edit, KEY_LINES, listEdits } from '../engine/edits.ts';
 import { LINE_KINDS, type Program } from '../engine/program.ts';
 
@@ -45,14 +46,20 @@ export function listTools(program: Program): readonly Tool[] {
 
 /** Builds edits from presses on tools and lines. */
 export class LineEditor {
-  pending = $state.raw<PartialEdit | null>(null);
+  readonly #pending: { current: PartialEdit | null };
   /** Index of the line on which the pointer is held down; `null` if there is none. */
   dragged: number | null = null;
   readonly #apply: (edit: Edit) => void;
 
-  constructor(apply: (edit: Edit) => void) {
-    this.#apply = apply;
-  }
+  constructor(stage: { readonly frame: unknown }, apply: (edit: Edit) => void) {
+this.#pending = createFrameState(stage);
+this.#apply = apply;
+}
+
+/** Edit that waits for a press on a line. A change of frame cancels it. */
+get pending(): PartialEdit | null { return this.#pending.current; }
+
+set pending(edit: PartialEdit | null) { this.#pending.current = edit; }
 
   /** Index of the line that has been pressed for the pending edit; `null` if there is none. */
   get selectedLine(): number | null {

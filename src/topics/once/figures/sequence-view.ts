@@ -1,3 +1,4 @@
+import { formatCount } from '#core/format.ts';
 import { getLabel, isRelayLine, type Subject } from '../engine/board-state.ts';
 import { countEffects, type Fault } from '../engine/handler.ts';
 import { checksKey, getBaseLine, isIdempotent, LINE_KINDS, type Line } from '../engine/program.ts';
@@ -47,17 +48,29 @@ export interface SequenceView {
   readonly bands: readonly Band[];
 }
 
-const RESULTS: Readonly<Partial<Record<Line, readonly [done: string, duplicate?: string]>>> = {
-  commit: ['committed'],
-  find: ['not found', 'key found'],
-  'find-order': ['not found', 'order found'],
-  key: ['key saved', 'duplicate key'],
-  order: ['order saved', 'duplicate rejected'],
-  guard: ['key saved', 'duplicate key'],
-  event: ['row saved'],
-  charge: ['charged', 'deduplicated'],
-  ask: ['none found', 'charge found'],
-  publish: ['published', 'deduplicated'],
+/** Wordings of a line's effect. */
+interface Results {
+readonly done: string;
+/** Wording if the line detects an earlier attempt. */
+readonly duplicate?: string;
+/** Wording if the effect happens a second time. */
+readonly repeated?: string;
+/** Wording inside a transaction. Default: `done`. */
+readonly uncommitted?: string;
+}
+
+const INSERT = { repeated: 'saved again', uncommitted: 'uncommitted' } as const;
+const RESULTS: Readonly<Partial<Record<Line, Results>>> = {
+commit: { done: 'committed', repeated: 'second order' },
+find: { done: 'not found', duplicate: 'key found' },
+'find-order': { done: 'not found', duplicate: 'order found' },
+key: { ...INSERT, done: 'key saved', duplicate: 'duplicate key' },
+order: { ...INSERT, done: 'order saved', duplicate: 'duplicate rejected' },
+guard: { ...INSERT, done: 'key saved', duplicate: 'duplicate key' },
+event: { ...INSERT, done: 'row saved' },
+charge: { done: 'charged', duplicate: 'deduplicated', repeated: 'charged again' },
+ask: { done: 'none found', duplicate: 'charge found' },
+publish: { done: 'published', duplicate: 'deduplicated', repeated: 'published again' },
 };
 const FAULT_TEXTS: Readonly<Record<Fault, string>> = {
   x: 'crashes',
@@ -68,16 +81,22 @@ const FAULT_TEXTS: Readonly<Record<Fault, string>> = {
 function getTarget({ relay }: Subject, line: Line): LaneId {
   if (line === 'event' && !relay) return 'outbox';
   if (LINE_KINDS[line].usesDatabase) return 'database';
-  return line.startsWith('publish') ? 'broker' : 'provider';
+  return LINE_KINDS[line].effect === 'messages' ? 'broker' : 'provider';
 }
 
 function describeEffect({ line, result, isRepeat, isInTransaction }: RunStep): string | undefined {
   if (result === 'blocked') return 'waits for a lock';
   if (result === 'disconnected') return 'connection closed';
-  const [done, duplicate] = RESULTS[getBaseLine(line)] ?? [];
-  if (result === 'duplicate') return duplicate;
-  if (isRepeat) return line === 'commit' ? 'second order' : `${done!.replace(/.* /, '')} again`;
-  return isInTransaction && done?.endsWith('saved') ? 'uncommitted' : done;
+const results = RESULTS[getBaseLine(line)];
+if (result === 'duplicate') return results?.duplicate;
+if (isRepeat) return results?.repeated;
+return (isInTransaction && results?.uncommitted) || results?.done;
+}
+
+/** Names a step's line. An arrow has no room to say that an order is unique. */
+function nameLine(subject: Subject, { line, position }: RunStep): string {
+if (getBaseLine(line) === 'order') return subject.labels?.[line] ?? LINE_KINDS.order.label;
+return getLabel(subject, position);
 }
 
 function createRequestRow(subject: Subject, isRelay: boolean, attempt: number): Row {
@@ -113,7 +132,7 @@ function createRow(subject: Subject, step: RunStep, previous: RunStep | undefine
   return {
     ...base,
     point: position + 1,
-    text: isResponse ? '200 OK' : getLabel(subject, position).replace('unique ', ''),
+    text: isResponse ? '200 OK' : nameLine(subject, step),
     arrow: {
       from: actor,
       to: line === 'answer' ? arrow!.from : getTarget(subject, line),
@@ -123,9 +142,6 @@ function createRow(subject: Subject, step: RunStep, previous: RunStep | undefine
     isWrong: step.isRepeat,
   };
 }
-
-const formatCount = (count: number, noun: string): string =>
-  `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 function listLanes(subject: Subject, { run, hasStarted }: ShownRun, isOver: boolean): Lane[] {
   const totals = getTotals(subject, run);
@@ -142,7 +158,7 @@ function listLanes(subject: Subject, { run, hasStarted }: ShownRun, isOver: bool
     isWrong: false,
   });
   const store = (id: LaneId, name: string, count: number, noun: string): Lane[] => {
-    const isWanted = id !== 'database' || lines.some((line) => line.startsWith('order'));
+    const isWanted = id !== 'database' || lines.some((line) => LINE_KINDS[line].effect === 'orders');
     const isWrong = count > 1 || (count === 0 && expectsEffects && isWanted);
     return used.has(id) ? [{ ...plain(id, name, count, noun), isWrong }] : [];
   };

@@ -1,7 +1,12 @@
+import KEYS from '../keys.json' with { type: 'json' };
 import { defineSecondFigure } from '../../../kit/piece.ts';
 import { configSchema, findHandshakeStep, type HandshakeState, handshakeEngine } from './engine.ts';
 
 const CONFIG = { hasBattery: false, isKeyWrong: false };
+/** The router retries a dropped initiation only until it has begun this many handshakes. */
+const HANDSHAKES_BEFORE_GIVING_UP = 2;
+/** Frame of the label `dropped`, up to which both runs are the same. */
+const DROPPED_FRAME = 10;
 
 function findAction(state: HandshakeState, fixesClock: boolean) {
   const { phase, hasRebooted, handshakes, isReplay, clock, realTime } = state;
@@ -9,9 +14,10 @@ function findAction(state: HandshakeState, fixesClock: boolean) {
   if (step) return step;
   if (isReplay) return null;
   if (phase === 'connected') return hasRebooted ? null : 'reboot';
-  if (phase === 'idle') return handshakes < 8 ? 'begin' : null;
+  // Each handshake uses one of the stored sets of keys.
+  if (phase === 'idle') return handshakes < KEYS.length ? 'begin' : null;
   if (fixesClock && clock < realTime) return 'setClock';
-  return handshakes < 2 ? 'begin' : null;
+  return handshakes < HANDSHAKES_BEFORE_GIVING_UP ? 'begin' : null;
 }
 
 const createCourse = (fixesClock: boolean) => (state: HandshakeState) => {
@@ -54,7 +60,7 @@ export default defineSecondFigure({
           'The router and the server have completed a handshake. Can the router connect again after a reboot?',
         buttonLabel: 'Reboot the router',
       },
-      next: { buttonLabel: 'Correct the clock', scenario: 'wireguard-handshake-fixed', from: 10 },
+      next: { buttonLabel: 'Correct the clock', scenario: 'wireguard-handshake-fixed', from: DROPPED_FRAME },
     },
     'wireguard-handshake-fixed': {
       ...RUN,

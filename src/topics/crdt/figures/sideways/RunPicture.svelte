@@ -51,6 +51,9 @@ const transfer = $derived(findTransfer(stage.frame, panels));
 /** CSS pixels. */
 const HEADING_HEIGHT = 32;
 const [MIN_ROW_HEIGHT, MAX_ROW_HEIGHT] = [18, 38];
+const GAPS = { plain: 16, withArrows: 76 } as const;
+/** Lengths by which an arrow reaches into the left and the right panel. */
+const ARROW_REACH = { left: 16, right: 20 } as const;
 const TEXT_HEIGHTS = { none: 6, line: 34, list: 8 } as const;
 /** Number of characters. */
 const [PHONE_LINE_LENGTH, LAPTOP_LINE_LENGTH] = [44, 80];
@@ -61,7 +64,7 @@ const HINTS = [
   'A node is a run: characters typed one after another.',
   'Read from top to bottom. Press a run to open it.',
 ];
-const gap = $derived(children ? 76 : 16);
+const gap = $derived(children ? GAPS.withArrows : GAPS.plain);
 const rowCount = $derived(Math.max(minRows + 1, ...panels.map(({ rows }) => measureRows(rows))));
 const textLength = $derived(text === 'line' ? listVisible(panels[0]!.source.doc).length : 0);
 
@@ -89,7 +92,7 @@ const arrows = $derived(
     const [left, right] = (transfer!.from === 0 ? rows : rows.toReversed()).map((row) =>
       getY(row.top),
     );
-    const [from, to] = [-gap / 2 - 16, gap / 2 + 20];
+    const [from, to] = [-gap / 2 - ARROW_REACH.left, gap / 2 + ARROW_REACH.right];
     const line = `M${from} ${left}h12C${from + 32} ${left} ${to - 24} ${right} ${to - 6} ${right}`;
     return { line, head: transfer!.from === 0 ? `M${to} ${right}l-9-5v10z` : undefined };
   }),

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { createFrameState } from '#player/frame-state.svelte.ts';
 import type { Snippet } from 'svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
@@ -43,11 +44,8 @@ const options = $derived(listEventOptions(frame.state, analysis));
 const act = $derived(controller?.act);
 
 /** Node at which the reader points, until the frame changes. */
-let pointed = $derived.by((): number | null => {
-  void frame;
-  return null;
-});
-const preview = $derived(pointed === null ? null : previewNode(run, analysis!, pointed));
+const pointed = createFrameState<number>(stage);
+const preview = $derived(pointed.current === null ? null : previewNode(run, analysis!, pointed.current));
 const isElsewhere = $derived(preview !== null && preview.id !== view!.current.id);
 const remark = $derived(
   isElsewhere ? `${preview!.caption} Press it to go there.` : preview?.caption,
@@ -56,7 +54,7 @@ const remark = $derived(
 function goToPreview(): void {
   if (!preview) return;
   const { from, schedule } = preview;
-  pointed = null;
+  pointed.current = null;
   controller!.goToFrame(from);
   if (schedule.length > 0) controller!.actInTurn(schedule);
 }
@@ -102,8 +100,8 @@ describePicture(() => ({
         <NodePicker
           nodes={view.nodes}
           current={view.nodes.indexOf(view.current)}
-          {pointed}
-          onpoint={(node) => (pointed = node)}
+          pointed={pointed.current}
+          onpoint={(node) => (pointed.current = node)}
           onchoose={goToPreview}
         />
       {/if}

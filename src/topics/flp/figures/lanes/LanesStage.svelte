@@ -22,7 +22,7 @@ import GameKey from './GameKey.svelte';
 import GameStatus from './GameStatus.svelte';
 import HintPath from './HintPath.svelte';
 import LanesPicture from './LanesPicture.svelte';
-import { createAxes, WIDE_HEIGHT } from './lane-axes.ts';
+import { type LaneAxes, createAxes, WIDE_HEIGHT } from './lane-axes.ts';
 import { DECISION_RULE } from './lanes-scene.ts';
 import { createLanesView } from './lanes-view.ts';
 import MessageTray from './MessageTray.svelte';
@@ -42,6 +42,9 @@ const play = new AdversaryPlay(stage);
 
 /** CSS pixels. */
 const STRIP_HEIGHT = 62;
+const DESCRIBED_STEPS = 6;
+/** More messages in one lane need the room of the decision rule. */
+const MAX_CHIPS_BESIDE_RULE = 3;
 const DEFINITIONS: Partial<Record<Valency, string>> = {
   zero: 'only 0 can be decided',
   one: 'only 1',
@@ -79,13 +82,22 @@ const hasButtons = $derived(play.outcome && controller && isPlayer);
 /** The simulator opens with the game, whose player may not have read the article. */
 const explainsTerms = $derived(play.outcome !== null && !scenario.opening);
 
+/** Process that has taken the current step. */
+const actor = $derived(view.steps.find(({ step }) => step === view.now)?.p ?? 0);
+
+/** Returns the place of the current step as a CSS `inset`. */
+function placeCurrentStep(axes: LaneAxes): string {
+const { x, y } = axes.place(axes.getTime(view.now), actor);
+return `${y}px auto auto ${x}`;
+}
+
 describePicture(() => {
   const valency = read(state);
   return {
     Configuration: valency !== undefined && formatValency(valency),
     'Steps taken': state.steps,
     'Latest deliveries': view.steps
-      .slice(-6)
+      .slice(-DESCRIBED_STEPS)
       .flatMap(({ p, arrow, result }) =>
         arrow ? `p${arrow.from} to p${p}: ${arrow.text}, ${result || 'late, ignored'}` : [],
       ),
@@ -122,16 +134,14 @@ describePicture(() => {
       <g class="down"><LanesPicture view={past.view} axes={past.narrow} /></g>
     {/snippet}
     {#snippet overlay()}
-      {@const p = view.steps.find(({ step }) => step === view.now)?.p ?? 0}
-      {@const [a, b] = [wide, narrow].map((axes) => axes.place(axes.getTime(view.now), p))}
       {@const received = state.visit?.received}
       <i
         class="now"
         hidden={frame.action?.type !== 'step'}
         data-shared-id="step {state.steps}"
-        data-from={received ? `message ${received.id}` : `start ${p}`}
-        style:--wide="{a!.y}px auto auto {a!.x}"
-        style:--narrow="{b!.y}px auto auto {b!.x}"
+        data-from={received ? `message ${received.id}` : `start ${actor}`}
+        style:--wide={placeCurrentStep(wide)}
+        style:--narrow={placeCurrentStep(narrow)}
       ></i>
     {/snippet}
     {#snippet legend()}
@@ -181,7 +191,7 @@ describePicture(() => {
   {:else if showsValency}
     <p
       class="decision-rule"
-      class:has-room={!past.view.cycle && lanes.every(({ length }) => length <= 3)}
+      class:has-room={!past.view.cycle && lanes.every(({ length }) => length <= MAX_CHIPS_BESIDE_RULE)}
     >
       {DECISION_RULE}
     </p>

@@ -44,6 +44,7 @@ const { frame, frames, controller } = $derived(stage);
 
 /** A slide with more slots shortens the names of its rows, and condenses long values. */
 const MAX_ROOMY_SLOTS = 21;
+const MIN_SLOTS = 6;
 
 const shape = $derived(measureRun(frames, isOperated ? 3 : 1));
 const commandStart = $derived(findCommandStart(frames, frame.index));
@@ -51,12 +52,14 @@ const columns = $derived(measureColumns(frames, shape, commandStart));
 const { rows, pick } = $derived(buildStoreView(frame, frames, shape, { hasWal, isOperated }));
 
 const height = $derived(Math.max(getHeight(rows.length, maxHeight), isOperated ? maxHeight : 0));
-/** The reader's choice lasts for one frame. A selection is a number, so -1 stands for the overview. */
+/** Stands for the overview in a selection, which has to be a number. */
+const OVERVIEW = -1;
+/** The reader's choice lasts for one frame. */
 const chosenZoom = $derived(
-  controller?.selection.zoom === -1 ? 'overview' : controller?.selection.zoom,
+  controller?.selection.zoom === OVERVIEW ? 'overview' : controller?.selection.zoom,
 );
 const setZoom = (zoom: Zoom): void =>
-  controller?.select('zoom', typeof zoom === 'number' ? zoom : -1);
+  controller?.select('zoom', typeof zoom === 'number' ? zoom : OVERVIEW);
 
 function place(name: 'whole' | 'narrow', zoom: Zoom) {
   const layout = layOut(rows, { columns, walEntries: shape.walEntries, height, zoom });
@@ -111,7 +114,7 @@ describePicture(() => describeRows(rows, frame.state.config, pick));
   class="store"
   class:windowed={layouts.length > 1}
   class:crowded={columns.slots > MAX_ROOMY_SLOTS}
-  style:--slots={Math.max(6, columns.slots)}
+  style:--slots={Math.max(MIN_SLOTS, columns.slots)}
   {@attach isOperated && measureFit}
 >
   <Stage {height} hasLaneNames {legend} {...parts}>

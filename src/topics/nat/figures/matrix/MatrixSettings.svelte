@@ -1,4 +1,5 @@
 <script lang="ts">
+import { getStage } from '#player/stage-context.ts';
 import Button from '#drawing/controls/Button.svelte';
 import Menu from '#drawing/controls/Menu.svelte';
 import type { StageController } from '#player/stage.ts';
@@ -12,6 +13,7 @@ interface Props {
   controller: StageController<typeof matrixEngine>;
 }
 const { table, controller }: Props = $props();
+const stage = getStage<typeof matrixEngine>();
 const { variant } = $derived(table.config);
 /** Whether the guessing button is rendered; it is from the start, so that the layout is stable. */
 const guessable = $derived(getMatrixVariant(variant).guessingRefusal === null);
@@ -21,16 +23,14 @@ function restartWith(id: typeof variant) {
   controller.configure?.({ ...table.config, variant: id }, { startsNewRun: true, pace: 'through' });
 }
 
-/** Retries cells one at a time, yielding in between, so that navigation can interrupt. */
-async function guessPorts() {
-  for (
-    let done = table.lastGuessedKey;
-    table.lastGuessedKey === done && findNextCellToGuess(table) !== null;
-  ) {
-    controller.act({ type: 'guessing' });
-    done = table.lastGuessedKey;
-    await new Promise((resolve) => setTimeout(resolve));
-  }
+/** Retries one cell per task, as each takes thousands of packets, until the reader goes elsewhere. */
+async function guessPorts(): Promise<void> {
+while (findNextCellToGuess(stage.frame.state) !== null) {
+controller.act({ type: 'guessing' });
+const reached = stage.frame;
+await new Promise((resolve) => setTimeout(resolve));
+if (stage.frame !== reached) return;
+}
 }
 </script>
 

@@ -8,11 +8,12 @@ interface Props {
   hasDrops?: boolean;
   /** Whether the run has two hosts, between which a path can work. */
   hasPeer?: boolean;
+isCompact?: boolean;
 }
-const { holeName = 'mapping', hasPeer = true, hasDrops = hasPeer }: Props = $props();
+const { holeName = 'mapping', hasPeer = true, hasDrops = hasPeer, isCompact = false }: Props = $props();
 </script>
 
-<Legend>
+<Legend {isCompact}>
   <LegendItem meaning={holeName} drawnAs=".hole" width={20}>
     <rect class="port" x="-9" y="-6" width="18" height="12" rx="6" />
   </LegendItem>

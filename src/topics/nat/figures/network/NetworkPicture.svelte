@@ -1,21 +1,18 @@
 <script lang="ts">
+import { describeNetwork } from './describe-network.ts';
 import type { Snippet } from 'svelte';
-import { capitalize } from '#core/format.ts';
 import { describePicture } from '#drawing/description.svelte.ts';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import { PEER_IDS, type PeerId } from '../../engine/pair.ts';
 import type { TraversalAction } from '../../engine/traversal/engine.ts';
-import { formatPacketName } from '../../engine/traversal/packets.ts';
-import { findAllocation } from '../../engine/traversal/turn.ts';
 import Picture from '../picture/Picture.svelte';
 import { type Both, forBoth, type Orientation, placeOver } from '../picture/scene.ts';
 import { drawBackdrop } from './backdrop.ts';
 import type { Cast } from './cast.ts';
 import { drawNetwork, type NetworkScene } from './draw-network.ts';
-import { getHistory, type NetFrame } from './history.ts';
+import {  type NetFrame } from './history.ts';
 import { createLayout, getSendButtonBox, type Layout } from './layout.ts';
 import PacketButtons from './PacketButtons.svelte';
-import { describeAllocation } from './turn-server.ts';
 
 /** One frame of a packet simulation as walls, holes and pipes, and the stage's other parts. */
 interface Props extends StageParts {
@@ -62,36 +59,7 @@ const scenes = {
   },
 };
 
-describePicture(() => {
-  const { net } = frames[index]!.state;
-  const { cards, packets, lines } = scenes.wide;
-  const fields = cards[0]?.fields.map(
-    ({ name, value, rewritten }) => `${name} ${rewritten ? `${rewritten}, was ${value}` : value}`,
-  );
-  const payload = cards[0]?.payload;
-  return {
-    [`Packet: ${cards[0]?.title}`]: [
-      ...(fields ?? []),
-      ...(payload ? [`${payload.text} ${payload.address}`] : []),
-    ].join('; '),
-    Dropped: getHistory(frames, index).drops.map(({ event }) =>
-      formatPacketName(net, event.packet),
-    ),
-    'Path between the hosts': lines.some(({ kind }) => kind === 'working') && 'works',
-    Devices: [
-      ['Device', 'Address', 'Mapped ports'],
-      ...layouts.wide.hosts
-        .map(({ id }) => net.topology.hosts[id]!)
-        .map(({ name, ip }) => [name, ip, 'none']),
-      ...layouts.wide.walls.map(({ device: { id, name, pool } }) => {
-        const ports = new Set(net.tables[id]!.mappings.map(({ outside }) => outside.port));
-        return [capitalize(name), pool[0] ?? 'none', [...ports].join(', ') || 'none'];
-      }),
-    ],
-    ...(cast.turn && Object.fromEntries(describeAllocation(findAllocation(net)))),
-    'Packets in flight': packets.flatMap(({ key, name }) => (key === null ? [] : name)),
-  };
-});
+describePicture(() => describeNetwork(frames, index, cast, layouts.wide, wide));
 </script>
 
 <Picture {scenes} {layouts} {overlay} {...parts} />

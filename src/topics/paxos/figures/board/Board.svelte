@@ -44,6 +44,8 @@ const id = $props.id();
 
 /** Heights in CSS pixels that fit the embed codes of the releases. A page has more room. */
 const HEIGHTS = { compact: 204, few: 288, many: 300 } as const;
+const MAX_FEW_LANES = 4;
+const MAX_ROOMY_BALLOTS = 3;
 
 /** A prerendered board has no width, and gets the columns and cards that fit everywhere. */
 let width = $state(0);
@@ -51,6 +53,7 @@ const fitted = $derived(foldBallots(view, width));
 const { columns, lanes, mats, trail, arrival } = $derived(fitted);
 const ballots = $derived(columns.map(({ ballot }) => ballot));
 const isCramped = $derived(lanes.length >= MIN_CRAMPED);
+const fullHeight = $derived(lanes.length > MAX_FEW_LANES ? HEIGHTS.many : HEIGHTS.few);
 const hasNetwork = $derived(form !== 'direct' && !extra);
 
 /** Place of an arrival among the acceptors; the pile and the mats mark their own. */
@@ -66,7 +69,7 @@ describePicture(() => describeBoard(view));
 
 <Stage
   {label}
-  height={HEIGHTS[form === 'compact' ? form : lanes.length > 4 ? 'many' : 'few']}
+  height={form === 'compact' ? HEIGHTS.compact : fullHeight}
   {...parts}
 >
   {#snippet picture()}
@@ -79,7 +82,7 @@ describePicture(() => describeBoard(view));
       class="paxos-board {form}"
       class:pressable={controls?.getNodeButton}
       class:cramped={isCramped}
-      class:crowded={form === 'full' && columns.length > 3}
+      class:crowded={form === 'full' && columns.length > MAX_ROOMY_BALLOTS}
       bind:clientWidth={width}
       style="--lanes: {lanes.length}; --ballots: {columns.length}"
     >

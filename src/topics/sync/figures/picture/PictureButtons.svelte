@@ -1,10 +1,11 @@
 <script lang="ts">
+import type { Box } from '#drawing/sketch/boxes.ts';
 import { type SyncAction, syncEngine } from '../../engine/engine.ts';
 import { bookAny } from '../../engine/script.ts';
 import { getHolder } from '../../engine/seats.ts';
 import { getScreen } from '../../engine/state.ts';
 import { CLIENT_IDS, type ClientId, type SyncState } from '../../engine/types.ts';
-import { type Box, getSeatBox, type Layout, percent } from './layout.ts';
+import {  getSeatBox, type Layout, percent } from './layout.ts';
 import type { Lane } from './view.ts';
 
 /** Transparent buttons over everything in the picture that can be pressed. */

@@ -1,4 +1,5 @@
 <script lang="ts">
+import type { Box } from '#drawing/sketch/boxes.ts';
 import { describePicture } from '#drawing/description.svelte.ts';
 import { findDroppedBooking } from '../../engine/row.ts';
 import { FREE } from '../../engine/seats.ts';
@@ -6,7 +7,7 @@ import { getTable, listStoredChanges } from '../../engine/state.ts';
 import type { SyncState } from '../../engine/types.ts';
 import { listSeats } from './describe-phones.ts';
 import {
-  type Box,
+  
   getCentre,
   getRight,
   getSeatBox,

@@ -1,12 +1,8 @@
+import { toPercent } from '#drawing/percent.ts';
+import { type Box, cell, columns, enclose, inset, rows } from '#drawing/sketch/boxes.ts';
 import type { ClientId, SyncConfig } from '../../engine/types.ts';
 
-/** Rectangle whose `x` and `width` are percentages of the picture, and the others CSS pixels. */
-export interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
+/** Boxes of the picture. `x` and `width` are percentages of its width, and the others CSS pixels. */
 
 export interface PhoneLayout {
   readonly frame: Box;
@@ -35,9 +31,7 @@ export interface Layout {
   };
 }
 
-const box = (x: number, y: number, width: number, height: number): Box => ({ x, y, width, height });
-
-export const percent = (value: number): string => `${Number(value.toFixed(2))}%`;
+export const percent = (value: number): string => toPercent(value / 100);
 
 export const getCentre = ({ x, width }: Box): string => percent(x + width / 2);
 
@@ -50,83 +44,82 @@ export const toAttributes = ({ x, y, width, height }: Box): Record<keyof Box, st
   height,
 });
 
-/** Returns the part of a row of four seats that the seats `first` to `last` take. */
-export const getSeatBox = (row: Box, first: number, last = first): Box => ({
-  ...row,
-  x: row.x + (row.width * first) / 4 + 0.15,
-  width: (row.width * (last - first + 1)) / 4 - 0.3,
-});
+const SEAT_COUNT = 4;
+const SEAT_MARGIN = 0.15;
+/** Room for the outline of a frame. */
+const BORDER = 2;
+/** Heights of lists of cards, and of one of Convex's stages. */
+const SHORT_LIST = 37;
+const LONG_LIST = 76;
+const STAGE = 52;
 
-function layOutWidePhone(id: ClientId): PhoneLayout {
-  const x = 75 * id;
-  const laneX = id === 0 ? 25.4 : 62.3;
-  return {
-    frame: box(x, 2, 25, 315),
-    seats: box(x + 1.2, 60, 22.6, 44),
-    bookButton: box(x + 1.3, 110, 22.4, 32),
-    pending: box(x + 1.3, 172, 22.4, 37),
-    confirmed: box(x + 1.3, 233, 22.4, 76),
-    up: box(laneX, 102, 12.3, 36),
-    down: box(laneX + (id === 0 ? 0.4 : -0.4), 240, 12.3, 36),
-    serverAngle: 180 * id,
-  };
+/** Returns the part of a row of seats that the seats `first` to `last` take. */
+export function getSeatBox(row: Box, first: number, last = first): Box {
+const seats = columns(row, SEAT_COUNT);
+return inset(enclose(seats[first]!, seats[last]!), SEAT_MARGIN, 0);
 }
 
-function layOutNarrowPhone(id: ClientId): PhoneLayout {
-  const x = 50.8 * id;
-  return {
-    frame: box(x, 2, 49.2, 180),
-    seats: box(x + 1.6, 44, 46, 40),
-    bookButton: box(x + 1.8, 88, 45.6, 29),
-    pending: box(x + 1.8, 140, 45.6, 37),
-    up: box(x + 0.4, 187, 23.8, 35),
-    down: box(x + 25, 187, 23.8, 35),
-    serverAngle: 90,
-  };
+const createPicture = (height: number): Box => ({ x: 0, y: 0, width: 100, height });
+
+/** Rows that the phones and the server share in the wide layout. */
+const WIDE_TOP = { title: 58, seats: 44, gap: 6, bookButton: 32 } as const;
+
+function layOutWidePhone(id: ClientId, frame: Box, lane: Box): PhoneLayout {
+const { seats, bookButton, pending, confirmed } = rows(inset(frame, 1.25, 0), { ...WIDE_TOP, pendingTitle: 30, pending: SHORT_LIST, confirmedTitle: 24, confirmed: LONG_LIST });
+const { up, down } = rows(inset(lane, 0.6, 0), { above: 100, up: 36, between: 102, down: 36 });
+return { frame, seats, bookButton, pending, confirmed, up, down, serverAngle: 180 * id };
 }
 
-/** The server between the phones. */
-const WIDE: Layout = {
-  name: 'wide',
-  height: 319,
-  phones: [layOutWidePhone(0), layOutWidePhone(1)],
-  server: {
-    frame: box(38.5, 2, 23, 315),
-    seats: box(39.4, 60, 21.2, 44),
-    log: box(39.7, 172, 20.6, 137),
-  },
-};
+function layOutWideServer(frame: Box, hasStages: boolean): Layout['server'] {
+const { seats, body } = rows(inset(frame, 0.9, 0), { ...WIDE_TOP, margin: 6, body: '1fr', foot: 8 });
+if (!hasStages) return { frame, seats, log: rows(inset(body, 0.3, 0), { title: 24, log: '1fr' }).log };
+const { workers, runner, log } = rows(body, { workers: STAGE, gap: 3, runner: STAGE, logTitle: 19, log: SHORT_LIST });
+return { frame, seats, log: inset(log, 0.3, 0), stages: [workers, runner] };
+}
 
-/** The server below the phones. */
-const NARROW: Layout = {
-  name: 'narrow',
-  height: 324,
-  phones: [layOutNarrowPhone(0), layOutNarrowPhone(1)],
-  server: {
-    frame: box(0, 227, 100, 97),
-    seats: box(1.6, 249, 46, 38),
-    log: box(52.6, 246, 44.4, 76),
-  },
+/** Puts the server between the phones. */
+function layOutWide(hasStages: boolean): Layout {
+const picture = createPicture(319);
+const column = columns(inset(picture, 0, BORDER), { left: 25, leftLane: '1fr', server: 23, rightLane: '1fr', right: 25 });
+return {
+name: 'wide',
+height: picture.height,
+phones: [layOutWidePhone(0, column.left, column.leftLane), layOutWidePhone(1, column.right, column.rightLane)],
+server: layOutWideServer(column.server, hasStages),
 };
+}
 
-const WIDE_WITH_STAGES: Layout = {
-  ...WIDE,
-  server: {
-    ...WIDE.server,
-    stages: [box(39.4, 148, 21.2, 52), box(39.4, 203, 21.2, 52)],
-    log: box(39.7, 274, 20.6, 37),
-  },
-};
+const NARROW_PADDING = 1.6;
 
-const NARROW_WITH_STAGES: Layout = {
-  ...NARROW,
-  height: 383,
-  server: {
-    ...NARROW.server,
-    frame: box(0, 227, 100, 156),
-    stages: [box(1.6, 327, 46, 52), box(51.8, 327, 46, 52)],
-  },
+function layOutNarrowPhone(frame: Box, lanes: Box): PhoneLayout {
+const { seats, bookButton, pending } = rows(inset(frame, NARROW_PADDING, 0), { title: 42, seats: 40, gap: 4, bookButton: 29, pendingTitle: 23, pending: SHORT_LIST });
+const { up, down } = columns(inset(cell(frame, lanes), 0.4, 5), { up: '1fr', gap: 0.8, down: '1fr' });
+return { frame, seats, bookButton, pending, up, down, serverAngle: 90 };
+}
+
+function layOutNarrowServer(frame: Box, hasStages: boolean): Layout['server'] {
+const { left, right } = columns(inset(frame, NARROW_PADDING, 0), { left: 46, gap: 4.2, right: 46 });
+const { seats } = rows(left, { title: 22, seats: 38 });
+const { log, stage } = rows(right, { title: 19, log: LONG_LIST, gap: 5, stage: STAGE });
+const server = { frame, seats, log: inset(log, 0.8, 0) };
+return hasStages ? { ...server, stages: [cell(left, stage), stage] } : server;
+}
+
+/** Puts the server below the phones. */
+function layOutNarrow(hasStages: boolean): Layout {
+const picture = createPicture(hasStages ? 383 : 324);
+const row = rows(picture, { border: BORDER, phones: 180, lanes: 45, server: '1fr' });
+const [left, right] = columns(row.phones, ['1fr', '1fr'], NARROW_PADDING);
+return {
+name: 'narrow',
+height: picture.height,
+phones: [layOutNarrowPhone(left, row.lanes), layOutNarrowPhone(right, row.lanes)],
+server: layOutNarrowServer(row.server, hasStages),
 };
+}
+
+const PLAIN = [layOutWide(false), layOutNarrow(false)] as const;
+const WITH_STAGES = [layOutWide(true), layOutNarrow(true)] as const;
 
 export const getLayouts = ({ variant }: SyncConfig): readonly [wide: Layout, narrow: Layout] =>
-  variant === 'workers' ? [WIDE_WITH_STAGES, NARROW_WITH_STAGES] : [WIDE, NARROW];
+  variant === 'workers' ? WITH_STAGES : PLAIN;
