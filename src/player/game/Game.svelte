@@ -6,14 +6,13 @@ import { replayEarlyInput } from '../early-input.ts';
 import StageFrame from '../StageFrame.svelte';
 import type { FigureSpec } from '../stage.ts';
 import { storeResult } from './best.ts';
-import { formatDay, getLocalDay, pickInRotation } from './day.ts';
 import GameButtons from './GameButtons.svelte';
 import GameCaption, { type GameOutcome } from './GameCaption.svelte';
 import { createGameController } from './game-controller.ts';
 import { GameGuide } from './game-guide.svelte.ts';
 import type { GamePlayer } from './game-player.svelte.ts';
 import Pegs from './Pegs.svelte';
-import { openSharedGame } from './shared-game.ts';
+import { openGame } from './open-game.ts';
 
 interface Props {
   player: GamePlayer;
@@ -95,15 +94,7 @@ async function restart() {
 
 $effect(() => keepFocus(board, getAbortSignal()));
 onMount(async () => {
-  const searchParams = new URLSearchParams(location.search);
-  if (props.days) {
-    const today = getLocalDay(new Date());
-    player.startDailyGame(pickInRotation(props.days, today));
-    date = formatDay(today);
-  }
-  if (!host && (searchParams.has('a') || searchParams.has('v')))
-    sharedMoves = await openSharedGame(player, searchParams);
-  if (sharedMoves !== null) date = '';
+({ sharedMoves, date } = await openGame(player, host ? '' : location.search, props.days));
   isHydrated = true;
   await tick();
   replayEarlyInput(root);
