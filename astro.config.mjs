@@ -7,10 +7,8 @@ import { defineConfig } from 'astro/config';
 import { basePath } from './scripts/base-path.ts';
 import { CHUNK_GROUPS } from './scripts/chunks.ts';
 import { getCompileHint } from './scripts/compile-hints.ts';
-import { deferredWatch } from './scripts/deferred-watch.ts';
 import { devServer } from './scripts/dev/plugin.ts';
 import { headers } from './scripts/headers.ts';
-import { inlineListings } from './scripts/inline-listings.ts';
 import { dropKnownWarnings } from './scripts/known-warnings.ts';
 import { lazyImports } from './scripts/lazy-imports.ts';
 import { narrativePlugin } from './scripts/narrative/plugin.ts';
@@ -54,7 +52,7 @@ export default defineConfig({
   build: { inlineStylesheets: 'always' },
   devToolbar: { enabled: false },
   vite: {
-    plugins: [lazyImports(), inlineListings(), deferredWatch(resolveFolder('src/pieces'))],
+    plugins: [lazyImports()],
     // The watcher opens every file before the first page, and no page depends on these.
     server: {
       watch: {
