@@ -9,8 +9,8 @@ interface Props {
   outlines?: readonly (readonly [outline: 'dashed' | 'bold', meaning: string])[];
   /** Entries for shapes, each a `LegendItem`. */
   children?: Snippet;
-/** Whether the entries are smaller on a phone, so that they fit one line. */
-isCompact?: boolean;
+  /** Whether the entries are smaller on a phone, so that they fit one line. */
+  isCompact?: boolean;
 }
 const { colours = [], outlines = [], children, isCompact }: Props = $props();
 </script>
@@ -41,7 +41,11 @@ ul {
   line-height: 1.3;
 }
 @container (max-width: 559px) {
-.compact { justify-content: space-between; gap: 0 6px; font-size: 12px; }
+  .compact {
+    justify-content: space-between;
+    gap: 0 6px;
+    font-size: 12px;
+  }
 }
 ul > :global(li) {
   display: flex;

@@ -11,8 +11,8 @@ import GameCaption, { type GameOutcome } from './GameCaption.svelte';
 import { createGameController } from './game-controller.ts';
 import { GameGuide } from './game-guide.svelte.ts';
 import type { GamePlayer } from './game-player.svelte.ts';
-import Pegs from './Pegs.svelte';
 import { openGame } from './open-game.ts';
+import Pegs from './Pegs.svelte';
 
 interface Props {
   player: GamePlayer;
@@ -94,7 +94,7 @@ async function restart() {
 
 $effect(() => keepFocus(board, getAbortSignal()));
 onMount(async () => {
-({ sharedMoves, date } = await openGame(player, host ? '' : location.search, props.days));
+  ({ sharedMoves, date } = await openGame(player, host ? '' : location.search, props.days));
   isHydrated = true;
   await tick();
   replayEarlyInput(root);

@@ -3,18 +3,22 @@ import type { GamePlayer } from './game-player.svelte.ts';
 import { openSharedGame } from './shared-game.ts';
 
 interface OpenedGame {
-/** Number of moves in a game opened from a link; otherwise `null`. */
-readonly sharedMoves: number | null;
-/** Formatted date of a daily game; otherwise empty. */
-readonly date: string;
+  /** Number of moves in a game opened from a link; otherwise `null`. */
+  readonly sharedMoves: number | null;
+  /** Formatted date of a daily game; otherwise empty. */
+  readonly date: string;
 }
 
 /** Opens the game in a link's query, or else today's position if the game has `days`. */
-export async function openGame(player: GamePlayer, query: string, days: readonly unknown[] | undefined): Promise<OpenedGame> {
-const today = getLocalDay(new Date());
-if (days) player.startDailyGame(pickInRotation(days, today));
-const searchParams = new URLSearchParams(query);
-const hasMoves = searchParams.has('a') || searchParams.has('v');
-const sharedMoves = hasMoves ? await openSharedGame(player, searchParams) : null;
-return { sharedMoves, date: days && sharedMoves === null ? formatDay(today) : '' };
+export async function openGame(
+  player: GamePlayer,
+  query: string,
+  days: readonly unknown[] | undefined,
+): Promise<OpenedGame> {
+  const today = getLocalDay(new Date());
+  if (days) player.startDailyGame(pickInRotation(days, today));
+  const searchParams = new URLSearchParams(query);
+  const hasMoves = searchParams.has('a') || searchParams.has('v');
+  const sharedMoves = hasMoves ? await openSharedGame(player, searchParams) : null;
+  return { sharedMoves, date: days && sharedMoves === null ? formatDay(today) : '' };
 }

@@ -15,9 +15,12 @@ export function createArea(
   maxValue: number,
 ): string {
   const lastEdit = snapshots.at(-1)!.editCount || 1;
-const toX = scaleLinear([0, lastEdit], [0, 100]);
-const toY = scaleLinear([0, maxValue], [100, 0]);
-const formatPoint = (snapshot: TraceSnapshot): string => [toX(snapshot.editCount), toY(measure(snapshot))].map((value) => Number(value.toFixed(1))).join(' ');
+  const toX = scaleLinear([0, lastEdit], [0, 100]);
+  const toY = scaleLinear([0, maxValue], [100, 0]);
+  const formatPoint = (snapshot: TraceSnapshot): string =>
+    [toX(snapshot.editCount), toY(measure(snapshot))]
+      .map((value) => Number(value.toFixed(1)))
+      .join(' ');
   const step = Math.ceil(snapshots.length / MAX_POINTS);
   const drawn = snapshots.filter((_, i) => i === until || (i < until && i % step === 0));
   return `M0 100${drawn.map((snapshot) => `L${formatPoint(snapshot)}`).join('')}V100z`;

@@ -168,12 +168,10 @@ const grid = $derived(createGridView(result.config, result.tiles, [], revealedCo
       {/each}
     </div>
     {#if error}<p class="trouble" role="alert">{error.message}</p>{/if}
-    <div
-      class="tiles"
-      class:stale={isStale}
-    >
+    <div class="tiles" class:stale={isStale}>
       <Stage
-        height={measureGrid(grid, 'wide')} narrowHeight={measureGrid(grid, 'narrow')}
+        height={measureGrid(grid, 'wide')}
+        narrowHeight={measureGrid(grid, 'narrow')}
         overlay={controller && buttons}
         {panel}
         panelWidth={300}

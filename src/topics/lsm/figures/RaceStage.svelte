@@ -1,11 +1,11 @@
 <script lang="ts">
-import { measureText } from '#drawing/text-width.ts';
 import { scaleLinear } from 'd3-scale';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
+import { measureText } from '#drawing/text-width.ts';
 import { getStage } from '#player/stage-context.ts';
 import {
   findNearestFrame,
@@ -51,7 +51,10 @@ const COLUMNS = [
   { id: 'read', heading: ['Read', 'amp.'], wide: '84%', narrow: '75%' },
   { id: 'peak', heading: ['Peak', 'disk'], wide: '100%', narrow: '100%' },
 ] as const;
-const NUMBER_FONTS = { wide: { size: 17, isMono: true }, narrow: { size: 14, isBold: true } } as const;
+const NUMBER_FONTS = {
+  wide: { size: 17, isMono: true },
+  narrow: { size: 14, isBold: true },
+} as const;
 const WIDTHS = ['wide', 'narrow'] as const;
 
 const id = $props.id();
@@ -165,7 +168,7 @@ describePicture(() => describeRace(raceState, lanes));
             {@const isCompared = captionLanes.includes(lane) && captionMeasures.includes(column.id)}
             {#if isCompared}
               {@const font = NUMBER_FONTS[width]}
-{@const size = 12 + measureText(numbers[column.id], font.size, font)}
+              {@const size = 12 + measureText(numbers[column.id], font.size, font)}
               <svg class={width} x={column[width]} y={y + HEIGHT / 2} overflow="visible">
                 <rect class="highlight" x={6 - size} y="-13" width={size} height="25" rx="4" />
               </svg>

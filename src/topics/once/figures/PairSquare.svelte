@@ -1,7 +1,7 @@
 <script lang="ts">
-import { createXScale } from '#drawing/scale.ts';
 import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
+import { createXScale } from '#drawing/scale.ts';
 import { getMainEffect, listPairOutcomes, type Subject } from '../engine/board-state.ts';
 import { EFFECT_WORDS } from '../engine/captions.ts';
 import { isBad } from '../engine/failures.ts';

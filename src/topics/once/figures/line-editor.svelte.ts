@@ -52,14 +52,18 @@ export class LineEditor {
   readonly #apply: (edit: Edit) => void;
 
   constructor(stage: { readonly frame: unknown }, apply: (edit: Edit) => void) {
-this.#pending = createFrameState(stage);
-this.#apply = apply;
-}
+    this.#pending = createFrameState(stage);
+    this.#apply = apply;
+  }
 
-/** Edit that waits for a press on a line. A change of frame cancels it. */
-get pending(): PartialEdit | null { return this.#pending.current; }
+  /** Edit that waits for a press on a line. A change of frame cancels it. */
+  get pending(): PartialEdit | null {
+    return this.#pending.current;
+  }
 
-set pending(edit: PartialEdit | null) { this.#pending.current = edit; }
+  set pending(edit: PartialEdit | null) {
+    this.#pending.current = edit;
+  }
 
   /** Index of the line that has been pressed for the pending edit; `null` if there is none. */
   get selectedLine(): number | null {

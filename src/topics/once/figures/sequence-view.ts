@@ -50,27 +50,27 @@ export interface SequenceView {
 
 /** Wordings of a line's effect. */
 interface Results {
-readonly done: string;
-/** Wording if the line detects an earlier attempt. */
-readonly duplicate?: string;
-/** Wording if the effect happens a second time. */
-readonly repeated?: string;
-/** Wording inside a transaction. Default: `done`. */
-readonly uncommitted?: string;
+  readonly done: string;
+  /** Wording if the line detects an earlier attempt. */
+  readonly duplicate?: string;
+  /** Wording if the effect happens a second time. */
+  readonly repeated?: string;
+  /** Wording inside a transaction. Default: `done`. */
+  readonly uncommitted?: string;
 }
 
 const INSERT = { repeated: 'saved again', uncommitted: 'uncommitted' } as const;
 const RESULTS: Readonly<Partial<Record<Line, Results>>> = {
-commit: { done: 'committed', repeated: 'second order' },
-find: { done: 'not found', duplicate: 'key found' },
-'find-order': { done: 'not found', duplicate: 'order found' },
-key: { ...INSERT, done: 'key saved', duplicate: 'duplicate key' },
-order: { ...INSERT, done: 'order saved', duplicate: 'duplicate rejected' },
-guard: { ...INSERT, done: 'key saved', duplicate: 'duplicate key' },
-event: { ...INSERT, done: 'row saved' },
-charge: { done: 'charged', duplicate: 'deduplicated', repeated: 'charged again' },
-ask: { done: 'none found', duplicate: 'charge found' },
-publish: { done: 'published', duplicate: 'deduplicated', repeated: 'published again' },
+  commit: { done: 'committed', repeated: 'second order' },
+  find: { done: 'not found', duplicate: 'key found' },
+  'find-order': { done: 'not found', duplicate: 'order found' },
+  key: { ...INSERT, done: 'key saved', duplicate: 'duplicate key' },
+  order: { ...INSERT, done: 'order saved', duplicate: 'duplicate rejected' },
+  guard: { ...INSERT, done: 'key saved', duplicate: 'duplicate key' },
+  event: { ...INSERT, done: 'row saved' },
+  charge: { done: 'charged', duplicate: 'deduplicated', repeated: 'charged again' },
+  ask: { done: 'none found', duplicate: 'charge found' },
+  publish: { done: 'published', duplicate: 'deduplicated', repeated: 'published again' },
 };
 const FAULT_TEXTS: Readonly<Record<Fault, string>> = {
   x: 'crashes',
@@ -87,16 +87,16 @@ function getTarget({ relay }: Subject, line: Line): LaneId {
 function describeEffect({ line, result, isRepeat, isInTransaction }: RunStep): string | undefined {
   if (result === 'blocked') return 'waits for a lock';
   if (result === 'disconnected') return 'connection closed';
-const results = RESULTS[getBaseLine(line)];
-if (result === 'duplicate') return results?.duplicate;
-if (isRepeat) return results?.repeated;
-return (isInTransaction && results?.uncommitted) || results?.done;
+  const results = RESULTS[getBaseLine(line)];
+  if (result === 'duplicate') return results?.duplicate;
+  if (isRepeat) return results?.repeated;
+  return (isInTransaction && results?.uncommitted) || results?.done;
 }
 
 /** Names a step's line. An arrow has no room to say that an order is unique. */
 function nameLine(subject: Subject, { line, position }: RunStep): string {
-if (getBaseLine(line) === 'order') return subject.labels?.[line] ?? LINE_KINDS.order.label;
-return getLabel(subject, position);
+  if (getBaseLine(line) === 'order') return subject.labels?.[line] ?? LINE_KINDS.order.label;
+  return getLabel(subject, position);
 }
 
 function createRequestRow(subject: Subject, isRelay: boolean, attempt: number): Row {
@@ -158,7 +158,8 @@ function listLanes(subject: Subject, { run, hasStarted }: ShownRun, isOver: bool
     isWrong: false,
   });
   const store = (id: LaneId, name: string, count: number, noun: string): Lane[] => {
-    const isWanted = id !== 'database' || lines.some((line) => LINE_KINDS[line].effect === 'orders');
+    const isWanted =
+      id !== 'database' || lines.some((line) => LINE_KINDS[line].effect === 'orders');
     const isWrong = count > 1 || (count === 0 && expectsEffects && isWanted);
     return used.has(id) ? [{ ...plain(id, name, count, noun), isWrong }] : [];
   };

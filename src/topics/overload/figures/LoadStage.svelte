@@ -1,11 +1,11 @@
 <script lang="ts">
-import { createXScale } from '#drawing/scale.ts';
 import { scaleLinear } from 'd3-scale';
 import Slider from '#drawing/controls/Slider.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import LegendItem from '#drawing/LegendItem.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
+import { createXScale } from '#drawing/scale.ts';
 import { getStage } from '#player/stage-context.ts';
 import { LOADS, type LoadPoint, type loadEngine, STEP_MS } from '../engine/load-steps.ts';
 import { toRate } from '../engine/presets.ts';

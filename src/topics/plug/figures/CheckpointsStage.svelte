@@ -1,5 +1,4 @@
 <script lang="ts">
-import { createXScale } from '#drawing/scale.ts';
 import { scaleLinear } from 'd3-scale';
 import { formatInteger } from '#core/format.ts';
 import Slider from '#drawing/controls/Slider.svelte';
@@ -7,6 +6,7 @@ import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import Stage from '#drawing/Stage.svelte';
+import { createXScale } from '#drawing/scale.ts';
 import { getStage } from '#player/stage-context.ts';
 import { type checkpointsEngine, RECORD_BYTES, VOLUMES } from '../engine/checkpoints.ts';
 import ControlRow from './ControlRow.svelte';

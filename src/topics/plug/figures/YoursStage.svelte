@@ -130,7 +130,7 @@ li {
 }
 @media (width >= 800px) {
   :global(.teaching) .fits-row {
---picture-height: var(--low-height);
+    --picture-height: var(--low-height);
     .usual {
       display: none;
     }

@@ -1,5 +1,4 @@
 <script lang="ts">
-import { createXScale } from '#drawing/scale.ts';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Hat from '#drawing/Hat.svelte';
 import Legend from '#drawing/Legend.svelte';
@@ -8,6 +7,7 @@ import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
+import { createXScale } from '#drawing/scale.ts';
 import { getStage } from '#player/stage-context.ts';
 import { formatMessage } from '../engine/etcd/format.ts';
 import { getCurrentStep, type recordingEngine } from '../engine/etcd/recording-engine.ts';

@@ -1,10 +1,10 @@
 <script lang="ts">
-import { createXScale } from '#drawing/scale.ts';
 import { formatInteger } from '#core/format.ts';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Stage from '#drawing/Stage.svelte';
+import { createXScale } from '#drawing/scale.ts';
 import { getStage } from '#player/stage-context.ts';
 import { type clusterEngine, getCurrentFinding } from '../engine/status/engine.ts';
 import { getShortNames } from '../engine/status/members.ts';

@@ -1,5 +1,5 @@
-import KEYS from '../keys.json' with { type: 'json' };
 import { defineSecondFigure } from '../../../kit/piece.ts';
+import KEYS from '../keys.json' with { type: 'json' };
 import { configSchema, findHandshakeStep, type HandshakeState, handshakeEngine } from './engine.ts';
 
 const CONFIG = { hasBattery: false, isKeyWrong: false };
@@ -60,7 +60,11 @@ export default defineSecondFigure({
           'The router and the server have completed a handshake. Can the router connect again after a reboot?',
         buttonLabel: 'Reboot the router',
       },
-      next: { buttonLabel: 'Correct the clock', scenario: 'wireguard-handshake-fixed', from: DROPPED_FRAME },
+      next: {
+        buttonLabel: 'Correct the clock',
+        scenario: 'wireguard-handshake-fixed',
+        from: DROPPED_FRAME,
+      },
     },
     'wireguard-handshake-fixed': {
       ...RUN,

@@ -1,8 +1,8 @@
 <script lang="ts">
-import { getId, getMatchId, listBlocks, PARTS } from './block-view.ts';
 import DataCell from '#drawing/DataCell.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
+import { getId, getMatchId, listBlocks, PARTS } from './block-view.ts';
 import { SHOWS, type ViewState } from './engine.ts';
 import type { Match, Row, Table } from './join.ts';
 
@@ -26,8 +26,8 @@ const placeRow = (part: keyof Table, booking: Row) => ({
   height: ROW_HEIGHT - 2,
 });
 function getSign(part: keyof Table, { weight }: Row): string {
-if (part === 'old') return '';
-return weight > 0 ? '+' : '−';
+  if (part === 'old') return '';
+  return weight > 0 ? '+' : '−';
 }
 
 describePicture(() =>
@@ -115,7 +115,13 @@ describePicture(() =>
       <line class="rule" x1={toPercent(left)} x2={toPercent(left + width)} y1={y} y2={y} />
     {/each}
     {#each matches as match (getMatchId(match))}
-<DataCell name="match {getMatchId(match)}" {...placeColumn(columns, match.show)} {...placeRow(rows, match.booking)} tone={match.tone} text={match.text} />
+      <DataCell
+        name="match {getMatchId(match)}"
+        {...placeColumn(columns, match.show)}
+        {...placeRow(rows, match.booking)}
+        tone={match.tone}
+        text={match.text}
+      />
     {/each}
   {/each}
 </g>

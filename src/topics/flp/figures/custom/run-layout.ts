@@ -128,7 +128,10 @@ function placeRunLabels(
 ): readonly PlacedLabel[] {
   const bounds = { x: LANE_START, y: 1, width: width - LANE_START - 2, height: height - 2 };
   const toCandidate = (label: Label, rank: number, places: readonly Point[]): Label & Candidate => {
-    const textWidth = label.kind === 'message' ? measureText(label.text, 12, { isMono: true }) : measureText(label.text, 13, { isBold: true });
+    const textWidth =
+      label.kind === 'message'
+        ? measureText(label.text, 12, { isMono: true })
+        : measureText(label.text, 13, { isBold: true });
     const size = { width: textWidth + 8, height: LABEL_HEIGHT };
     return { ...label, ...size, rank, places, bounds };
   };

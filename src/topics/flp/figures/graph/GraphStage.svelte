@@ -1,8 +1,8 @@
 <script lang="ts">
-import { createFrameState } from '#player/frame-state.svelte.ts';
 import type { Snippet } from 'svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
+import { createFrameState } from '#player/frame-state.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import { getStoppedProcess } from '../../engine/run/analysis-queries.ts';
 import type { flpEngine } from '../../engine/run/engine.ts';
@@ -45,7 +45,9 @@ const act = $derived(controller?.act);
 
 /** Node at which the reader points, until the frame changes. */
 const pointed = createFrameState<number>(stage);
-const preview = $derived(pointed.current === null ? null : previewNode(run, analysis!, pointed.current));
+const preview = $derived(
+  pointed.current === null ? null : previewNode(run, analysis!, pointed.current),
+);
 const isElsewhere = $derived(preview !== null && preview.id !== view!.current.id);
 const remark = $derived(
   isElsewhere ? `${preview!.caption} Press it to go there.` : preview?.caption,

@@ -1,5 +1,5 @@
-import { measureText } from '#drawing/text-width.ts';
 import { least, sum } from 'd3-array';
+import { measureText } from '#drawing/text-width.ts';
 import { type Box, measureOverlap } from '../box.ts';
 import { type Layout, type Point, TYPICAL_SIZES } from '../point.ts';
 

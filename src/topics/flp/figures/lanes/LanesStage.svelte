@@ -22,7 +22,7 @@ import GameKey from './GameKey.svelte';
 import GameStatus from './GameStatus.svelte';
 import HintPath from './HintPath.svelte';
 import LanesPicture from './LanesPicture.svelte';
-import { type LaneAxes, createAxes, WIDE_HEIGHT } from './lane-axes.ts';
+import { createAxes, type LaneAxes, WIDE_HEIGHT } from './lane-axes.ts';
 import { DECISION_RULE } from './lanes-scene.ts';
 import { createLanesView } from './lanes-view.ts';
 import MessageTray from './MessageTray.svelte';
@@ -87,8 +87,8 @@ const actor = $derived(view.steps.find(({ step }) => step === view.now)?.p ?? 0)
 
 /** Returns the place of the current step as a CSS `inset`. */
 function placeCurrentStep(axes: LaneAxes): string {
-const { x, y } = axes.place(axes.getTime(view.now), actor);
-return `${y}px auto auto ${x}`;
+  const { x, y } = axes.place(axes.getTime(view.now), actor);
+  return `${y}px auto auto ${x}`;
 }
 
 describePicture(() => {
@@ -191,7 +191,8 @@ describePicture(() => {
   {:else if showsValency}
     <p
       class="decision-rule"
-      class:has-room={!past.view.cycle && lanes.every(({ length }) => length <= MAX_CHIPS_BESIDE_RULE)}
+      class:has-room={!past.view.cycle &&
+        lanes.every(({ length }) => length <= MAX_CHIPS_BESIDE_RULE)}
     >
       {DECISION_RULE}
     </p>
@@ -303,7 +304,7 @@ path {
 @container (max-width: 659px) {
   .lanes {
     grid-template: 'processes' 'past' 'tray' / minmax(0, 1fr);
-      --picture-height: var(--past-height);
+    --picture-height: var(--past-height);
   }
   .past {
     height: var(--past-height);

@@ -1,5 +1,5 @@
-import { measureText } from '#drawing/text-width.ts';
 import { least, max, range, sum } from 'd3-array';
+import { measureText } from '#drawing/text-width.ts';
 import { getProtocolText } from '../../engine/run/captions.ts';
 import { type Box, measureOverlap } from '../box.ts';
 import type { Point } from '../point.ts';

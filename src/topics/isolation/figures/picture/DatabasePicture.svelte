@@ -165,7 +165,7 @@ describePicture(() => ({
 }
 @container (max-width: 559px) {
   :global(.teaching) .database {
---picture-height: calc(var(--narrow-height) - var(--saved-height));
+    --picture-height: calc(var(--narrow-height) - var(--saved-height));
     .unabridged {
       display: none;
     }
@@ -185,14 +185,14 @@ describePicture(() => ({
   }
 }
 :global([data-min-font]) .full {
---picture-height: var(--wide-grid-top);
+  --picture-height: var(--wide-grid-top);
   :global(:is(.grid, .tile-button)) {
     display: none;
   }
 }
 @media (max-width: 595px) {
   :global(.stage:not([data-min-font])) .full {
---picture-height: var(--narrow-grid-top);
+    --picture-height: var(--narrow-grid-top);
     :global(:is(.grid, .tile-button)) {
       display: none;
     }

@@ -1,6 +1,6 @@
 <script lang="ts">
-import { scaleLinear } from 'd3-scale';
 import { cumsum, max, range } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
 import { formatCount } from '#core/format.ts';
 import Toggle from '#drawing/controls/Toggle.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';

@@ -1,8 +1,8 @@
-import { measureText } from '#drawing/text-width.ts';
 import { range, sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { createDraw } from '#core/random.ts';
 import { labelFrames } from '#core/timeline.ts';
+import { measureText } from '#drawing/text-width.ts';
 import { tableBytesWritten } from '../../engine/sim/amplification.ts';
 import { listInputTables } from '../../engine/sim/merge.ts';
 import { KEY_LETTERS } from '../../engine/sim/phrases.ts';
@@ -152,7 +152,8 @@ describe('the forecast for a memtable that is wider than L0', () => {
       for (const end of range(start + 1, 13)) {
         const [left, right] = [start / 12, end / 12];
         const { lines, x } = placeLabel({ left, right, untouchedX: null }, pick!, fontSize);
-        const half = Math.max(...lines.map((line) => measureText(line, fontSize, { isBold: true }))) / 2;
+        const half =
+          Math.max(...lines.map((line) => measureText(line, fontSize, { isBold: true }))) / 2;
         expect([0, left, right, 1].filter((edge) => Math.abs(edge - x) < half)).toEqual([]);
       }
   });

@@ -76,7 +76,15 @@ describePicture(() => ({
 {/snippet}
 
 <div class="bill">
-  <Stage height={HEIGHT.wide} narrowHeight={HEIGHT.narrow} hasLaneNames panelPlace="below" isPanelBrief {panel} {settings}>
+  <Stage
+    height={HEIGHT.wide}
+    narrowHeight={HEIGHT.narrow}
+    hasLaneNames
+    panelPlace="below"
+    isPanelBrief
+    {panel}
+    {settings}
+  >
     {#snippet picture()}
       <TwoLayouts>
         {#snippet children(layout)}

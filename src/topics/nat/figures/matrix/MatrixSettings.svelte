@@ -1,8 +1,8 @@
 <script lang="ts">
-import { getStage } from '#player/stage-context.ts';
 import Button from '#drawing/controls/Button.svelte';
 import Menu from '#drawing/controls/Menu.svelte';
 import type { StageController } from '#player/stage.ts';
+import { getStage } from '#player/stage-context.ts';
 import type { matrixEngine } from '../../engine/matrix/engine.ts';
 import { findNextCellToGuess, isFull, type MatrixState } from '../../engine/matrix/types.ts';
 import { getMatrixVariant, MATRIX_VARIANTS } from '../../engine/matrix/variants.ts';
@@ -25,12 +25,12 @@ function restartWith(id: typeof variant) {
 
 /** Retries one cell per task, as each takes thousands of packets, until the reader goes elsewhere. */
 async function guessPorts(): Promise<void> {
-while (findNextCellToGuess(stage.frame.state) !== null) {
-controller.act({ type: 'guessing' });
-const reached = stage.frame;
-await new Promise((resolve) => setTimeout(resolve));
-if (stage.frame !== reached) return;
-}
+  while (findNextCellToGuess(stage.frame.state) !== null) {
+    controller.act({ type: 'guessing' });
+    const reached = stage.frame;
+    await new Promise((resolve) => setTimeout(resolve));
+    if (stage.frame !== reached) return;
+  }
 }
 </script>
 

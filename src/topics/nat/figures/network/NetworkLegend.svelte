@@ -8,9 +8,14 @@ interface Props {
   hasDrops?: boolean;
   /** Whether the run has two hosts, between which a path can work. */
   hasPeer?: boolean;
-isCompact?: boolean;
+  isCompact?: boolean;
 }
-const { holeName = 'mapping', hasPeer = true, hasDrops = hasPeer, isCompact = false }: Props = $props();
+const {
+  holeName = 'mapping',
+  hasPeer = true,
+  hasDrops = hasPeer,
+  isCompact = false,
+}: Props = $props();
 </script>
 
 <Legend {isCompact}>

@@ -1,5 +1,4 @@
 <script lang="ts">
-import { describeNetwork } from './describe-network.ts';
 import type { Snippet } from 'svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
@@ -9,8 +8,9 @@ import Picture from '../picture/Picture.svelte';
 import { type Both, forBoth, type Orientation, placeOver } from '../picture/scene.ts';
 import { drawBackdrop } from './backdrop.ts';
 import type { Cast } from './cast.ts';
+import { describeNetwork } from './describe-network.ts';
 import { drawNetwork, type NetworkScene } from './draw-network.ts';
-import {  type NetFrame } from './history.ts';
+import type { NetFrame } from './history.ts';
 import { createLayout, getSendButtonBox, type Layout } from './layout.ts';
 import PacketButtons from './PacketButtons.svelte';
 

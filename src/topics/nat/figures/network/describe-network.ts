@@ -1,19 +1,20 @@
-import type { Snippet } from 'svelte';
 import { capitalize } from '#core/format.ts';
-import { PEER_IDS, type PeerId } from '../../engine/pair.ts';
-import type { TraversalAction } from '../../engine/traversal/engine.ts';
 import { formatPacketName } from '../../engine/traversal/packets.ts';
 import { findAllocation } from '../../engine/traversal/turn.ts';
-import { type Both, forBoth, type Orientation, placeOver } from '../picture/scene.ts';
-import { drawBackdrop } from './backdrop.ts';
 import type { Cast } from './cast.ts';
-import { drawNetwork, type NetworkScene } from './draw-network.ts';
+import type { NetworkScene } from './draw-network.ts';
 import { getHistory, type NetFrame } from './history.ts';
-import { createLayout, getSendButtonBox, type Layout } from './layout.ts';
+import type { Layout } from './layout.ts';
 import { describeAllocation } from './turn-server.ts';
 
 /** Describes one frame of the picture for screen readers. */
-export function describeNetwork(frames: readonly NetFrame[], index: number, cast: Cast, layout: Layout, { cards, packets, lines }: NetworkScene) {
+export function describeNetwork(
+  frames: readonly NetFrame[],
+  index: number,
+  cast: Cast,
+  layout: Layout,
+  { cards, packets, lines }: NetworkScene,
+) {
   const { net } = frames[index]!.state;
   const fields = cards[0]?.fields.map(
     ({ name, value, rewritten }) => `${name} ${rewritten ? `${rewritten}, was ${value}` : value}`,

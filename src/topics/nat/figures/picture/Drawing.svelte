@@ -1,8 +1,8 @@
 <script lang="ts">
-import { measureText } from '#drawing/text-width.ts';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import { shareUnchanged } from '#drawing/share-unchanged.ts';
+import { measureText } from '#drawing/text-width.ts';
 import { drawThrough, type Point } from './geometry.ts';
 import HeaderCard from './HeaderCard.svelte';
 import { type Orientation, type Scene, WIDTHS } from './scene.ts';

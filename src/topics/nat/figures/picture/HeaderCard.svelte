@@ -1,6 +1,6 @@
 <script lang="ts">
 import { toPercent } from '#drawing/percent.ts';
-import { measureAddress, CARD } from './card.ts';
+import { CARD, measureAddress } from './card.ts';
 import { type Card, type Orientation, WIDTHS } from './scene.ts';
 
 /** Header of the current packet. A field is rewritten once the card has passed the wall. */

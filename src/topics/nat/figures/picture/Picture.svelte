@@ -30,12 +30,15 @@ const shown = $derived(signalWidth === 0 ? undefined : signalWidth > 50 ? 'wide'
 <!-- Paper may have the other orientation. -->
 <svelte:window onbeforeprint={() => (signalWidth = 0)} />
 
-<div
-  class="network"
-  class:shallow={layouts.wide.height < 200}
->
+<div class="network" class:shallow={layouts.wide.height < 200}>
   <div class="signal" bind:clientWidth={signalWidth}></div>
-  <Stage height={layouts.wide.height} narrowHeight={layouts.narrow.height} {picture} overlay={overlay && buttons} {...parts} />
+  <Stage
+    height={layouts.wide.height}
+    narrowHeight={layouts.narrow.height}
+    {picture}
+    overlay={overlay && buttons}
+    {...parts}
+  />
 </div>
 
 {#snippet picture()}

@@ -21,7 +21,8 @@ const EM_PX: Readonly<Record<Orientation, number>> = { wide: 13.2, narrow: 12.4 
 const ADDRESS_SPACING = -0.035;
 
 /** Returns the width of an address on a card, in `em`. */
-export const measureAddress = (address: string): number => measureText(address, 1, { isMono: true }) + address.length * ADDRESS_SPACING;
+export const measureAddress = (address: string): number =>
+  measureText(address, 1, { isMono: true }) + address.length * ADDRESS_SPACING;
 
 function measure({ title, fields, payload }: Header, isWrapped: boolean) {
   const values = fields.flatMap(({ value, rewritten }) => [

@@ -67,11 +67,7 @@ const arrivalDepth = $derived.by(() => {
 describePicture(() => describeBoard(view));
 </script>
 
-<Stage
-  {label}
-  height={form === 'compact' ? HEIGHTS.compact : fullHeight}
-  {...parts}
->
+<Stage {label} height={form === 'compact' ? HEIGHTS.compact : fullHeight} {...parts}>
   {#snippet picture()}
     <pattern id="{id}-closed" width="9" height="9" patternUnits="userSpaceOnUse">
       <path class="hatch" d="m-1 1 2-2M0 9l9-9M8 10l2-2" />

@@ -59,7 +59,8 @@ function getBox(ring: Ring, layout: Layout, spot: Spot, isCard = needsCard(spot.
   if (!isCard) return createBox(ring, layout, spot, DOT_SIZE);
   const { title, payload, brief } = spot.message;
   const lines = layout === 'wide' && payload ? [title, payload.text] : [brief];
-  const width = Math.max(...lines.map((line) => measureText(line, FONT_SIZE, { isBold: true }))) + 12;
+  const width =
+    Math.max(...lines.map((line) => measureText(line, FONT_SIZE, { isBold: true }))) + 12;
   return createBox(ring, layout, spot, width, 5 + 18 * lines.length);
 }
 

@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { Box } from '#drawing/sketch/boxes.ts';
 import { LETTERS } from '../../engine/seats.ts';
-import {  getCentre, getRight, percent, toAttributes } from './layout.ts';
+import { getCentre, getRight, percent, toAttributes } from './layout.ts';
 import { type Card, fitCards } from './view.ts';
 
 /** Changes, oldest first. A long list has one line for each, and then omits the oldest. */

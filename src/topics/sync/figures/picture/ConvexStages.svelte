@@ -1,10 +1,10 @@
 <script lang="ts">
-import type { Box } from '#drawing/sketch/boxes.ts';
 import { describePicture } from '#drawing/description.svelte.ts';
+import type { Box } from '#drawing/sketch/boxes.ts';
 import { CLIENT_IDS, type SyncEvent, type SyncState } from '../../engine/types.ts';
 import { NAMES } from '../../engine/wording.ts';
 import { listJobs, listOverlaps, STAGE_NAMES } from './convex-stages.ts';
-import {  getCentre, getSeatBox, type Layout, percent, toAttributes } from './layout.ts';
+import { getCentre, getSeatBox, type Layout, percent, toAttributes } from './layout.ts';
 
 /** The read set of each subscribed query, and the functions in the sync workers and the runner. */
 interface Props {

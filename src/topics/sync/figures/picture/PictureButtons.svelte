@@ -5,7 +5,7 @@ import { bookAny } from '../../engine/script.ts';
 import { getHolder } from '../../engine/seats.ts';
 import { getScreen } from '../../engine/state.ts';
 import { CLIENT_IDS, type ClientId, type SyncState } from '../../engine/types.ts';
-import {  getSeatBox, type Layout, percent } from './layout.ts';
+import { getSeatBox, type Layout, percent } from './layout.ts';
 import type { Lane } from './view.ts';
 
 /** Transparent buttons over everything in the picture that can be pressed. */

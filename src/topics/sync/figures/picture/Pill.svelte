@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { Box } from '#drawing/sketch/boxes.ts';
-import {  getCentre, toAttributes } from './layout.ts';
+import { getCentre, toAttributes } from './layout.ts';
 
 /** Drawing of a button. The button itself is in `PictureButtons`. */
 const { box, text }: { box: Box; text: string } = $props();

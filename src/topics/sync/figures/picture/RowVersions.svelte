@@ -1,20 +1,12 @@
 <script lang="ts">
-import type { Box } from '#drawing/sketch/boxes.ts';
 import { describePicture } from '#drawing/description.svelte.ts';
+import type { Box } from '#drawing/sketch/boxes.ts';
 import { findDroppedBooking } from '../../engine/row.ts';
 import { FREE } from '../../engine/seats.ts';
 import { getTable, listStoredChanges } from '../../engine/state.ts';
 import type { SyncState } from '../../engine/types.ts';
 import { listSeats } from './describe-phones.ts';
-import {
-  
-  getCentre,
-  getRight,
-  getSeatBox,
-  type Layout,
-  percent,
-  toAttributes,
-} from './layout.ts';
+import { getCentre, getRight, getSeatBox, type Layout, percent, toAttributes } from './layout.ts';
 import { listBookings } from './view.ts';
 
 /** The latest versions of the row, and the copies of its document in the write-ahead log. */

@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { Box } from '#drawing/sketch/boxes.ts';
 import { NAMES } from '../../engine/wording.ts';
-import {  getCentre, getSeatBox, toAttributes } from './layout.ts';
+import { getCentre, getSeatBox, toAttributes } from './layout.ts';
 import type { Booking } from './view.ts';
 
 /** Four seats, with a booking on top of each seat that is taken. */
