@@ -91,7 +91,7 @@ function drawEdges(
         paint,
         thickness: isBold ? THICKNESS.bold : THICKNESS.normal,
       }),
-      (holds || isOnPath) && drawPill(canvas, between(...ends, share), text, { paint }),
+      (holds || isOnPath) && drawPill(canvas, between(...ends, share), text, { outline: paint }),
     ];
   });
 }

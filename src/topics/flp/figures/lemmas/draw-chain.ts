@@ -7,7 +7,7 @@ import { card, type Drawing, label, line, rectangle } from '#drawing/sketch/shap
 import type { ChainView } from './chain-view.ts';
 import { drawRun } from './draw-run.ts';
 import {
-  BOLD,
+  CARD,
   drawHeading,
   drawNode,
   drawPill,
@@ -49,7 +49,7 @@ function drawEntry({ pick, isNarrow }: Canvas, box: Box, view: ChainView, i: num
     ),
     columns(digits, inputs.length).map((digit, p) =>
       hasRun && p === view.differingInput
-        ? card(digit, inputs[p]!, { ...BOLD, id: `digit ${i} ${p}`, paint: 'active' })
+        ? card(digit, inputs[p]!, { ...CARD, id: `digit ${i} ${p}`, paint: 'active' })
         : label(digit, inputs[p]!, { ...TITLE, id: `plain digit ${i} ${p}` }),
     ),
     !isNarrow && label(verb, 'is', { paint: 'soft' }),

@@ -14,7 +14,7 @@ import {
 import type { Canvas } from '#drawing/sketch/canvas.ts';
 import { arrow, card, type Drawing, label, line, rectangle } from '#drawing/sketch/shapes.ts';
 import type { ChainView, RunView } from './chain-view.ts';
-import { BOLD, drawNode, drawPill, drawProcess, labelCorner, locate } from './parts.ts';
+import { BOLD, CARD, drawNode, drawPill, drawProcess, labelCorner, locate } from './parts.ts';
 
 /** One of the two runs of Lemma 2. Time runs to the right, or on a phone downwards. */
 
@@ -137,7 +137,7 @@ export function drawRun(canvas: Canvas, box: Box, view: ChainView, side: number)
         !isCrashed && line(at(stations.head), at(stations.outcome), { paint: 'soft' }),
         drawProcess(at(stations.head), name, `${side} ${name}`, isCrashed),
         card(boxAt(at(stations.input), INPUT), input, {
-          ...BOLD,
+          ...CARD,
           id: `${run.id} input ${lane}`,
           paint: lane === LAST_LANE ? 'active' : 'plain',
         }),

@@ -52,6 +52,7 @@ const PILL = { height: 21, minWidth: 20, padding: 8 } as const;
 const PROCESS_WIDTH = 30;
 
 export const BOLD = { isBold: true } as const;
+export const CARD = { isBold: true, thickness: 1 } as const;
 export const TITLE = { isBold: true, isLarge: true } as const;
 
 /** Returns the box below the heading. */
@@ -82,7 +83,7 @@ export function drawEdge(from: Point, to: Point, radius: number, style: Style): 
 /** Draws the name of an event, or a value, on a round background. */
 export function drawPill(canvas: Canvas, place: Place, text: string, style?: Style): Shape {
   const width = Math.max(PILL.minWidth, canvas.measure(text, BOLD) + PILL.padding);
-  return card(boxAt(place, [width, PILL.height]), text, { ...BOLD, isRound: true, ...style });
+  return card(boxAt(place, [width, PILL.height]), text, { ...CARD, isRound: true, ...style });
 }
 
 export type Corner = `${'top' | 'bottom'}-${'left' | 'right'}`;
