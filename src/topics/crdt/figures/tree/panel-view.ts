@@ -185,7 +185,7 @@ function listTags(
     const name = `${side} origin${boundary}`;
     const text =
       origin && index < span.first ? `‹ ${name}` : index >= span.end ? `${name} ›` : name;
-    const width = Math.round(measureText(text, 12, { isBold: true }) + 10);
+    const width = Math.round(measureText(text, 12, { isBold: true }) + 14);
     const half = (50 * (width + 4)) / leastWidth;
     const wanted = origin ? getX(index) : side === 'left' ? 0 : 100;
     const x = Math.min(100 - half, Math.max(half, wanted));
