@@ -1,16 +1,12 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { drawRollout, getShare } from './draw.ts';
 import { countFailed, isOver, type rolloutEngine, runRollout } from './engine.ts';
-import { getShare, layOutRollout } from './layout.ts';
 import { FAULT_RATES, formatRate, listOutcomeChances, SCOPES, WEIGHTS } from './model.ts';
 
 const stage = getStage<typeof rolloutEngine>();
@@ -27,14 +23,16 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={366} narrowHeight={468}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOutRollout(state, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
+<SketchStage
+  draw={(canvas) => drawRollout(canvas, state)}
+  height={366}
+  narrowHeight={468}
+  keys={[
+    { paint: 'data', meaning: 'request to the old version' },
+    { paint: 'b', meaning: 'to the canary' },
+    { paint: 'failed', meaning: 'failed' },
+  ]}
+>
   {#snippet panel()}
     <Moves columns={1} actions={[[{ type: 'repeat' }, 'Repeat']]} />
     <ConfigMenus
@@ -66,11 +64,4 @@ describePicture(() => ({
       />
     {/if}
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="data" meaning="request to the old version" />
-      <SketchKey paint="b" meaning="to the canary" />
-      <SketchKey paint="failed" meaning="failed" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

@@ -1,18 +1,13 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
-import { layOutWithPreview } from '../../kit/sketch-preview.ts';
+import { drawWithPreview } from '../../kit/preview.ts';
+import { drawPlatform } from './draw.ts';
 import { countAlive, type platformEngine } from './engine.ts';
-import { layOutPlatform } from './layout.ts';
-import { comparesSandboxes } from './layout-stacks.ts';
 import { assignRequests, countCold, SANDBOX_IDS, SANDBOXES } from './model.ts';
 import { PREVIEW } from './preview.ts';
 
@@ -50,36 +45,23 @@ describePicture(() => ({
 const describeSettings = ({ sandbox }: typeof config): string[] => [
   `Sandbox: ${SANDBOXES[sandbox].name}`,
 ];
+
+function chooseSandbox({ sandbox }: Pick<typeof config, 'sandbox'>): void {
+  stage.controller?.configure?.({ ...config, sandbox }, { describeSettings });
+}
 </script>
 
-<Stage height={384}>
-  {#snippet picture()}
-    <g>
-      <TwoLayouts>
-        {#snippet children(layout)}
-          <Sketch
-            shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
-              layOutPlatform(state, layout),
-            )}
-            {layout}
-          />
-        {/snippet}
-      </TwoLayouts>
-    </g>
-  {/snippet}
-  {#snippet overlay()}
-    <div class="by-hand">
-      {#each stage.controller && comparesSandboxes(frame.state) ? SANDBOX_IDS : [] as sandbox, column (sandbox)}
-        <button
-          type="button"
-          aria-label="Use a {SANDBOXES[sandbox].name}"
-          style:left="{column * 33.6}%"
-          onclick={() =>
-            stage.controller?.configure?.({ ...config, sandbox }, { describeSettings })}
-        ></button>
-      {/each}
-    </div>
-  {/snippet}
+<SketchStage
+  draw={(canvas) =>
+    drawWithPreview(canvas, stage, PREVIEW, ({ state }) => drawPlatform(canvas, state))}
+  height={384}
+  keys={[
+    { paint: 'e', meaning: 'must be started' },
+    { paint: 'done', meaning: 'runs a request' },
+    { paint: 'data', meaning: 'already running' },
+  ]}
+  onaction={chooseSandbox}
+>
   {#snippet panel()}
     <Moves
       actions={[
@@ -103,26 +85,9 @@ const describeSettings = ({ sandbox }: typeof config): string[] => [
       isPending={arrivals.length === 0}
     />
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="e" meaning="must be started" />
-      <SketchKey paint="done" meaning="runs a request" />
-      <SketchKey paint="data" meaning="already running" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>
 
 <style>
-button {
-  top: 222px;
-  width: 32.8%;
-  height: 160px;
-}
-@container (max-width: 559px) {
-  button {
-    display: none;
-  }
-}
 p {
   margin: 4px 0;
   color: var(--soft);

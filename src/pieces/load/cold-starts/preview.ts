@@ -1,8 +1,8 @@
-import type { SketchPreview } from '../../kit/sketch-preview.ts';
+import type { Preview } from '../../kit/preview.ts';
 
 /** The arrivals of the requests, and the first cold start. */
-export const PREVIEW: SketchPreview = {
+export const PREVIEW: Preview = {
   steps: 9,
-  includes: ({ kind, paint, id = '' }) => kind === 'card' && (!paint || id === 'e 0 0'),
+  includes: ({ kind, paint, id }) => (kind === 'rectangle' && !paint) || id === 'e 0 0',
   noteAt: { wide: [440, 12], narrow: [260, 12] },
 };

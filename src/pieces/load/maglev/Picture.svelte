@@ -1,16 +1,12 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
-import SketchButtons from '../../kit/SketchButtons.svelte';
+import { drawMaglev } from './draw.ts';
 import {
   buildTable,
   getSlot,
@@ -20,8 +16,6 @@ import {
   SIZES,
   type trackingEngine,
 } from './engine.ts';
-import { layOutMaglev, listServerTargets } from './layout.ts';
-import { HEIGHT } from './places.ts';
 
 /** The preference lists, the lookup table, and one connection through two balancers. */
 const stage = getStage<typeof trackingEngine>();
@@ -46,17 +40,18 @@ describePicture(() => {
 });
 </script>
 
-<Stage height={HEIGHT.wide} narrowHeight={HEIGHT.narrow}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOutMaglev(state, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
-  {#snippet overlay()}<SketchButtons
-      listTargets={(layout) => listServerTargets(state, layout)}
-    />{/snippet}
+<SketchStage
+  draw={(canvas) => drawMaglev(canvas, state)}
+  height={390}
+  narrowHeight={402}
+  keys={[
+    { paint: 'a', meaning: 'A' },
+    { paint: 'd', meaning: 'B' },
+    { paint: 'b', meaning: 'C' },
+    { paint: 'active', meaning: 'packet' },
+    { paint: 'soft', isDashed: true, meaning: 'skipped: already taken' },
+  ]}
+>
   {#snippet panel()}
     <Moves
       columns={1}
@@ -81,12 +76,4 @@ describePicture(() => {
       ]}
     />
   {/snippet}
-  {#snippet legend()}
-    <Legend outlines={[['dashed', 'skipped: already taken']]}>
-      <SketchKey paint="a" meaning="A" />
-      <SketchKey paint="d" meaning="B" />
-      <SketchKey paint="b" meaning="C" />
-      <SketchKey paint="active" meaning="packet" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

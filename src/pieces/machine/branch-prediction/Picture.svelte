@@ -3,15 +3,11 @@ import CompareBars from '#drawing/CompareBars.svelte';
 import Button from '#drawing/controls/Button.svelte';
 import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { drawPipeline, STAGES } from './draw.ts';
 import { hasEnded, listLoops, MAX_SHUFFLE, type pipelineEngine } from './engine.ts';
-import { layOutPipeline, STAGES } from './layout.ts';
 import { countWrong, PENALTY } from './model.ts';
 
 /** A pipeline with its predictor, and the cycles that two orders of the same values need. */
@@ -56,14 +52,16 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={372} narrowHeight={380}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOutPipeline(state, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
+<SketchStage
+  draw={(canvas) => drawPipeline(canvas, state)}
+  height={372}
+  narrowHeight={380}
+  keys={[
+    { paint: 'dark', meaning: 'cycle that does work' },
+    { paint: 'bad', meaning: 'wasted' },
+    { paint: 'active', meaning: 'this step' },
+  ]}
+>
   {#snippet panel()}
     <ButtonRow>
       <Button disabled={!stage.controller} onclick={shuffle}>Shuffle again</Button>
@@ -93,11 +91,4 @@ describePicture(() => ({
       {bars}
     />
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="dark" meaning="cycle that does work" />
-      <SketchKey paint="bad" meaning="wasted" />
-      <SketchKey paint="active" meaning="this step" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

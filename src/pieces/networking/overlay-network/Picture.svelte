@@ -2,16 +2,12 @@
 import { formatInteger } from '#core/format.ts';
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ActionMenu from '#player/controls/ActionMenu.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { drawTunnel } from './draw.ts';
 import { ADDED_BYTES, HOSTS, MTUS, PHYSICAL_MTU, TENANTS, tunnelEngine, VMS } from './engine.ts';
-import { HEIGHT, layOutTunnel } from './layout.ts';
 
 /** Two hosts with two tenants, and a packet's headers at each place on its path. */
 const stage = getStage<typeof tunnelEngine>();
@@ -36,14 +32,17 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={HEIGHT.wide} narrowHeight={HEIGHT.narrow}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOutTunnel(frame.state, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
+<SketchStage
+  draw={(canvas) => drawTunnel(canvas, frame.state)}
+  height={390}
+  narrowHeight={382}
+  keys={[
+    { paint: 'a', meaning: 'tenant A' },
+    { paint: 'b', meaning: 'tenant B' },
+    { paint: 'data', meaning: 'outer header' },
+    { paint: 'active', meaning: 'packet' },
+  ]}
+>
   {#snippet panel()}
     <Moves actions={SENDS} columns={2} />
     <ActionMenu
@@ -65,12 +64,4 @@ describePicture(() => ({
       <b>VTEP:</b> the tunnel’s endpoint.<br /><b>VNI:</b> a virtual network’s number.
     </div>
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="a" meaning="tenant A" />
-      <SketchKey paint="b" meaning="tenant B" />
-      <SketchKey paint="data" meaning="outer header" />
-      <SketchKey paint="active" meaning="packet" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

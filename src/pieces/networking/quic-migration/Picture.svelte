@@ -1,18 +1,14 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
-import { layOutWithPreview } from '../../kit/sketch-preview.ts';
+import { drawWithPreview } from '../../kit/preview.ts';
+import { drawDownloads } from './draw.ts';
 import { downloadEngine } from './engine.ts';
-import { HEIGHT, layOutDownloads } from './layout.ts';
 import { countMegabytes, listMessages, PROTOCOLS, STEP } from './model.ts';
 import { PREVIEW } from './preview.ts';
 
@@ -33,19 +29,18 @@ describePicture(() =>
 );
 </script>
 
-<Stage height={HEIGHT.wide} narrowHeight={HEIGHT.narrow}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch
-          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
-            layOutDownloads(state, layout),
-          )}
-          {layout}
-        />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
+<SketchStage
+  draw={(canvas) =>
+    drawWithPreview(canvas, stage, PREVIEW, ({ state }) => drawDownloads(canvas, state))}
+  height={380}
+  narrowHeight={406}
+  keys={[
+    { paint: 'a', meaning: 'first address' },
+    { paint: 'b', meaning: 'new address' },
+    { paint: 'active', meaning: 'this step' },
+    { paint: 'bad', meaning: 'lost' },
+  ]}
+>
   {#snippet panel()}
     <Moves
       actions={[
@@ -82,12 +77,4 @@ describePicture(() =>
       </div>
     </div>
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="a" meaning="first address" />
-      <SketchKey paint="b" meaning="new address" />
-      <SketchKey paint="active" meaning="this step" />
-      <SketchKey paint="bad" meaning="lost" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

@@ -2,17 +2,13 @@
 import { formatCount } from '#core/format.ts';
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
-import { layOutWithPreview } from '../../kit/sketch-preview.ts';
+import { drawWithPreview } from '../../kit/preview.ts';
+import { drawConnection } from './draw.ts';
 import { configSchema, renoEngine } from './engine.ts';
-import { HEIGHT, layOutConnection } from './layout.ts';
 import { PREVIEW } from './preview.ts';
 import { countRounds } from './reno.ts';
 
@@ -31,19 +27,17 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={HEIGHT}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch
-          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
-            layOutConnection(state, layout),
-          )}
-          {layout}
-        />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
+<SketchStage
+  draw={(canvas) =>
+    drawWithPreview(canvas, stage, PREVIEW, ({ state }) => drawConnection(canvas, state))}
+  height={396}
+  keys={[
+    { paint: 'data', meaning: 'data packet' },
+    { paint: 'plain', meaning: 'ACK' },
+    { paint: 'active', meaning: 'latest' },
+    { paint: 'failed', meaning: 'lost' },
+  ]}
+>
   {#snippet panel()}
     <Moves actions={[[{ type: 'lose' }, 'Lose the next packet']]} columns={1} />
     <ConfigMenus menus={{ initialWindow: ['Initial window', WINDOWS] }} />
@@ -60,12 +54,4 @@ describePicture(() => ({
       After the handshake, without loss, at 1,460 bytes per packet.
     </div>
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="data" meaning="data packet" />
-      <SketchKey paint="plain" meaning="ACK" />
-      <SketchKey paint="active" meaning="latest" />
-      <SketchKey paint="failed" meaning="lost" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

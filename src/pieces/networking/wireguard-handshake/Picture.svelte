@@ -1,16 +1,12 @@
 <script lang="ts">
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
-import { layOutWithPreview } from '../../kit/sketch-preview.ts';
+import { drawWithPreview } from '../../kit/preview.ts';
+import { drawExchange, getDigits } from './draw.ts';
 import { exchangeEngine } from './engine.ts';
-import { getDigits, HEIGHT, layOutExchange } from './layout.ts';
 import { PREVIEW } from './preview.ts';
 import { SECRETS } from './protocol.ts';
 
@@ -35,19 +31,18 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={HEIGHT}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch
-          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
-            layOutExchange(state, layout),
-          )}
-          {layout}
-        />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
+<SketchStage
+  draw={(canvas) =>
+    drawWithPreview(canvas, stage, PREVIEW, ({ state }) => drawExchange(canvas, state))}
+  height={396}
+  keys={[
+    { paint: 'a', meaning: 'router’s key' },
+    { paint: 'b', meaning: 'server’s key' },
+    { paint: 'data', meaning: 'encrypted' },
+    { paint: 'active', meaning: 'this step' },
+    { paint: 'bad', meaning: 'known to the thief' },
+  ]}
+>
   {#snippet panel()}
     <Moves actions={[[{ type: 'steal' }, 'Steal both static keys later']]} columns={1} />
     <ConfigMenus
@@ -77,13 +72,4 @@ describePicture(() => ({
         </div>{/each}
     </div>
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="a" meaning="router’s key" />
-      <SketchKey paint="b" meaning="server’s key" />
-      <SketchKey paint="data" meaning="encrypted" />
-      <SketchKey paint="active" meaning="this step" />
-      <SketchKey paint="bad" meaning="known to the thief" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

@@ -2,13 +2,10 @@
 import { formatInteger } from '#core/format.ts';
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { drawPlans } from './draw.ts';
 import {
   choosePlan,
   countRows,
@@ -17,7 +14,6 @@ import {
   type plansEngine,
   RESULT_ROWS,
 } from './engine.ts';
-import { layOutPlans } from './layout.ts';
 
 /** Two plans for one query, with the rows between their joins as bands. */
 const stage = getStage<typeof plansEngine>();
@@ -36,14 +32,15 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={388} narrowHeight={540}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOutPlans(state, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
+<SketchStage
+  draw={(canvas) => drawPlans(canvas, state)}
+  height={388}
+  narrowHeight={540}
+  keys={[
+    { paint: 'data', meaning: 'actual rows, as width' },
+    { sample: 'line', isDashed: true, isBold: true, meaning: 'estimate' },
+  ]}
+>
   {#snippet panel()}
     <ConfigMenus
       menus={{
@@ -74,9 +71,4 @@ describePicture(() => ({
       }))}
     />
   {/snippet}
-  {#snippet legend()}
-    <Legend outlines={[['dashed', 'estimate']]}>
-      <SketchKey paint="data" meaning="actual rows, as width" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

@@ -1,16 +1,12 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
-import { layOutWithPreview } from '../../kit/sketch-preview.ts';
+import { drawWithPreview } from '../../kit/preview.ts';
+import { drawView } from './draw.ts';
 import { type blocksEngine, type Counts, findWrongTotal, getPackage } from './engine.ts';
-import { layOutView } from './layout.ts';
 import { PREVIEW } from './preview.ts';
 
 /** The path of an inserted block into the source, and through the view into the target. */
@@ -27,19 +23,16 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={396} narrowHeight={532}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch
-          shapes={layOutWithPreview(stage, PREVIEW, layout, ({ state }) =>
-            layOutView(state, layout),
-          )}
-          {layout}
-        />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
+<SketchStage
+  draw={(canvas) => drawWithPreview(canvas, stage, PREVIEW, ({ state }) => drawView(canvas, state))}
+  height={396}
+  narrowHeight={532}
+  keys={[
+    { paint: 'active', meaning: 'this insert' },
+    { paint: 'soft', meaning: 'stored earlier' },
+    { paint: 'failed', meaning: 'wrong total' },
+  ]}
+>
   {#snippet panel()}
     <Moves
       columns={2}
@@ -62,11 +55,4 @@ describePicture(() => ({
       <Moves columns={1} actions={[[{ type: 'backfill' }, 'Empty totals and backfill']]} />
     </div>
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="active" meaning="this insert" />
-      <SketchKey paint="soft" meaning="stored earlier" />
-      <SketchKey paint="failed" meaning="wrong total" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
 import { describePicture } from '#drawing/description.svelte.ts';
-import type { Layout } from '#drawing/sketch/sketch.ts';
+import type { Layout } from '#drawing/sketch/layouts.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import { type CacheState, getTrial, isHot } from './engine.ts';
 import { findLeastRecent, POOL_SIZE } from './model.ts';
@@ -9,11 +9,11 @@ import { findLeastRecent, POOL_SIZE } from './model.ts';
 /** The buffers in a circle around the origin, with the hand and the latest evictions inside. */
 interface Props {
   state: CacheState;
-  /** Layout of the page cache and the disk from which pages enter, if the picture has them. */
-  layout?: Layout;
+  layout: Layout;
 }
 const { state, layout }: Props = $props();
 const { pool, before, evicted } = $derived(getTrial(state));
+const hasKernel = $derived(Boolean(state.config.io));
 const isLru = $derived(state.config.policy === 'lru');
 
 const RADIUS = 120;
@@ -26,7 +26,7 @@ function locate(position: number, radius: number): string {
 
 /** Returns the attributes that animate a buffer's page. */
 function getMotion(i: number, page: string) {
-  if (!layout) return { 'data-shared-id': `buffer ${i}` };
+  if (!hasKernel) return { 'data-shared-id': `${layout} buffer ${i}` };
   return {
     'data-shared-id': `${layout} buffer ${i} ${page}`,
     'data-from': `${layout} ${state.config.io === 'direct' ? 'disk' : 'cache'} ${page}`,
@@ -39,7 +39,7 @@ const hotVictims = $derived(evicted.filter(isHot));
 const victims = $derived.by(() => {
   if (hotVictims.length > 0) return `✕ ${hotVictims.join(' ')}`;
   return evicted.length > 1
-    ? `${evicted.length} ${layout ? '' : 'cold '}pages`
+    ? `${evicted.length} ${hasKernel ? '' : 'cold '}pages`
     : (evicted[0] ?? 'nothing');
 });
 
@@ -48,7 +48,7 @@ describePicture(() => ({
   [isLru ? 'Next to replace' : 'Clock hand']: `buffer ${target + 1}`,
   Buffers: pool.buffers.map(
     (buffer, i) =>
-      `${i + 1}: ${buffer ? `${layout ? '' : isHot(buffer.page) ? 'hot ' : 'cold '}page ${buffer.page}${isLru ? '' : `, usage count ${buffer.usage}`}` : 'empty'}`,
+      `${i + 1}: ${buffer ? `${hasKernel ? '' : isHot(buffer.page) ? 'hot ' : 'cold '}page ${buffer.page}${isLru ? '' : `, usage count ${buffer.usage}`}` : 'empty'}`,
   ),
 }));
 </script>
@@ -58,7 +58,7 @@ describePicture(() => ({
   <g transform="translate({locate(i, RADIUS)})">
     <circle class="well" r="21" />
     {#if buffer}
-      {#key layout && buffer.page}<g
+      {#key hasKernel && buffer.page}<g
           {...getMotion(i, buffer.page)}
           class={isHot(buffer.page) ? 'hot' : 'cold'}
         >
@@ -83,7 +83,7 @@ describePicture(() => ({
 </g>
 <!-- The hand starts at the rim of this hub, so that it never crosses the notes. -->
 <circle class="hub" r="68" />
-<g data-shared-id="{layout ?? 'ring'} note">
+<g data-shared-id="{layout} note">
   <text class="small" y="-24">{isLru ? 'the arrow marks' : 'the hand passed'}</text>
   <text class="small" y="-8">
     {isLru ? 'the next to replace' : formatCount(pool.swept - before.swept, 'buffer')}

@@ -1,16 +1,11 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
-import SketchButtons from '../../kit/SketchButtons.svelte';
+import { drawStorage } from './draw.ts';
 import { getCommitted, NAMES, type StorageState, type storageEngine, VALUES } from './engine.ts';
-import { layOut, listTargets } from './layout.ts';
 
 const stage = getStage<typeof storageEngine>();
 const { frame } = $derived(stage);
@@ -29,17 +24,15 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={376}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOut(frame.state, frame.action, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
-  {#snippet overlay()}
-    <SketchButtons listTargets={(layout) => listTargets(frame.state, layout)} />
-  {/snippet}
+<SketchStage
+  draw={(canvas) => drawStorage(canvas, frame.state, frame.action)}
+  height={376}
+  keys={[
+    { paint: 'active', meaning: 'in flight' },
+    { paint: 'data', meaning: 'logged' },
+    { paint: 'done', meaning: 'committed' },
+  ]}
+>
   {#snippet panel()}
     <Moves
       columns={2}
@@ -53,14 +46,7 @@ describePicture(() => ({
     </p>
     <StateTable rows={listRows(frame.state)} previous={listRows(stage.previous.state)} />
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="active" meaning="in flight" />
-      <SketchKey paint="data" meaning="logged" />
-      <SketchKey paint="done" meaning="committed" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>
 
 <style>
 p {

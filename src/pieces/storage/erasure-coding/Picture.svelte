@@ -1,17 +1,12 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import PictureHint from '../../kit/PictureHint.svelte';
-import SketchButtons from '../../kit/SketchButtons.svelte';
+import { drawParity } from './draw.ts';
 import { listMissing, type parityEngine } from './engine.ts';
-import { layOutParity, listTargets } from './layout.ts';
 import { DATA, DISK_NAMES, SUM_SHARDS, XOR_SHARDS } from './model.ts';
 
 /** Four data disks, their parity, and the calculation that rebuilds lost shards. */
@@ -39,19 +34,16 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={384}>
-  {#snippet picture()}
-    <g>
-      <TwoLayouts>
-        {#snippet children(layout)}
-          <Sketch shapes={layOutParity(frame.state, layout)} {layout} />
-        {/snippet}
-      </TwoLayouts>
-    </g>
-  {/snippet}
-  {#snippet overlay()}
-    <SketchButtons listTargets={(layout) => listTargets(frame.state, layout)} />
-  {/snippet}
+<SketchStage
+  draw={(canvas) => drawParity(canvas, frame.state)}
+  height={384}
+  keys={[
+    { paint: 'data', meaning: 'data' },
+    { paint: 'plain', meaning: 'parity' },
+    { paint: 'bad', meaning: 'lost' },
+    { paint: 'done', meaning: 'rebuilt' },
+  ]}
+>
   {#snippet panel()}
     <Moves
       columns={2}
@@ -74,12 +66,4 @@ describePicture(() => ({
       isPending={stripe.progress === 0 && !frame.state.earlier}
     />
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="data" meaning="data" />
-      <SketchKey paint="plain" meaning="parity" />
-      <SketchKey paint="bad" meaning="lost" />
-      <SketchKey paint="done" meaning="rebuilt" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

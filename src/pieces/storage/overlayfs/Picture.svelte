@@ -2,16 +2,11 @@
 import Menu from '#drawing/controls/Menu.svelte';
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
-import SketchButtons from '../../kit/SketchButtons.svelte';
+import { drawOverlay } from './draw.ts';
 import type { overlayEngine } from './engine.ts';
-import { layOut, listTargets } from './layout.ts';
 import { countBytes, FILES, formatEntry, type OverlayState } from './model.ts';
 
 const stage = getStage<typeof overlayEngine>();
@@ -48,17 +43,15 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={376}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOut(frame.state, frame.action, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
-  {#snippet overlay()}
-    <SketchButtons listTargets={(layout) => listTargets(frame.state, layout)} />
-  {/snippet}
+<SketchStage
+  draw={(canvas) => drawOverlay(canvas, frame.state, frame.action)}
+  height={376}
+  keys={[
+    { paint: 'data', meaning: 'shared' },
+    { paint: 'bad', meaning: 'hidden' },
+    { paint: 'active', meaning: 'private' },
+  ]}
+>
   {#snippet panel()}
     <div class="by-hand">
       <Menu
@@ -85,14 +78,7 @@ describePicture(() => ({
     {/if}
     <StateTable rows={listRows(frame.state)} previous={listRows(stage.previous.state)} />
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="data" meaning="shared" />
-      <SketchKey paint="bad" meaning="hidden" />
-      <SketchKey paint="active" meaning="private" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>
 
 <style>
 div {

@@ -1,16 +1,12 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { drawQueue } from './draw.ts';
 import { listProcessed, POISON, type QueueState, type queueEngine } from './engine.ts';
-import { layOutQueue } from './layout.ts';
 
 /** A queue, its consumer and its dead-letter queue, above the deliveries so far. */
 const stage = getStage<typeof queueEngine>();
@@ -37,14 +33,17 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={384} narrowHeight={486}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOutQueue(frame.state, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
+<SketchStage
+  draw={(canvas) => drawQueue(canvas, frame.state)}
+  height={384}
+  narrowHeight={486}
+  keys={[
+    { paint: 'data', meaning: 'waiting' },
+    { paint: 'done', meaning: 'processed' },
+    { paint: 'failed', meaning: 'failed' },
+    { paint: 'active', meaning: 'out of order' },
+  ]}
+>
   {#snippet panel()}
     <Moves
       columns={2}
@@ -67,12 +66,4 @@ describePicture(() => ({
     />
     <StateTable rows={listRows(frame.state)} previous={listRows(stage.previous.state)} />
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="data" meaning="waiting" />
-      <SketchKey paint="done" meaning="processed" />
-      <SketchKey paint="failed" meaning="failed" />
-      <SketchKey paint="active" meaning="out of order" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

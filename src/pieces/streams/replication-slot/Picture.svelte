@@ -1,14 +1,11 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { drawWal } from './draw.ts';
 import {
   DISK_FILES,
   FILE_MB,
@@ -19,7 +16,6 @@ import {
   type WalState,
   type walEngine,
 } from './engine.ts';
-import { layOutWal } from './layout.ts';
 
 /** The files of the write-ahead log, the slot that retains them, and their number over time. */
 const stage = getStage<typeof walEngine>();
@@ -46,14 +42,17 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={384} narrowHeight={config.isIdle ? 384 : 464}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOutWal(frame.state, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
+<SketchStage
+  draw={(canvas) => drawWal(canvas, frame.state)}
+  height={384}
+  narrowHeight={config.isIdle ? 384 : 464}
+  keys={[
+    { paint: config.isIdle ? 'plain' : 'data', meaning: 'WAL file' },
+    config.isIdle && { paint: 'dark', meaning: 'one small write' },
+    { paint: 'soft', meaning: 'removed' },
+    { paint: 'active', meaning: 'slot' },
+  ]}
+>
   {#snippet panel()}
     <Moves
       columns={2}
@@ -79,16 +78,4 @@ describePicture(() => ({
       />{/if}
     <StateTable rows={listRows(frame.state)} previous={listRows(stage.previous.state)} />
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      {#if config.isIdle}
-        <SketchKey paint="plain" meaning="WAL file" />
-        <SketchKey paint="dark" meaning="one small write" />
-      {:else}
-        <SketchKey paint="data" meaning="WAL file" />
-      {/if}
-      <SketchKey paint="soft" meaning="removed" />
-      <SketchKey paint="active" meaning="slot" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

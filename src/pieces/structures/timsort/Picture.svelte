@@ -1,17 +1,13 @@
 <script lang="ts">
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import KeyField from '../../kit/KeyField.svelte';
 import costs from './costs.json' with { type: 'json' };
+import { drawSort } from './draw.ts';
 import { getStep, mergeEngine, NUMBERS_FORMAT, THREE_RUNS } from './engine.ts';
-import { HEIGHT, layOutSort } from './layout.ts';
 
 /** The input, its runs, and the output of the current merge. */
 const stage = getStage<typeof mergeEngine>();
@@ -35,14 +31,17 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={HEIGHT.wide} narrowHeight={HEIGHT.narrow}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOutSort(frame.state, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
+<SketchStage
+  draw={(canvas) => drawSort(canvas, frame.state)}
+  height={390}
+  narrowHeight={414}
+  keys={[
+    { paint: 'a', meaning: 'left run' },
+    { paint: 'b', meaning: 'right run' },
+    { paint: 'active', meaning: 'this step' },
+    { paint: 'soft', meaning: 'already merged' },
+  ]}
+>
   {#snippet field()}
     <KeyField
       label="Your numbers"
@@ -73,12 +72,4 @@ describePicture(() => ({
       format={(value) => value.toFixed(1)}
     />
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="a" meaning="left run" />
-      <SketchKey paint="b" meaning="right run" />
-      <SketchKey paint="active" meaning="this step" />
-      <SketchKey paint="soft" meaning="already merged" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

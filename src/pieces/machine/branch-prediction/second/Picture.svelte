@@ -102,7 +102,7 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={350} panelWidth={280}>
+<Stage height={350} narrowHeight={430} panelWidth={280}>
   {#snippet picture()}
     <text class="lane mono" y="14">if (x >= 128) sum += x;</text>
     <text class="small" y="33">The outcome is “skip” if x is below 128.</text>
@@ -151,9 +151,6 @@ describePicture(() => ({
 
 <style>
 @container (max-width: 559px) {
-  :global(.sheet):has(.below-records) {
-    height: 430px !important;
-  }
   .below-records {
     transform: translateY(80px);
   }

@@ -1,5 +1,6 @@
 <script lang="ts">
-import { toPercent } from '#drawing/percent.ts';
+import { scaleLinear } from 'd3-scale';
+import { createXScale } from '#drawing/scale.ts';
 import type { Transfer } from './model.ts';
 
 /** The congestion window after each round trip, against the capacity of the path. */
@@ -16,8 +17,8 @@ const MIN_LABELLED_PX = 18;
 const max = $derived(Math.max(2.05 * (bdp + buffer), end.window));
 const columns = $derived(Math.max(7, end.rounds.length + 1));
 const bars = $derived([...transfer.rounds, transfer]);
-const getY = (packets: number) => BOTTOM_PX - ((BOTTOM_PX - TOP_PX) * packets) / max;
-const getX = (column: number) => toPercent(column / columns);
+const getY = $derived(scaleLinear([0, max], [BOTTOM_PX, TOP_PX]));
+const getX = $derived(createXScale(0, columns));
 
 /** Returns the baseline of a bar's value, which moves above a dashed line that would cross it. */
 function getValueY(window: number): number {

@@ -1,15 +1,11 @@
 <script lang="ts">
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
-import Legend from '#drawing/Legend.svelte';
-import Stage from '#drawing/Stage.svelte';
-import Sketch from '#drawing/sketch/Sketch.svelte';
-import SketchKey from '#drawing/sketch/SketchKey.svelte';
-import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import Moves from '#player/controls/Moves.svelte';
+import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
+import { drawCommits } from './draw.ts';
 import { type DsqlState, type dsqlEngine, NAMES } from './engine.ts';
-import { layOut } from './layout.ts';
 
 const stage = getStage<typeof dsqlEngine>();
 const { frame } = $derived(stage);
@@ -31,14 +27,14 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={330}>
-  {#snippet picture()}
-    <TwoLayouts>
-      {#snippet children(layout)}
-        <Sketch shapes={layOut(frame.state, frame.action, layout)} {layout} />
-      {/snippet}
-    </TwoLayouts>
-  {/snippet}
+<SketchStage
+  draw={(canvas) => drawCommits(canvas, frame.state, frame.action)}
+  height={330}
+  keys={[
+    { paint: 'active', meaning: 'not committed' },
+    { paint: 'done', meaning: 'committed' },
+  ]}
+>
   {#snippet panel()}
     <Moves
       columns={2}
@@ -49,10 +45,4 @@ describePicture(() => ({
     />
     <StateTable rows={listRows(frame.state)} previous={listRows(stage.previous.state)} />
   {/snippet}
-  {#snippet legend()}
-    <Legend>
-      <SketchKey paint="active" meaning="not committed" />
-      <SketchKey paint="done" meaning="committed" />
-    </Legend>
-  {/snippet}
-</Stage>
+</SketchStage>

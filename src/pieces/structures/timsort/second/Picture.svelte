@@ -1,4 +1,5 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import { formatCount } from '#core/format.ts';
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
@@ -61,7 +62,7 @@ const ranges = $derived(
   step?.kind === 'merging' ? [step.range, ...step.brackets] : (step?.brackets ?? []),
 );
 const unstable = $derived(isCompared ? findUnstable(step!.items).map(({ id }) => id) : []);
-const getX = (position: number) => LEFT + ((1 - LEFT) * position) / input.length;
+const getX = $derived(scaleLinear([0, input.length], [LEFT, 1]));
 
 /** The two runs of the current merge, as they were before it. */
 const mergedRuns = $derived.by(() => {
