@@ -1,7 +1,11 @@
 <script lang="ts">
+import { toPercent } from './percent.ts';
+import { measureText } from './text-width.ts';
+
 /** The part of a D3 scale that an axis needs. */
 interface Scale {
   (value: number): string | number;
+  range(): number[];
   ticks(count: number): number[];
   tickFormat(count: number): (value: number) => string;
 }
@@ -23,15 +27,27 @@ interface Props {
   format?: (value: number) => string;
   /** Length of the grid lines above a horizontal axis, in CSS pixels. */
   gridHeight?: number;
+  /** Text below a horizontal axis. With it, the axis has a base line and is 40 px high. */
+  title?: string;
 }
-const { scale, y = 0, ticks = 7, format, gridHeight = 0 }: Props = $props();
+const { scale, y = 0, ticks = 7, format, gridHeight = 0, title }: Props = $props();
 
 const values = $derived(typeof ticks === 'number' ? scale.ticks(ticks) : ticks);
 const formatTick = $derived(format ?? scale.tickFormat(values.length));
-/** At 320 px a figure has 200 px for its picture and 18 px beside it; half a letter takes 3.7 px. */
-const isClipped = (text: string, x: string) => 3.7 * text.length > 18 + 2 * (100 - parseFloat(x));
+/** At 320 px a figure has 200 px for its picture and 18 px beside it. */
+const [PICTURE_PX, MARGIN_PX] = [200, 18];
+const FONT_PX = 13;
+const isClipped = (text: string, x: string): boolean =>
+  measureText(text, FONT_PX) / 2 > MARGIN_PX + PICTURE_PX * (1 - parseFloat(x) / 100);
 </script>
 
+{#if title}
+  {@const [left = 0, right = 1] = scale.range()}
+  <line x1={toPercent(left)} x2={toPercent(right)} y1={y} y2={y} stroke="var(--edge)" />
+  <text class="small" x={toPercent((left + right) / 2)} y={y + 37} text-anchor="middle">
+    {title}
+  </text>
+{/if}
 {#each values as value, i (value)}
   {@const position = scale(value)}
   {@const text = formatTick(value)}

@@ -1,10 +1,11 @@
 <script lang="ts">
 import { describePicture } from './description.svelte.ts';
+import { measureShare } from './label-share.ts';
 import { TONES, type Tone } from './paints.ts';
 import { toPercent } from './percent.ts';
-import { locate, type Span } from './span.ts';
+import type { FractionScale } from './scale.ts';
 
-/** Lanes of bars over time, drawn up to `now`. Put a `SpanAxis` with the same span below them. */
+/** Lanes of bars over time, drawn up to `now`. Put an `Axis` with the same scale below them. */
 interface Props {
   /** Title for screen readers; `null` if the stage describes this part itself. */
   title: string | null;
@@ -14,7 +15,7 @@ interface Props {
     /** Result at the right edge of the picture, such as a latency. */
     readonly note?: string;
     readonly isNoteWrong?: boolean;
-    /** Work that is still to come, which is outlined until `now` leaves the start of the span. */
+    /** Work that is still to come, which is outlined until `now` leaves the start of the scale. */
     readonly planned?: readonly { readonly from: number; readonly to: number }[];
     readonly bars: readonly {
       readonly from: number;
@@ -27,21 +28,21 @@ interface Props {
       readonly labelId?: string;
     }[];
   }[];
-  span: Span;
+  scale: FractionScale;
   y: number;
   /** Height of all lanes together, in CSS pixels. */
   height: number;
   /** Current time, usually from `interpolate`. Default: no line, and all bars in full. */
   now?: number;
 }
-const { title, lanes, span, y, height, now }: Props = $props();
+const { title, lanes, scale, y, height, now }: Props = $props();
+const [axisStart, axisEnd] = $derived(scale.domain() as [number, number]);
+const [plotLeft, plotRight] = $derived(scale.range() as [number, number]);
 
 const GAP_PX = 3;
-/** Width of a letter, as a fraction of a phone's picture. */
-const LETTER_WIDTH = 0.026;
 const pitch = $derived(height / lanes.length);
 const barHeight = $derived(pitch - GAP_PX);
-const end = $derived(now ?? span.max);
+const end = $derived(now ?? axisEnd);
 
 const DESCRIBED_BARS = 6;
 const round = (time: number): number => Number(time.toFixed(1));
@@ -70,15 +71,15 @@ describePicture((mark) => {
   <text y={middle + 4.5}>{name}</text>
   <rect
     class="well"
-    x={toPercent(span.left)}
+    x={toPercent(plotLeft)}
     y={top}
-    width={toPercent(span.right - span.left)}
+    width={toPercent(plotRight - plotLeft)}
     height={barHeight}
     rx="3"
   />
   {#each bars.filter(({ from }) => from < end) as { from, to, tone, text, labelId }, i (i)}
-    {@const left = locate(span, from)}
-    {@const right = locate(span, Math.min(to, end))}
+    {@const left = scale(from)}
+    {@const right = scale(Math.min(to, end))}
     {#if tone === 'hatched'}
       <line
         class="hatched"
@@ -98,7 +99,7 @@ describePicture((mark) => {
         rx="2"
         fill={TONES[tone].fill}
       />
-      {#if text && right - left > text.length * LETTER_WIDTH}
+      {#if text && right - left > measureShare(text, 'narrow')}
         <text
           data-shared-id={labelId}
           x={toPercent((left + right) / 2)}
@@ -111,12 +112,12 @@ describePicture((mark) => {
       {/if}
     {/if}
   {/each}
-  {#each now === span.min ? planned : [] as { from, to }, i (i)}
+  {#each now === axisStart ? planned : [] as { from, to }, i (i)}
     <rect
       class="planned"
-      x={toPercent(locate(span, from))}
+      x={toPercent(scale(from))}
       y={top + 1}
-      width={toPercent(locate(span, to) - locate(span, from))}
+      width={toPercent(scale(to) - scale(from))}
       height={barHeight - 2}
       rx="2"
     />
@@ -126,7 +127,7 @@ describePicture((mark) => {
   {/if}
 {/each}
 {#if now !== undefined}
-  {@const x = toPercent(locate(span, now))}
+  {@const x = toPercent(scale(now))}
   <line class="now" x1={x} x2={x} y1={y - GAP_PX} y2={y + height} />
 {/if}
 

@@ -1,11 +1,12 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import { describePicture } from './description.svelte.ts';
 import { toPercent } from './percent.ts';
-import { locate, type Span } from './span.ts';
+import type { FractionScale } from './scale.ts';
 
 type Point = readonly [time: number, value: number];
 
-/** Series over time, drawn up to `now`. Put a `SpanAxis` with the same span below the chart. */
+/** Series over time, drawn up to `now`. Put an `Axis` with the same scale below the chart. */
 interface Props {
   /** Quantity and unit of the vertical axis, written above the chart. */
   title: string;
@@ -17,7 +18,7 @@ interface Props {
     /** Points in chronological order. */
     readonly points: readonly Point[];
   }[];
-  span: Span;
+  scale: FractionScale;
   /** Top of the plot, in CSS pixels. The title takes 24 px above it. */
   y: number;
   height: number;
@@ -28,14 +29,15 @@ interface Props {
   /** Current time, usually from `interpolate`. */
   now: number;
 }
-const { title, series, span, y, height, ticks, guide, now }: Props = $props();
+const { title, series, scale, y, height, ticks, guide, now }: Props = $props();
+const [axisStart, axisEnd] = $derived(scale.domain() as [number, number]);
+const [plotLeft, plotRight] = $derived(scale.range() as [number, number]);
 
 const LABEL_HEIGHT_PX = 16;
-const max = $derived(ticks.at(-1)!);
-const getY = (value: number) => y + height * (1 - Math.min(1, value / max));
-const [left, right] = $derived([toPercent(span.left), toPercent(span.right)]);
-const nowX = $derived(toPercent(locate(span, now)));
-const isLate = $derived(now > (span.min + span.max) / 2);
+const getY = $derived(scaleLinear([0, ticks.at(-1)!], [y + height, y]).clamp(true));
+const [left, right] = $derived([toPercent(plotLeft), toPercent(plotRight)]);
+const nowX = $derived(toPercent(scale(now)));
+const isLate = $derived(now > (axisStart + axisEnd) / 2);
 
 /** Returns the points up to `now`, with a last one exactly at `now`. */
 function clip(points: readonly Point[]): readonly Point[] {
@@ -86,9 +88,9 @@ describePicture(() => {
 <svg
   x={left}
   {y}
-  width={toPercent(span.right - span.left)}
+  width={toPercent(plotRight - plotLeft)}
   {height}
-  viewBox="{span.min} {y} {span.max - span.min} {height}"
+  viewBox="{axisStart} {y} {axisEnd - axisStart} {height}"
   preserveAspectRatio="none"
   overflow="visible"
 >

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { extent } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
 import { line } from 'd3-shape';
 
 /** Running total with its label, current value and history. */
@@ -10,11 +11,10 @@ interface Props {
   points: readonly number[];
 }
 const { label, value, points }: Props = $props();
-/** SVG path, computed without d3-scale, which only figures with an axis load. */
 const path = $derived.by(() => {
   const [min = 0, max = 0] = extent(points);
-  const x = (i: number) => (100 * i) / Math.max(1, points.length - 1);
-  const y = (value: number) => 22 - (20 * (value - min)) / (max - min || 1);
+  const x = scaleLinear([0, Math.max(1, points.length - 1)], [0, 100]);
+  const y = scaleLinear([min, max > min ? max : min + 1], [22, 2]);
   return line<number>((_, i) => x(i), y)(points as number[]) ?? '';
 });
 </script>

@@ -1,14 +1,15 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
+import Axis from '#drawing/Axis.svelte';
 import Gantt from '#drawing/Gantt.svelte';
-
-import SpanAxis from '#drawing/SpanAxis.svelte';
+import { toPercentScale } from '#drawing/scale.ts';
 
 import { hasDone, isInside, type RcuState } from './engine.ts';
 
 /** Critical sections and the grace period, over the steps so far. It is 100 px high. */
 const { states, y }: { states: readonly RcuState[]; y: number } = $props();
 
-const SPAN = { min: 0, max: 13, left: 0.15, right: 0.97 };
+const scale = scaleLinear([0, 13], [0.15, 0.97]);
 
 /** Lists the interval of steps in which a condition has held, if there is one. */
 function listIntervals(holds: (state: RcuState) => boolean) {
@@ -35,12 +36,12 @@ const lanes = $derived([
 ]);
 </script>
 
-<Gantt
-  title="Critical sections and the grace period, by step"
-  {lanes}
-  span={SPAN}
-  {y}
-  height={60}
-/>
+<Gantt title="Critical sections and the grace period, by step" {lanes} {scale} {y} height={60} />
 
-<SpanAxis span={SPAN} y={y + 60} ticks={[1, 3, 5, 7, 9, 11, 13]} title="step" />
+<Axis
+  scale={toPercentScale(scale)}
+  y={y + 60}
+  ticks={[1, 3, 5, 7, 9, 11, 13]}
+  title="step"
+  format={String}
+/>

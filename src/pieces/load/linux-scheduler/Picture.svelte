@@ -1,10 +1,12 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
+import Axis from '#drawing/Axis.svelte';
 import CompareBars from '#drawing/CompareBars.svelte';
 import Gantt from '#drawing/Gantt.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
-import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
+import { toPercentScale } from '#drawing/scale.ts';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -50,21 +52,22 @@ const VISIBLE_MS = 30;
 
 /** The last slices of the second would show only the pause of a SCHED_FIFO task. */
 const visible = $derived(config.policy === 'fifo' && now >= SECOND ? SECOND : VISIBLE_MS);
-const span = $derived.by(() => {
+const scale = $derived.by(() => {
   const min = Math.max(0, now - visible);
-  return { min, max: min + visible + SLICE, left: 0.15, right: 0.87 };
+  return scaleLinear([min, min + visible + SLICE], [0.15, 0.87]);
 });
+const [axisStart, axisEnd] = $derived(scale.domain() as [number, number]);
 const ticks = $derived(
   (visible === SECOND ? [0, 500, SECOND] : [0, 10, 20, 30])
-    .map((offset) => 10 * Math.ceil(span.min / 10) + offset)
-    .filter((at) => at <= span.max),
+    .map((offset) => 10 * Math.ceil(axisStart / 10) + offset)
+    .filter((at) => at <= axisEnd),
 );
 
 function toLane(letter: string, task: number) {
-  const past = [...cpu.history.slice(span.min).matchAll(new RegExp(`${letter}+`, 'g'))].map(
+  const past = [...cpu.history.slice(axisStart).matchAll(new RegExp(`${letter}+`, 'g'))].map(
     ({ index, 0: { length } }) => ({
-      from: span.min + index,
-      to: span.min + index + length,
+      from: axisStart + index,
+      to: axisStart + index + length,
       tone: 'done' as const,
     }),
   );
@@ -81,17 +84,17 @@ function toLane(letter: string, task: number) {
   {#snippet picture()}
     <Vruntimes {cpu} />
     <text class="heading" y="218">
-      Who ran{span.min > 0 ? ` in the last ${visible} ms` : ' on the CPU'}
+      Who ran{axisStart > 0 ? ` in the last ${visible} ms` : ' on the CPU'}
     </text>
     <text class="heading" x="100%" y="218" text-anchor="end">Total share</text>
     <Gantt
       title="Time on the CPU in ms, and each task’s share"
       lanes={TASKS.map(toLane)}
-      {span}
+      {scale}
       y={226}
       height={93}
     />
-    <SpanAxis {span} y={320} {ticks} title="Clock time (ms)" />
+    <Axis scale={toPercentScale(scale)} y={320} {ticks} title="Clock time (ms)" format={String} />
   {/snippet}
   {#snippet panel()}
     <Moves columns={1} actions={[[{ type: 'second' }, 'Skip to 1 second']]} />

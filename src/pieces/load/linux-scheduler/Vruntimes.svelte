@@ -1,10 +1,11 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
+import Axis from '#drawing/Axis.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import { TONES } from '#drawing/paints.ts';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
-import SpanAxis from '#drawing/SpanAxis.svelte';
-import { locate } from '#drawing/span.ts';
+import { toPercentScale } from '#drawing/scale.ts';
 import { describeStatus } from './engine.ts';
 import {
   type Cpu,
@@ -28,14 +29,15 @@ const isEevdf = $derived(config.algorithm === 'eevdf');
 const normal = $derived(listNormalTasks(config));
 /** The run ends after one second, so no task is next. */
 const next = $derived(cpu.history.length < SECOND ? getTurn(cpu).task : null);
-const span = $derived.by(() => {
+const scale = $derived.by(() => {
   const range = RANGES[config.nice];
   const fits = normal.every((task) => getDeadline(cpu, task) <= range);
   const min = fits ? 0 : 5 * Math.floor(Math.min(...normal.map((task) => vruntimes[task]!)) / 5);
-  return { min, max: min + range, left: 0.04, right: 0.96 };
+  return scaleLinear([min, min + range], [0.04, 0.96]);
 });
+const [axisStart] = $derived(scale.domain() as [number, number]);
 const ticks = $derived(
-  Array.from({ length: RANGES[config.nice] / 10 + 1 }, (_, i) => span.min + 10 * i),
+  Array.from({ length: RANGES[config.nice] / 10 + 1 }, (_, i) => axisStart + 10 * i),
 );
 
 describePicture(() => ({
@@ -62,7 +64,7 @@ describePicture(() => ({
   </text>
   <rect class="well" y={top} width="100%" height="28" rx="3" />
   {#if isNormal}
-    {@const left = locate(span, vruntimes[task]!)}
+    {@const left = scale(vruntimes[task]!)}
     {@const deadline = getDeadline(cpu, task)}
     {@const tone = task === next ? 'active' : 'plain'}
     <text class="small is-wide-only" x="50%" y={top - 6} text-anchor="middle">
@@ -83,7 +85,7 @@ describePicture(() => ({
       <rect
         data-shared-id="eligible {letter}"
         y={top}
-        width={toPercent(locate(span, getAverage(cpu)))}
+        width={toPercent(scale(getAverage(cpu)))}
         height="28"
         fill="var(--accent)"
         fill-opacity="0.25"
@@ -92,16 +94,16 @@ describePicture(() => ({
         data-shared-id="slice {letter}"
         x={toPercent(left)}
         y={top + 13}
-        width={toPercent(locate(span, deadline) - left)}
+        width={toPercent(scale(deadline) - left)}
         height="2"
         fill="var(--ink)"
       />
-      <SharedElement name="deadline {letter}" x={toPercent(locate(span, deadline))} y={top + 14}>
+      <SharedElement name="deadline {letter}" x={toPercent(scale(deadline))} y={top + 14}>
         <path d="M0-7 6 0 0 7-6 0z" fill="var(--ink)" />
       </SharedElement>
       <rect
         data-shared-id="average {letter}"
-        x={toPercent(locate(span, getAverage(cpu)))}
+        x={toPercent(scale(getAverage(cpu)))}
         y={top - 2}
         width="3"
         height="32"
@@ -122,4 +124,10 @@ describePicture(() => ({
     </text>
   {/if}
 {/each}
-<SpanAxis {span} y={156} {ticks} title="Virtual runtime, or vruntime (ms)" />
+<Axis
+  scale={toPercentScale(scale)}
+  y={156}
+  {ticks}
+  title="Virtual runtime, or vruntime (ms)"
+  format={String}
+/>

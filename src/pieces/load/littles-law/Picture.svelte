@@ -1,4 +1,6 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
+import Axis from '#drawing/Axis.svelte';
 import StateTable from '#drawing/controls/StateTable.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
@@ -6,9 +8,8 @@ import LineChart from '#drawing/LineChart.svelte';
 import { TONES } from '#drawing/paints.ts';
 import { toPercent } from '#drawing/percent.ts';
 import QueueRow from '#drawing/QueueRow.svelte';
-import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
-import { locate } from '#drawing/span.ts';
+import { toPercentScale } from '#drawing/scale.ts';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
@@ -27,7 +28,7 @@ const getNow = interpolate(() => frame.state.now);
 const now = $derived(getNow());
 
 const TENANT_TONES = ['a', 'b'] as const;
-const SPAN = { min: 0, max: END_MS, left: 0.07, right: 0.985 };
+const scale = scaleLinear([0, END_MS], [0.07, 0.985]);
 const POOL_Y = 178;
 const CHART = { y: 252, height: 66 };
 const MENUS = {
@@ -121,19 +122,19 @@ const rows = $derived.by(() => {
     {/each}
 
     {#each slowdowns as at, i (i)}
-      {@const x = toPercent(locate(SPAN, at))}
+      {@const x = toPercent(scale(at))}
       <line class="slowdown" x1={x} x2={x} y1={CHART.y} y2={CHART.y + CHART.height} />
     {/each}
     <LineChart
       title="Latency of completed requests (s)"
       {series}
-      span={SPAN}
+      {scale}
       {...CHART}
       ticks={config.limit ? [0, 1, 2] : [0, 2, 4]}
       {now}
     />
-    <SpanAxis
-      span={SPAN}
+    <Axis
+      scale={toPercentScale(scale)}
       y={CHART.y + CHART.height}
       ticks={[0, 2000, 4000, 6000]}
       format={(ms) => String(ms / 1000)}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -62,7 +63,7 @@ function locateFlight({ at, server }: Request) {
     ahead.length >= CELLS
       ? X.overflow
       : X.head - ((X.head - X.queue) * (ahead.length + 0.5)) / CELLS;
-  const x = X.balancer + ((tail - X.balancer) * (now - at)) / (landing - at);
+  const x = scaleLinear([at, landing], [X.balancer, tail])(now);
   const t = Math.min(1, (x - X.balancer) / (X.seen - X.balancer));
   return { x, y: BALANCER_Y + (getY(server) - BALANCER_Y) * t * t * (3 - 2 * t) };
 }

@@ -1,11 +1,13 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import { formatInteger } from '#core/format.ts';
+import Axis from '#drawing/Axis.svelte';
 import CompareBars from '#drawing/CompareBars.svelte';
 import Gantt from '#drawing/Gantt.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
-import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
+import { toPercentScale } from '#drawing/scale.ts';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
@@ -35,7 +37,7 @@ const TEST_SIZES = {
   similar: 'Their random sizes average 10 µs.',
 };
 
-const span = $derived({ min: 0, max: run.times.at(-1)!, left: 0.27, right: 0.86 });
+const scale = $derived(scaleLinear([0, run.times.at(-1)!], [0.27, 0.86]));
 const workers = $derived([
   { title: 'Without preemption', lanes: run.completion, others: run.preemptive, y: 22 },
   {
@@ -69,13 +71,19 @@ function toGanttLane({ name, at, work, latency, slices }: Lane, other: Lane) {
       <Gantt
         title="{title}: times in µs, and latency"
         lanes={lanes.map((lane, i) => toGanttLane(lane, others[i]!))}
-        {span}
+        {scale}
         {y}
         height={128}
         {now}
       />
     {/each}
-    <SpanAxis {span} y={307} ticks={[0, 30, 60, 90, 120]} title="Time (µs)" />
+    <Axis
+      scale={toPercentScale(scale)}
+      y={307}
+      ticks={[0, 30, 60, 90, 120]}
+      title="Time (µs)"
+      format={String}
+    />
   {/snippet}
   {#snippet panel()}
     <Intervention />

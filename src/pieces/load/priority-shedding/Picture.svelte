@@ -1,13 +1,15 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import { formatInteger } from '#core/format.ts';
+import Axis from '#drawing/Axis.svelte';
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import LineChart from '#drawing/LineChart.svelte';
 import { toPercent } from '#drawing/percent.ts';
-import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
+import { toPercentScale } from '#drawing/scale.ts';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
@@ -24,11 +26,8 @@ const getNow = interpolate(() => frame.state.now);
 const now = $derived(getNow());
 
 const BARS = { left: 0.3, right: 0.86, maxRate: 1380, top: 20, pitch: 25 };
-const TIME = { min: 0, max: TICKS * TICK_S };
-const SPANS = [
-  { ...TIME, left: 0.07, right: 0.46 },
-  { ...TIME, left: 0.59, right: 0.98 },
-] as const;
+const TIME = [0, TICKS * TICK_S];
+const SCALES = [scaleLinear(TIME, [0.07, 0.46]), scaleLinear(TIME, [0.59, 0.98])] as const;
 const MENUS = {
   hasPriorities: [
     'Reject',
@@ -109,7 +108,7 @@ describePicture(() => ({
     <LineChart
       title={hasReplica ? 'Delay and lag (s)' : 'Queue delay (s)'}
       series={delays}
-      span={SPANS[0]}
+      scale={SCALES[0]}
       y={226}
       height={90}
       ticks={config.replica === 'ignored' ? [0, 2, 4] : [0, 0.5, 1]}
@@ -119,14 +118,20 @@ describePicture(() => ({
     <LineChart
       title="Rejection ratio (%)"
       series={ratios}
-      span={SPANS[1]}
+      scale={SCALES[1]}
       y={226}
       height={90}
       ticks={[0, 50, 100]}
       {now}
     />
-    {#each SPANS as span (span)}
-      <SpanAxis {span} y={316} ticks={[0, 10, 20]} title="Time (s)" />
+    {#each SCALES as scale (scale)}
+      <Axis
+        scale={toPercentScale(scale)}
+        y={316}
+        ticks={[0, 10, 20]}
+        title="Time (s)"
+        format={String}
+      />
     {/each}
   {/snippet}
   {#snippet panel()}

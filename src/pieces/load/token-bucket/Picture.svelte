@@ -1,13 +1,14 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
+import Axis from '#drawing/Axis.svelte';
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import LineChart from '#drawing/LineChart.svelte';
 import { toPercent } from '#drawing/percent.ts';
-import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
-import { locate } from '#drawing/span.ts';
+import { toPercentScale } from '#drawing/scale.ts';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
@@ -31,7 +32,8 @@ const { config, run } = $derived(frame.state);
 const getNow = interpolate(() => frame.state.now);
 const now = $derived(Math.round(getNow()));
 
-const SPAN = { min: 500, max: 3000, left: 0.29, right: 0.985 };
+const scale = scaleLinear([500, 3000], [0.29, 0.985]);
+const [axisStart, axisEnd] = scale.domain() as [number, number];
 const BUCKET = { y: 30, height: 64 };
 const CLIENT_Y = 120;
 const ROWS = [
@@ -43,9 +45,9 @@ const MENUS = {
   burst: ['Bucket size', BURSTS.map((n) => [n, n === 1 ? '1 token' : `${n} tokens`] as const)],
 } as const;
 
-const getX = (time: number) => toPercent(locate(SPAN, Math.max(SPAN.min, time)));
+const getX = (time: number) => toPercent(scale(Math.max(axisStart, time)));
 const getWidth = (from: number, to: number) =>
-  toPercent(locate(SPAN, to) - locate(SPAN, Math.max(SPAN.min, from)));
+  toPercent(scale(to) - scale(Math.max(axisStart, from)));
 const tokens = $derived(getTokens(frame.state, now));
 const tokenHeight = $derived(BUCKET.height / config.burst);
 const bars = $derived(
@@ -95,7 +97,7 @@ describePicture(() => ({
     <LineChart
       title="Tokens, refilled at {LIMIT} per second"
       series={[{ colour: 'calm-line', points: run.levels }]}
-      span={SPAN}
+      {scale}
       y={BUCKET.y}
       height={BUCKET.height}
       ticks={[0, config.burst]}
@@ -111,7 +113,7 @@ describePicture(() => ({
 
     <text class="name" y={CLIENT_Y + 6}>Client sends</text>
     <text class="small" y={CLIENT_Y + 22}>40 per second</text>
-    <rect class="well" x={getX(0)} y={CLIENT_Y} width={getWidth(0, SPAN.max)} height="18" rx="3" />
+    <rect class="well" x={getX(0)} y={CLIENT_Y} width={getWidth(0, axisEnd)} height="18" rx="3" />
     {#each run.bucket as { at } (at)}
       <rect
         class="sent"
@@ -127,7 +129,7 @@ describePicture(() => ({
       {@const decisions = run[kind]}
       {@const { from, count } = findBusiestSecond(decisions, now)}
       <text class="name" y={y + 14}>{name}</text>
-      <rect class="well" x={getX(0)} {y} width={getWidth(0, SPAN.max)} height="36" rx="3" />
+      <rect class="well" x={getX(0)} {y} width={getWidth(0, axisEnd)} height="36" rx="3" />
       {#if kind === 'bucket'}
         <text class="small" y={y + 31}>{formatTokens(tokens)} tokens</text>
       {:else}
@@ -153,7 +155,7 @@ describePicture(() => ({
           class="busiest"
           x={getX(from)}
           y={y - 4}
-          width={getWidth(from, Math.min(SPAN.max, from + WINDOW_MS))}
+          width={getWidth(from, Math.min(axisEnd, from + WINDOW_MS))}
           height="2.5"
         />
         <text class="name" x={getX(Math.min(from, 1000))} y={y - 8}>
@@ -161,8 +163,8 @@ describePicture(() => ({
         </text>
       {/if}
     {/each}
-    <SpanAxis
-      span={SPAN}
+    <Axis
+      scale={toPercentScale(scale)}
       y={318}
       ticks={[500, 1000, 2000, 3000]}
       format={(ms) => String(ms / 1000)}

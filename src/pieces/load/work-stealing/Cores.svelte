@@ -2,7 +2,7 @@
 import DataCell from '#drawing/DataCell.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
-import { locate, type Span } from '#drawing/span.ts';
+import type { FractionScale } from '#drawing/scale.ts';
 import { SHARDS } from './engine.ts';
 import { getEnd, isFinished, type Runtime, type Steal } from './model.ts';
 
@@ -12,16 +12,17 @@ interface Props {
   runtime: Runtime;
   steal?: Steal | null;
   now: number;
-  span: Span;
+  scale: FractionScale;
   y: number;
 }
-const { title, runtime, steal = null, now, span, y }: Props = $props();
+const { title, runtime, steal = null, now, scale, y }: Props = $props();
+const [plotLeft, plotRight] = $derived(scale.range() as [number, number]);
 
 const [PITCH, HEIGHT] = [34, 28];
 /** Share of the picture's width that the word “idle” needs on a phone. */
 const IDLE_WIDTH = 0.1;
 const getTop = (core: number) => y + 22 + core * PITCH;
-const getWidth = (duration: number) => locate(span, duration) - span.left;
+const getWidth = (duration: number) => scale(duration) - plotLeft;
 const isDone = $derived(isFinished(runtime, now));
 const { synchronization, migration } = $derived(runtime.costs);
 const getMigration = (home: number, core: number) => (home === core ? 0 : migration);
@@ -58,7 +59,7 @@ describePicture(() => ({
 {#snippet overhead(name: string, core: number, start: number, duration: number, fill: string)}
   <rect
     data-shared-id={name}
-    x={toPercent(locate(span, start))}
+    x={toPercent(scale(start))}
     y={getTop(core)}
     width={toPercent(getWidth(duration))}
     height={HEIGHT}
@@ -77,16 +78,16 @@ describePicture(() => ({
   <text class="small" y={getTop(core) + 19}>Core {core + 1}</text>
   <rect
     class="well"
-    x={toPercent(span.left)}
+    x={toPercent(plotLeft)}
     y={getTop(core)}
-    width={toPercent(span.right - span.left)}
+    width={toPercent(plotRight - plotLeft)}
     height={HEIGHT}
     rx="3"
   />
   {#if idleFrom <= now && (hasRoom || !isDone)}
     <text
       class="heading"
-      x={toPercent(locate(span, hasRoom ? idleFrom : now) + 0.015)}
+      x={toPercent(scale(hasRoom ? idleFrom : now) + 0.015)}
       y={getTop(core) + 19}
     >
       idle
@@ -95,7 +96,7 @@ describePicture(() => ({
 {/each}
 <rect
   data-shared-id="{title} clock"
-  x={toPercent(locate(span, now))}
+  x={toPercent(scale(now))}
   y={getTop(0) - 3}
   width="2"
   height={4 * PITCH}
@@ -111,7 +112,7 @@ describePicture(() => ({
   {#each cells as { id, home, work, core, from, tone } (id)}
     <DataCell
       name="{title} task {id}"
-      left={locate(span, from)}
+      left={scale(from)}
       width={getWidth(work)}
       y={getTop(core)}
       height={HEIGHT}
@@ -125,7 +126,7 @@ describePicture(() => ({
   <g data-shared-id="steal">
     <text
       class="heading stolen"
-      x={toPercent(locate(span, last.from + last.work) + 0.01)}
+      x={toPercent(scale(last.from + last.work) + 0.01)}
       y={getTop(steal.thief) + 19}
     >
       ← <tspan class="is-wide-only">stolen</tspan> from core {steal.victim + 1}

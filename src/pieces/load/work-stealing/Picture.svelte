@@ -1,9 +1,11 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
+import Axis from '#drawing/Axis.svelte';
 import CompareBars from '#drawing/CompareBars.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
-import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
+import { toPercentScale } from '#drawing/scale.ts';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -46,15 +48,21 @@ const max = $derived(
     getEnd(finish({ ...stealing, canSteal: false }, now)),
   ),
 );
-const span = $derived({ min: 0, max, left: 0.14, right: 0.99 });
+const scale = $derived(scaleLinear([0, max], [0.14, 0.99]));
 const ticks = $derived(Array.from({ length: Math.ceil(max / 20) }, (_, i) => 20 * i));
 </script>
 
 <Stage height={366}>
   {#snippet picture()}
-    <Cores title="Thread-per-core" runtime={pinned} {now} {span} y={0} />
-    <Cores title="Work stealing" runtime={stealing} {steal} {now} {span} y={167} />
-    <SpanAxis {span} y={326} {ticks} title="Time (µs). A letter is the task’s shard." />
+    <Cores title="Thread-per-core" runtime={pinned} {now} {scale} y={0} />
+    <Cores title="Work stealing" runtime={stealing} {steal} {now} {scale} y={167} />
+    <Axis
+      scale={toPercentScale(scale)}
+      y={326}
+      {ticks}
+      title="Time (µs). A letter is the task’s shard."
+      format={String}
+    />
   {/snippet}
   {#snippet panel()}
     <Moves columns={1} actions={[[{ type: 'add' }, 'Add a task to shard A']]} />

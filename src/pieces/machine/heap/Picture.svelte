@@ -105,7 +105,7 @@ describePicture(() => ({
   </text>
 {/snippet}
 
-<Stage height={368} panelWidth={280}>
+<Stage height={368} narrowHeight={440} panelWidth={280}>
   {#snippet picture()}
     <TwoLayouts>
       {#snippet children(layout)}
@@ -180,10 +180,5 @@ describePicture(() => ({
 .heap-result {
   font-size: var(--stage-small);
   font-weight: 700;
-}
-@container (max-width: 559px) {
-  :global(.sheet):has(.heap-result) {
-    height: 440px !important;
-  }
 }
 </style>

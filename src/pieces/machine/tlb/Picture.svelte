@@ -124,9 +124,9 @@ describePicture(() => ({
 }));
 </script>
 
-<Stage height={384} panelWidth={280}>
+<Stage height={384} narrowHeight={440} panelWidth={280}>
   {#snippet picture()}
-    <text class="lane tlb-address" y="14">
+    <text class="lane" y="14">
       {LETTERS[block]}’s virtual address <tspan class="mono">{toHex(getAddress(block))}</tspan>
     </text>
     <text class="small is-wide-only" x="100%" y="14" text-anchor="end">
@@ -208,10 +208,5 @@ describePicture(() => ({
 }
 .entries {
   --stage-label: var(--stage-small);
-}
-@container (max-width: 559px) {
-  :global(.sheet):has(.tlb-address) {
-    height: 440px !important;
-  }
 }
 </style>

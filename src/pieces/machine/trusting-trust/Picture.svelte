@@ -62,7 +62,7 @@ const MENUS = {
   />
 {/snippet}
 
-<Stage height={352}>
+<Stage height={352} narrowHeight={372}>
   {#snippet picture()}
     <g class="is-wide-only">
       {#each cards as _, i (i)}{@render card('wide', i, i * 0.355, 0.29, 0, 25)}{/each}
@@ -71,7 +71,7 @@ const MENUS = {
       <line class="rule" x2="100%" y1="151" y2="151" />
       <Chains {state} isWide y={167} />
     </g>
-    <g class="is-narrow-only stacked-cards">
+    <g class="is-narrow-only">
       {@render card('narrow', 0, 0, 0.485, 0, 18)}
       {@render card('narrow', 1, 0.515, 0.485, 0, 18)}
       {@render card('narrow', 2, 0.515, 0.485, 114, 18)}
@@ -114,11 +114,6 @@ const MENUS = {
 .is-narrow-only {
   --stage-small: 12px;
   --stage-label: 13px;
-}
-@container (max-width: 559px) {
-  :global(.sheet):has(.stacked-cards) {
-    height: 372px !important;
-  }
 }
 @container (min-width: 560px) {
   .is-narrow-only {

@@ -1,17 +1,18 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import DataCell from '#drawing/DataCell.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
-import { locate } from '#drawing/span.ts';
 import { type AcmeState, LIFETIME_DAYS, listDaysLeft } from './engine.ts';
 
 /** The lifetime of each server's certificate on an axis of days, with a pointer for today. */
 const { site, y }: { site: AcmeState; y: number } = $props();
 
 const DAYS = [0, 30, 60, 90, 120, 150];
-const SPAN = { min: 0, max: 150, left: 0.05, right: 0.95 };
+const scale = scaleLinear([0, 150], [0.05, 0.95]);
+const [plotLeft, plotRight] = scale.range() as [number, number];
 const BAR_PX = 20;
-const getX = (day: number) => toPercent(locate(SPAN, day));
+const getX = (day: number) => toPercent(scale(day));
 
 function describeBar(server: string, daysLeft: number | undefined) {
   if (daysLeft === undefined) return { tone: 'empty', text: `${server}: no certificate` } as const;
@@ -24,8 +25,8 @@ const bars = $derived(
   ['Server A', 'Server B'].slice(0, site.servers).map((name, i) => {
     const daysLeft = listDaysLeft(site)[i];
     const expiry = site.day + (daysLeft ?? LIFETIME_DAYS);
-    const left = locate(SPAN, expiry - LIFETIME_DAYS);
-    const width = Math.min(SPAN.right, locate(SPAN, expiry)) - left;
+    const left = scale(expiry - LIFETIME_DAYS);
+    const width = Math.min(plotRight, scale(expiry)) - left;
     return { name, left, width, y: y + 18 + i * (BAR_PX + 2), ...describeBar(name, daysLeft) };
   }),
 );
@@ -39,7 +40,7 @@ describePicture(() => ({
   class="well"
   x={getX(0)}
   y={y + 18}
-  width={toPercent(SPAN.right - SPAN.left)}
+  width={toPercent(plotRight - plotLeft)}
   height={2 * BAR_PX + 2}
   rx="3"
 />

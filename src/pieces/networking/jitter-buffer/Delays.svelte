@@ -1,8 +1,9 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
+import Axis from '#drawing/Axis.svelte';
 import LetterRow from '#drawing/LetterRow.svelte';
 import { toPercent } from '#drawing/percent.ts';
-import SpanAxis from '#drawing/SpanAxis.svelte';
-import { locate } from '#drawing/span.ts';
+import { toPercentScale } from '#drawing/scale.ts';
 import { type Call, getTarget, isLate, listArrived } from './model.ts';
 import { EXTRA_DELAYS_MS, PACKETS } from './trace.ts';
 
@@ -10,12 +11,13 @@ import { EXTRA_DELAYS_MS, PACKETS } from './trace.ts';
 const { call }: { call: Call } = $props();
 const { config, played, latest } = $derived(call);
 
-const SPAN = { min: 0.5, max: PACKETS.length + 0.5, left: 0.08, right: 1 };
+const scale = scaleLinear([0.5, PACKETS.length + 0.5], [0.08, 1]);
+const [plotLeft, plotRight] = scale.range() as [number, number];
 const [TOP_PX, ZERO_PX, MAX_MS] = [24, 200, 90];
-const getX = (packet: number) => toPercent(locate(SPAN, packet + 1));
-const getY = (ms: number) => ZERO_PX - ((ZERO_PX - TOP_PX) * ms) / MAX_MS;
+const getX = (packet: number) => toPercent(scale(packet + 1));
+const getY = scaleLinear([0, MAX_MS], [ZERO_PX, TOP_PX]);
 const getWidth = (packets: number) =>
-  toPercent(((SPAN.right - SPAN.left) * packets) / PACKETS.length);
+  toPercent(((plotRight - plotLeft) * packets) / PACKETS.length);
 
 const known = $derived(Math.max(played, listArrived(call).length));
 /** Later targets are not known yet, so the line continues at the current one. */
@@ -72,9 +74,15 @@ const audio = $derived(
   <circle class="later" cx={getX(packet)} cy={getY(EXTRA_DELAYS_MS[packet]!)} r="3" />
 {/each}
 {#if played === 0}<text class="small" x={getX(0)} y={TOP_PX + 12}>rings: still to come</text>{/if}
-<SpanAxis span={SPAN} y={ZERO_PX + 8} ticks={[1, 10, 20, 30]} title="Packet number" />
+<Axis
+  scale={toPercentScale(scale)}
+  y={ZERO_PX + 8}
+  ticks={[1, 10, 20, 30]}
+  title="Packet number"
+  format={String}
+/>
 <text class="heading" y="256">Audio played</text>
-<LetterRow title={null} cells={audio} y={263} height={24} left={SPAN.left} />
+<LetterRow title={null} cells={audio} y={263} height={24} left={plotLeft} />
 
 <style>
 .deadline {

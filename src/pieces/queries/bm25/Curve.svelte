@@ -1,5 +1,6 @@
 <script lang="ts">
-import { toPercent } from '#drawing/percent.ts';
+import { scaleLinear } from 'd3-scale';
+import { toPercentScale } from '#drawing/scale.ts';
 import {
   getAverageLength,
   getLength,
@@ -13,9 +14,9 @@ const { config, posting }: { config: SearchConfig; posting: Posting | undefined 
 
 const [MAX_FREQUENCY, SEGMENTS, TOP, BOTTOM] = [8, 32, 34, 84];
 const length = $derived(posting ? getLength(config, posting.id) : getAverageLength(config));
-const getX = (frequency: number) => toPercent(0.03 + (0.94 * frequency) / MAX_FREQUENCY);
-const getY = (frequency: number) =>
-  BOTTOM - ((BOTTOM - TOP) * getWeight(config, frequency, length)) / (config.k1 + 1);
+const getX = toPercentScale(scaleLinear([0, MAX_FREQUENCY], [0.03, 0.97]));
+const weightScale = $derived(scaleLinear([0, config.k1 + 1], [BOTTOM, TOP]));
+const getY = (frequency: number) => weightScale(getWeight(config, frequency, length));
 const limit = $derived((config.k1 + 1).toFixed(1));
 </script>
 

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { describePicture } from '#drawing/description.svelte.ts';
+import { measureShare } from '#drawing/label-share.ts';
 import { TONES } from '#drawing/paints.ts';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -160,7 +161,7 @@ describePicture(() => ({
             rx="2"
             {fill}
           />
-          {#if width > 0.024 * word.length}
+          {#if width > measureShare(word, 'narrow')}
             <text class="word" x={toPercent(left + width / 2)} y={pitch - 8.5} style:fill={ink}>
               {word}
             </text>

@@ -1,13 +1,13 @@
 <script lang="ts">
+import Axis from '#drawing/Axis.svelte';
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Gantt from '#drawing/Gantt.svelte';
 import Legend from '#drawing/Legend.svelte';
 import { TONES } from '#drawing/paints.ts';
 import { toPercent } from '#drawing/percent.ts';
-import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
-import { locate } from '#drawing/span.ts';
+import { toPercentScale } from '#drawing/scale.ts';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
@@ -38,9 +38,10 @@ const MENUS = {
   ],
 } as const;
 
-const { span, ticks } = $derived(createAxis(config));
+const { scale, ticks } = $derived(createAxis(config));
+const [, axisEnd] = $derived(scale.domain() as [number, number]);
 /** Tests whether a light border would hide a bar of this duration. */
-const isThin = (seconds: number) => seconds < span.max / 100;
+const isThin = (seconds: number) => seconds < axisEnd / 100;
 const transfers = $derived([
   { name: `With ${config.codec}`, y: 15, blocks: run.stages[2]!, rivalTotal: run.plainTotal },
   { name: 'Uncompressed', y: 213, blocks: run.plain, rivalTotal: run.total },
@@ -92,7 +93,7 @@ describePicture(() => ({
         <Gantt
           title={null}
           lanes={[{ name: '', bars: lane.bars, planned: lane.planned }]}
-          {span}
+          {scale}
           {y}
           height={34}
           now={getNow()}
@@ -100,12 +101,12 @@ describePicture(() => ({
       </g>
       <!-- Gantt would number the narrow bars only up to 9, because it makes room for a phone. -->
       {#each lane.bars as { from, to, tone }, block (block)}
-        {@const width = (to - from) / span.max}
+        {@const width = (to - from) / axisEnd}
         {#if width > MIN_NUMBERED_WIDTH}
           <text
             class="small"
             class:is-wide-only={width < 2 * MIN_NUMBERED_WIDTH}
-            x={toPercent(locate(span, (from + to) / 2))}
+            x={toPercent(scale((from + to) / 2))}
             y={y + 20}
             text-anchor="middle"
             style:fill={TONES[tone].ink}
@@ -115,7 +116,7 @@ describePicture(() => ({
         {/if}
       {/each}
     {/each}
-    <SpanAxis {span} y={276} {ticks} title="Time in seconds" />
+    <Axis scale={toPercentScale(scale)} y={276} {ticks} title="Time in seconds" format={String} />
   {/snippet}
   {#snippet panel()}
     <Intervention />

@@ -1,3 +1,4 @@
+import { scaleLinear } from 'd3-scale';
 import {
   countFinished,
   formatBlockTime,
@@ -28,7 +29,7 @@ export function createAxis(config: TransferConfig) {
   const ticks = Array.from({ length: Math.floor(max / step) + 1 }, (_, i) =>
     Number((i * step).toFixed(1)),
   );
-  return { span: { min: 0, max, left: 0.005, right: 0.985 }, ticks };
+  return { scale: scaleLinear([0, max], [0.005, 0.985]), ticks };
 }
 
 export function describeProgress(blocks: readonly Interval[], now: number): string {

@@ -1,10 +1,11 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Gantt from '#drawing/Gantt.svelte';
+import { measureShare } from '#drawing/label-share.ts';
 import Machine from '#drawing/Machine.svelte';
 import { TONES, type Tone } from '#drawing/paints.ts';
 import { toPercent } from '#drawing/percent.ts';
-import { locate } from '#drawing/span.ts';
 import { isMap, nameTask, WORKERS } from './job.ts';
 import { type Attempt, hasCrashed, isStraggler, type Job } from './model.ts';
 
@@ -13,9 +14,7 @@ const { job, seconds }: { job: Job; seconds: number } = $props();
 
 const PITCH = 35;
 const AXIS_Y = PITCH * WORKERS.length + 2;
-/** Width of a letter, as a fraction of a wide picture and of a phone's picture. */
-const LETTER = { wide: 0.0105, narrow: 0.022 };
-const span = $derived({ min: 0, max: seconds, left: 0.15, right: 0.985 });
+const scale = $derived(scaleLinear([0, seconds], [0.15, 0.985]));
 const ticks = $derived.by(() => {
   const step = seconds > 20 ? 8 : seconds > 12 ? 4 : 2;
   return Array.from({ length: Math.floor(seconds / step) + 1 }, (_, i) => i * step);
@@ -49,7 +48,7 @@ describePicture(() => ({
 }));
 </script>
 
-<Gantt title={null} {lanes} {span} y={2} height={PITCH * WORKERS.length} now={job.now} />
+<Gantt title={null} {lanes} {scale} y={2} height={PITCH * WORKERS.length} now={job.now} />
 {#each WORKERS as name, worker (name)}
   <svg x="13.5%" y={18 + PITCH * worker} overflow="visible">
     <g transform="translate(-6 0)">
@@ -61,8 +60,8 @@ describePicture(() => ({
   </svg>
 {/each}
 {#each bars as bar, i (i)}
-  {@const left = locate(span, bar.from)}
-  {@const width = locate(span, Math.min(bar.to, job.now)) - left}
+  {@const left = scale(bar.from)}
+  {@const width = scale(Math.min(bar.to, job.now)) - left}
   {@const note = getNote(bar)}
   {@const x = toPercent(left + width / 2)}
   <g data-shared-id="attempt {i}" style:--bar-ink={TONES[bar.tone].ink}>
@@ -78,20 +77,20 @@ describePicture(() => ({
     {/if}
     <text
       class="bar task"
-      class:is-wide-only={width < 2 * LETTER.narrow}
+      class:is-wide-only={width < measureShare('R1', 'narrow')}
       {x}
       y={17 + PITCH * bar.worker}
     >
       {nameTask(bar.task)}
     </text>
-    {#if width > note.length * LETTER.wide}
+    {#if width > measureShare(note, 'wide')}
       <text
         class="bar"
-        class:is-wide-only={width < note.length * LETTER.narrow}
+        class:is-wide-only={width < measureShare(note, 'narrow')}
         {x}
         y={30 + PITCH * bar.worker}
       >
-        {#if ['lost', 'kept'].includes(note) && width > 11 * LETTER.wide}<tspan
+        {#if ['lost', 'kept'].includes(note) && width > measureShare(`output ${note}`, 'wide')}<tspan
             class="is-wide-only"
           >
             {'output '}
@@ -101,19 +100,19 @@ describePicture(() => ({
   </g>
 {/each}
 {#each job.crashes as { worker, at } (worker)}
-  {@const x = toPercent(locate(span, at))}
+  {@const x = toPercent(scale(at))}
   <!-- The label's background hides the line of the current time. -->
-  {#if locate(span, at) < 0.8}
+  {#if scale(at) < 0.8}
     <rect class="well" {x} y={8 + PITCH * worker} width="74" height="20" />
   {/if}
   <line class="crash" x1={x} x2={x} y1={PITCH * worker} y2={PITCH * (worker + 1)} />
   <text class="crashed" data-shared-id="crash {worker}" {x} dx="6" y={23 + PITCH * worker}>
-    ✕{#if locate(span, at) < 0.8}{' '}crashed{/if}
+    ✕{#if scale(at) < 0.8}{' '}crashed{/if}
   </text>
 {/each}
 <text class="small is-wide-only" y={AXIS_Y + 14}>Time</text>
 {#each ticks as tick (tick)}
-  {@const x = toPercent(locate(span, tick))}
+  {@const x = toPercent(scale(tick))}
   <line x1={x} x2={x} y1={AXIS_Y - 3} y2={AXIS_Y + 2} stroke="var(--edge)" />
   <text class="small" {x} y={AXIS_Y + 14} text-anchor={tick === seconds ? 'end' : 'middle'}>
     {tick} s

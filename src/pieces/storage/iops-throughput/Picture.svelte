@@ -1,11 +1,13 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
+import Axis from '#drawing/Axis.svelte';
 import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Gantt from '#drawing/Gantt.svelte';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
-import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
+import { toPercentScale } from '#drawing/scale.ts';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
@@ -41,13 +43,14 @@ const ACTIONS = [
   [{ type: 'larger' }, 'Enlarge requests'],
 ] as const;
 
-const span = $derived({ min: 0, max: DEVICES[config.device].window, left: 0.015, right: 0.965 });
+const scale = $derived(scaleLinear([0, DEVICES[config.device].window], [0.015, 0.965]));
+const [, axisEnd] = $derived(scale.domain() as [number, number]);
 const lanes = $derived(listLanes(frame.state));
 /** After a change of the workload, the clock runs through the window again. */
 const now = $derived(
   frame.state.before === previous.state.before
-    ? Math.min(getNow(), span.max)
-    : span.max * Math.max(0, 1 - Math.abs(frame.index - getIndex())),
+    ? Math.min(getNow(), axisEnd)
+    : axisEnd * Math.max(0, 1 - Math.abs(frame.index - getIndex())),
 );
 const actions = $derived(
   config.device === 'disk'
@@ -57,7 +60,7 @@ const actions = $derived(
       ]
     : ACTIONS,
 );
-const ticks = $derived([0, 1, 2, 3].map((i) => (i * span.max) / 3));
+const ticks = $derived([0, 1, 2, 3].map((i) => (i * axisEnd) / 3));
 
 describePicture(() => ({
   Requests: `${depth} in flight, of ${formatSize(size)} each${isSequential ? ', sequential' : ''}`,
@@ -79,9 +82,9 @@ describePicture(() => ({
     </text>
     <text class="lane" x="100%" y="14" text-anchor="end">{listResults(frame.state)[1][1]}</text>
     {#if depth > MAX_GANTT_LANES}
-      <ThinLanes {lanes} {span} y={LANES_TOP} height={LANES_HEIGHT} {now} />
+      <ThinLanes {lanes} {scale} y={LANES_TOP} height={LANES_HEIGHT} {now} />
     {:else}
-      <Gantt title={null} {lanes} {span} y={LANES_TOP} height={LANES_HEIGHT} {now} />
+      <Gantt title={null} {lanes} {scale} y={LANES_TOP} height={LANES_HEIGHT} {now} />
     {/if}
     {#each { length: Math.max(0, MIN_LANES - depth) }, i (i)}
       <text
@@ -93,7 +96,13 @@ describePicture(() => ({
         unused at queue depth {depth}
       </text>
     {/each}
-    <SpanAxis {span} y={LANES_TOP + LANES_HEIGHT} {ticks} format={formatNumber} title="Time (ms)" />
+    <Axis
+      scale={toPercentScale(scale)}
+      y={LANES_TOP + LANES_HEIGHT}
+      {ticks}
+      format={formatNumber}
+      title="Time (ms)"
+    />
     {#each listGauges(frame.state) as { name, share }, i (i)}
       {@const y = GAUGES_TOP + 35 * i}
       <g class="gauge" class:lowest={share === 1}>

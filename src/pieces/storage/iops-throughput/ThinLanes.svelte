@@ -1,18 +1,20 @@
 <script lang="ts">
 import { TONES } from '#drawing/paints.ts';
 import { toPercent } from '#drawing/percent.ts';
-import type { Span } from '#drawing/span.ts';
+import type { FractionScale } from '#drawing/scale.ts';
 import type { listLanes } from './view.ts';
 
 /** Lanes that are too low for a `Gantt`. All bars of one tone are one path, which is cut off at `now`. */
 interface Props {
   lanes: ReturnType<typeof listLanes>;
-  span: Span;
+  scale: FractionScale;
   y: number;
   height: number;
   now: number;
 }
-const { lanes, span, y, height, now }: Props = $props();
+const { lanes, scale, y, height, now }: Props = $props();
+const [, axisEnd] = $derived(scale.domain() as [number, number]);
+const [plotLeft, plotRight] = $derived(scale.range() as [number, number]);
 
 /** Part of a lane's height that its bars fill. */
 const FILLED = 0.78;
@@ -31,19 +33,13 @@ const paths = $derived(
       .join(''),
   })),
 );
-const width = $derived(((span.right - span.left) * now) / span.max);
-const x = $derived(toPercent(span.left + width));
+const width = $derived(((plotRight - plotLeft) * now) / axisEnd);
+const x = $derived(toPercent(plotLeft + width));
 </script>
 
-<rect
-  class="well"
-  x={toPercent(span.left)}
-  {y}
-  width={toPercent(span.right - span.left)}
-  {height}
-/>
+<rect class="well" x={toPercent(plotLeft)} {y} width={toPercent(plotRight - plotLeft)} {height} />
 <svg
-  x={toPercent(span.left)}
+  x={toPercent(plotLeft)}
   {y}
   width={toPercent(width)}
   {height}

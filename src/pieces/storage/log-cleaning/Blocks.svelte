@@ -1,5 +1,5 @@
 <script lang="ts">
-import { toPercent } from '#drawing/percent.ts';
+import { createXScale } from '#drawing/scale.ts';
 import type { CleanerState } from './engine.ts';
 import { drawBlocks, INSET_X, INSET_Y } from './view.ts';
 
@@ -12,7 +12,7 @@ interface Props {
 const { state, top, rowHeight }: Props = $props();
 const { segmentCount, segmentSize } = $derived(state.disk.layout);
 const { paths, moving, hot } = $derived(drawBlocks(state));
-const getX = (column: number) => toPercent(column / segmentCount);
+const getX = $derived(createXScale(0, segmentCount));
 </script>
 
 {#snippet hotMark(x: number, y: number)}

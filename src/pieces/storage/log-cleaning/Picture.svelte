@@ -3,8 +3,8 @@ import StateTable from '#drawing/controls/StateTable.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
-import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
+import { createXScale } from '#drawing/scale.ts';
 import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
 import Blocks from './Blocks.svelte';
@@ -30,7 +30,7 @@ const STREAMS = [
 const ACTIONS = [[{ type: 'run' }, 'Skip ahead']] as const;
 
 const bottom = $derived(DISK_TOP + segmentSize * BLOCK_HEIGHT);
-const getX = (position: number) => toPercent(position / segmentCount);
+const getX = $derived(createXScale(0, segmentCount));
 const cleaned = $derived(frame.action?.type === 'clean' ? previous.state.chosen : null);
 const marked = $derived(chosen ?? cleaned);
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { toPercent } from '#drawing/percent.ts';
+import { createXScale } from '#drawing/scale.ts';
 import type { VacuumState } from './engine.ts';
 import { findLastMove } from './view.ts';
 
@@ -16,7 +16,7 @@ const isDrop = $derived(state.config.retention === 'partitions');
 const first = $derived(isDrop ? 0 : state.table.pages.length);
 const count = $derived(state.before.pages.length - state.table.pages.length);
 const move = $derived(isDrop ? null : findLastMove(state));
-const getX = (page: number): string => toPercent(page / columns);
+const getX = $derived(createXScale(0, columns));
 const getY = (slot: number): number => 56 + 25 * slot;
 </script>
 

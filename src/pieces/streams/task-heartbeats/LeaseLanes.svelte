@@ -1,9 +1,10 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
+import Axis from '#drawing/Axis.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Gantt from '#drawing/Gantt.svelte';
 import { toPercent } from '#drawing/percent.ts';
-import SpanAxis from '#drawing/SpanAxis.svelte';
-import { locate } from '#drawing/span.ts';
+import { toPercentScale } from '#drawing/scale.ts';
 import {
   type Attempt,
   FAULT,
@@ -36,9 +37,11 @@ const OUTCOMES = {
 };
 
 const tickCount = $derived(Math.ceil(Math.max(100, run.times.at(-1)!) / TICK_INTERVAL));
-const span = $derived({ min: 0, max: tickCount * TICK_INTERVAL, left: 0.2, right: 0.97 });
-const getX = (time: number) => toPercent(locate(span, time));
-const getWidth = (duration: number) => toPercent(locate(span, duration) - span.left);
+const scale = $derived(scaleLinear([0, tickCount * TICK_INTERVAL], [0.2, 0.97]));
+const [, axisEnd] = $derived(scale.domain() as [number, number]);
+const [plotLeft] = $derived(scale.range() as [number, number]);
+const getX = (time: number) => toPercent(scale(time));
+const getWidth = (duration: number) => toPercent(scale(duration) - plotLeft);
 
 const holder = $derived(b && now >= b.start ? b : a);
 const expiry = $derived(getExpiry(holder, config.lease, now));
@@ -53,7 +56,7 @@ const getWork = (attempt: Attempt) =>
   ({ from: attempt.start, to: Math.min(attempt.end, now), tone: getTone(attempt) }) as const;
 /** A lease is drawn up to its expiry, which may be in the future. */
 function getLease(attempt: Attempt) {
-  const end = isLeased ? Math.min(expiry, span.max) : holder.end;
+  const end = isLeased ? Math.min(expiry, axisEnd) : holder.end;
   return {
     from: attempt.start,
     to: attempt === holder ? end : holder.start,
@@ -88,7 +91,7 @@ describePicture(() => ({
 </script>
 
 {#each lanes as { name, y, bars } (name)}
-  <Gantt title={null} lanes={[{ name, bars }]} {span} {y} height={LANE} />
+  <Gantt title={null} lanes={[{ name, bars }]} {scale} {y} height={LANE} />
   <text class="small" y={y + 38}>{y === Y.lease ? 'lease' : 'runs job'}</text>
 {/each}
 <Signals
@@ -130,7 +133,7 @@ describePicture(() => ({
   {@const at = getExpiry(a, config.lease, now)}
   <text
     class="small"
-    x={getX(Math.min(at, span.max))}
+    x={getX(Math.min(at, axisEnd))}
     dx="-2"
     y={Y.lease + LANE + 12}
     text-anchor="end"
@@ -146,11 +149,12 @@ describePicture(() => ({
     both running
   </text>
 {/if}
-<SpanAxis
-  {span}
+<Axis
+  scale={toPercentScale(scale)}
   y={Y.axis}
   ticks={Array.from({ length: tickCount + 1 }, (_, i) => i * TICK_INTERVAL)}
   title="time in seconds"
+  format={String}
 />
 
 <style>

@@ -1,6 +1,8 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
+import { toPercentScale } from '#drawing/scale.ts';
 import { abbreviate } from '../../kit/key-formats.ts';
 import { type FuseState, getNextStep, getValues, listAssigned, toHex } from './engine.ts';
 import { listUsers, SEGMENT_SIZE, SEGMENTS, SIZE } from './filter.ts';
@@ -16,7 +18,7 @@ const { fuse, currentKey, currentSlots }: Props = $props();
 const { keys, hashed, peeled } = $derived(fuse);
 
 const [LEFT, TOP, BOTTOM] = [0.25, 38, 260];
-const getX = (slot: number) => toPercent(LEFT + ((1 - LEFT) * slot) / SIZE);
+const getX = toPercentScale(scaleLinear([0, SIZE], [LEFT, 1]));
 const getWidth = (slots: number) => toPercent(((1 - LEFT) * slots) / SIZE);
 
 const rowHeight = $derived((BOTTOM - TOP) / keys.length);

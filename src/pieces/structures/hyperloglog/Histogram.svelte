@@ -1,5 +1,5 @@
 <script lang="ts">
-import { toPercent } from '#drawing/percent.ts';
+import { createXScale } from '#drawing/scale.ts';
 import type { Registers } from './sketch.ts';
 
 /** Number of registers with each value. */
@@ -13,7 +13,7 @@ const counts = $derived(
   ),
 );
 const largest = $derived(Math.max(...counts));
-const getX = (value: number) => toPercent(value / COLUMNS);
+const getX = createXScale(0, COLUMNS);
 </script>
 
 <text class="small" y={BASE - HEIGHT - 6}>Number of registers (tallest bar: {largest})</text>

@@ -1,10 +1,12 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import Cells from '#drawing/Cells.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
+import { toPercentScale } from '#drawing/scale.ts';
 import { getStage } from '#player/stage-context.ts';
 import BitRow from '../../kit/BitRow.svelte';
 import KeyField from '../../kit/KeyField.svelte';
@@ -37,7 +39,7 @@ const BARS = [
   { flag: 'isShifted', y: CELL_TOP + 111 },
 ] as const;
 const toOrdinal = (number: number) => `${number}${['st', 'nd', 'rd'][number - 1] ?? 'th'}`;
-const getX = (slot: number) => toPercent(LEFT + ((1 - LEFT) * slot) / SIZE);
+const getX = toPercentScale(scaleLinear([0, SIZE], [LEFT, 1]));
 
 const quotientShare = $derived(QUOTIENT_BITS / (QUOTIENT_BITS + config.remainderBits));
 const slots = $derived(encode(placed));

@@ -1,14 +1,15 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import { capitalize, formatInteger } from '#core/format.ts';
+import Axis from '#drawing/Axis.svelte';
 import CompareBars from '#drawing/CompareBars.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Gantt from '#drawing/Gantt.svelte';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
-import SpanAxis from '#drawing/SpanAxis.svelte';
 import Stage from '#drawing/Stage.svelte';
-import { locate } from '#drawing/span.ts';
+import { toPercentScale } from '#drawing/scale.ts';
 import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import Moves from '#player/controls/Moves.svelte';
 import { getStage } from '#player/stage-context.ts';
@@ -52,17 +53,15 @@ const EXPIRE = [{ type: 'expire' }, 'Time out'] as const;
 const laneCount = $derived(Math.max(MIN_LANES, requests.length));
 /** The axis has room for one commit per lane, in whole milliseconds. */
 const ticks = $derived(laneCount > MIN_LANES ? [0, 4, 8, 12, 16] : [0, 2, 4, 6, 8]);
-const span = $derived({
-  min: 0,
-  max: ticks.at(-1)!,
-  left: hasPayments ? 0.18 : 0.27,
-  right: hasPayments ? 0.82 : 0.79,
-});
+const scale = $derived(
+  scaleLinear([0, ticks.at(-1)!], [hasPayments ? 0.18 : 0.27, hasPayments ? 0.82 : 0.79]),
+);
+const [plotLeft] = $derived(scale.range() as [number, number]);
 
 const pitch = $derived(LANES.height / laneCount);
 const getCommitBox = (from: number, firstLane: number, lanes: number) => ({
-  x: toPercent(locate(span, from)),
-  width: toPercent(locate(span, COMMIT_MS) - span.left),
+  x: toPercent(scale(from)),
+  width: toPercent(scale(COMMIT_MS) - plotLeft),
   y: LANES.y + firstLane * pitch,
   height: lanes * pitch - 3,
 });
@@ -129,7 +128,7 @@ describePicture(() => ({
     <Gantt
       title="Requests, with times in ms"
       lanes={Array.from({ length: laneCount }, (_, i) => getLane(i))}
-      {span}
+      {scale}
       {...LANES}
       now={now / 1000}
     />
@@ -141,7 +140,13 @@ describePicture(() => ({
     {#if collected > 0}
       <rect class="batch" {...getCommitBox(now / 1000, results.length, collected)} rx="2" />
     {/if}
-    <SpanAxis {span} y={210} {ticks} title="time in milliseconds" />
+    <Axis
+      scale={toPercentScale(scale)}
+      y={210}
+      {ticks}
+      title="time in milliseconds"
+      format={String}
+    />
 
     <text class="lane" y="268">
       Account<tspan class="small is-wide-only" font-weight="400">{' '}$100 at the start</tspan>
@@ -154,7 +159,7 @@ describePicture(() => ({
     <Gantt
       title={null}
       lanes={[{ name: '', bars: balance }]}
-      span={{ min: 0, max: account.credits, left: 0.002, right: 0.998 }}
+      scale={scaleLinear([0, account.credits], [0.002, 0.998])}
       y={276}
       height={34}
     />

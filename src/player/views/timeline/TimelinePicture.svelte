@@ -17,7 +17,7 @@ import type { History } from './history.ts';
 import { addFlagRows } from './hops.ts';
 import { layOutTimeline } from './layout.ts';
 import Pointer, { type Target } from './Pointer.svelte';
-import { getHopSize, layOutPlot, measureText, type Point, type Sheet } from './plot.ts';
+import { getHopSize, layOutPlot, measureLabel, type Point, type Sheet } from './plot.ts';
 import { Scrolling } from './scrolling.svelte.ts';
 import { createViewport } from './viewport.ts';
 
@@ -88,7 +88,7 @@ const buttons = $derived.by(() => {
     y: number,
     press: () => void,
   ) => {
-    const size = { width: measureText(text, fontSize) + 8, height: lineHeight };
+    const size = { width: measureLabel(text, fontSize) + 8, height: lineHeight };
     return {
       name,
       text,

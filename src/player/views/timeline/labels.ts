@@ -5,7 +5,7 @@ import { clamp } from './columns.ts';
 import { listArrowPlaces, listMarkPlaces } from './exchange-places.ts';
 import { isOnShape, type LaneMark, type Message } from './history.ts';
 import type { Candidate } from './place-labels.ts';
-import { type Box, measureText, mix, type Plot, type Point, toPoint } from './plot.ts';
+import { type Box, measureLabel, mix, type Plot, type Point, toPoint } from './plot.ts';
 import { getAlong, getAlongHop, isHopShown, isShown, type Viewport } from './viewport.ts';
 
 export interface Label extends Candidate {
@@ -30,7 +30,7 @@ const TICK_STEPS = [1, 5, 10];
 
 const measure = ({ fontSize }: Plot, text: string, padding: number) => ({
   text,
-  width: measureText(text, fontSize) + 2 * padding,
+  width: measureLabel(text, fontSize) + 2 * padding,
   height: fontSize + padding,
 });
 
@@ -206,7 +206,7 @@ function listAxisLabels(view: Viewport): readonly Label[] {
       frame: 0,
     };
   };
-  const room = isDown ? 2.4 * fontSize : measureText(`${range.last}`, fontSize) + fontSize;
+  const room = isDown ? 2.4 * fontSize : measureLabel(`${range.last}`, fontSize) + fontSize;
   const pitch = view.history.hops ? Infinity : axis.pitch;
   const step = TICK_STEPS.find((frames) => frames * pitch >= room) ?? TICK_STEPS.at(-1)!;
   return [

@@ -1,7 +1,7 @@
 import type { Line, Scene, Text } from '#drawing/sequence/scene.ts';
 import { clamp } from './columns.ts';
 import { formatLane, isOnShape, type Span } from './history.ts';
-import { MARGIN_PX, measureText, toPoint, toStrip } from './plot.ts';
+import { MARGIN_PX, measureLabel, toPoint, toStrip } from './plot.ts';
 import { getAlong, getAlongHop, getReach, isHopShown, type Viewport } from './viewport.ts';
 
 /** Names each run of lanes with the same role, above them. Names that would overlap are left out. */
@@ -13,7 +13,7 @@ function layOutRoles({ history: { lanes }, plot }: Viewport): Scene {
     let last = first;
     while (lanes[last + 1]?.role === role) last += 1;
     const text = last > first ? `${role}s` : role;
-    const half = measureText(text, plot.fontSize) / 2;
+    const half = measureLabel(text, plot.fontSize) / 2;
     const x = Math.min((plot.lanes[first]! + plot.lanes[last]!) / 2, plot.width - half - 2);
     if (x - half < right) continue;
     right = x + half;
@@ -120,7 +120,7 @@ export function layOutBands({ columns, plot, origin }: Viewport): Scene {
     const box = toStrip(plot, origin + start + 1, origin + start + size - 1);
     const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
     const baseline = 0.36 * plot.fontSize;
-    const fits = measureText(band, plot.fontSize) < Math.max(box.width, box.height);
+    const fits = measureLabel(band, plot.fontSize) < Math.max(box.width, box.height);
     const area = {
       type: 'area',
       key: `band ${first}`,

@@ -1,3 +1,4 @@
+import { measureText } from '#drawing/text-width.ts';
 import { clamp } from './columns.ts';
 import { formatLane } from './history.ts';
 import type { Lane } from './source.ts';
@@ -44,17 +45,8 @@ const MAX_GAP_PX = 120;
 const ROOMY_GAP_PX = 50;
 export const MARGIN_PX = 10;
 
-/** Estimates the width of bold text in the site's sans-serif font, erring on the wide side. */
-export function measureText(text: string, fontSize: number): number {
-  let ems = 0;
-  for (const letter of text) {
-    if (/[ijl.,:;()[\] ’]/.test(letter)) ems += 0.32;
-    else if (/[frt1-]/.test(letter)) ems += 0.43;
-    else if (/[mwMW@]/.test(letter)) ems += 0.86;
-    else ems += /[a-z]/.test(letter) ? 0.57 : 0.66;
-  }
-  return ems * fontSize;
-}
+export const measureLabel = (text: string, fontSize: number): number =>
+  measureText(text, fontSize, { isBold: true });
 
 /** Spreads lanes evenly around the middle of two positions. */
 function spread(count: number, from: number, to: number): Pick<Plot, 'lanes' | 'gap'> {
@@ -68,7 +60,7 @@ export function layOutPlot(lanes: readonly Lane[], sheet: Sheet): Plot {
   const lineHeight = fontSize + 7;
   const common = { ...sheet, lineHeight };
   if (width < MIN_ACROSS_PX) {
-    const measureHalf = (lane: Lane) => measureText(lane.shortName ?? lane.name, fontSize) / 2;
+    const measureHalf = (lane: Lane) => measureLabel(lane.shortName ?? lane.name, fontSize) / 2;
     // The first name stays clear of the button for earlier frames, and the last of the edge.
     const left = Math.max(4.8 * fontSize, 3 * fontSize + measureHalf(lanes[0]!));
     const right = Math.max(2.4 * fontSize, measureHalf(lanes.at(-1)!) + 3);
@@ -84,7 +76,7 @@ export function layOutPlot(lanes: readonly Lane[], sheet: Sheet): Plot {
   const isRoomy = height - 2 * top - lineHeight >= ROOMY_GAP_PX * (lanes.length - 1);
   const places = spread(lanes.length, top, height - top - (isRoomy ? lineHeight : 4));
   const partySize = clamp(places.gap - 6, 10, 20);
-  const names = Math.max(...lanes.map((lane) => measureText(formatLane(lane), fontSize)));
+  const names = Math.max(...lanes.map((lane) => measureLabel(formatLane(lane), fontSize)));
   const start = Math.max(MARGIN_PX + partySize + 12 + names, 4.2 * fontSize);
   const room = width - start - 1.5 * MARGIN_PX;
   const edges = [lineHeight + 2, height - lineHeight - 6] as const;

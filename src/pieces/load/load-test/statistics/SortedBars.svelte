@@ -1,18 +1,19 @@
 <script lang="ts">
+import Axis from '#drawing/Axis.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
-import SpanAxis from '#drawing/SpanAxis.svelte';
-import { locate } from '#drawing/span.ts';
+import { toPercentScale } from '#drawing/scale.ts';
 import { formatMs, RUN_MS } from '../model.ts';
 import { BAR_COUNT, formatLatency, type StatisticsState } from './engine.ts';
-import { BASE, getHeight, listBars, listMarks, SPAN } from './layout.ts';
+import { BASE, getHeight, listBars, listMarks, scale } from './layout.ts';
 
 /** All open-loop requests as 100 bars, above those of a steady server with the same mean. */
 const { now }: { now: StatisticsState } = $props();
 const { values, isSorted } = $derived(now);
 
-const BAR_WIDTH = toPercent((0.75 * (SPAN.right - SPAN.left)) / BAR_COUNT);
-const getX = (column: number) => toPercent(locate(SPAN, column));
+const [plotLeft, plotRight] = scale.range() as [number, number];
+const BAR_WIDTH = toPercent((0.75 * (plotRight - plotLeft)) / BAR_COUNT);
+const getX = (column: number) => toPercent(scale(column));
 const bars = $derived(listBars(now));
 const marks = $derived(listMarks(now));
 const steadyHeight = $derived(getHeight(values.mean));
@@ -69,8 +70,8 @@ describePicture(() => ({
   {/if}
   <text class="mark" x={getX(textColumn)} y={textY}>{text}</text>
 {/each}
-<SpanAxis
-  span={SPAN}
+<Axis
+  scale={toPercentScale(scale)}
   y={BASE.steady}
   ticks={[25, 50, 75]}
   format={(column) => (isSorted ? `${column}%` : `${(column * RUN_MS) / BAR_COUNT / 1000} s`)}

@@ -1,4 +1,5 @@
 import { range } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
 import {
   BAR_COUNT,
   formatLatency,
@@ -10,7 +11,7 @@ import {
 
 /** Baselines of the two lanes, in CSS pixels. */
 export const BASE = { stalling: 190, steady: 282 };
-export const SPAN = { min: 0, max: BAR_COUNT, left: 0.005, right: 0.985 };
+export const scale = scaleLinear([0, BAR_COUNT], [0.005, 0.985]);
 const PIXELS_PER_DECADE = 60;
 const HEIGHT_OF_10_MS = 28;
 

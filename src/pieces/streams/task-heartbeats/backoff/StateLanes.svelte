@@ -1,13 +1,13 @@
 <script lang="ts">
+import Axis from '#drawing/Axis.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Gantt from '#drawing/Gantt.svelte';
 import type { Tone } from '#drawing/paints.ts';
 import { toPercent } from '#drawing/percent.ts';
-import SpanAxis from '#drawing/SpanAxis.svelte';
-import type { Layout } from '#drawing/sketch/sketch.ts';
-import { locate } from '#drawing/span.ts';
+import { toPercentScale } from '#drawing/scale.ts';
+import type { Layout } from '#drawing/sketch/layouts.ts';
 import Signals from '../Signals.svelte';
-import { getBackoffNote, getRowTop, getSpan, LANE, ROW, STATES_END, Y } from './layout.ts';
+import { createTimeScale, getBackoffNote, getRowTop, LANE, ROW, STATES_END, Y } from './layout.ts';
 import { type BackoffRun, getDeadline, getPeriod, JOB_STATES, type JobState } from './model.ts';
 
 /** The job's state over time, with one row for each state, between the two workers. */
@@ -28,16 +28,17 @@ const OUTCOMES = { completed: 'succeeded', failed: 'failed', crashed: 'crashed' 
 const TICK_INTERVAL = 20;
 const MIDDLE = (ROW - 3) / 2;
 
-const span = $derived(getSpan(run, layout));
-const getX = (time: number) => toPercent(locate(span, Math.min(time, span.max)));
+const scale = $derived(createTimeScale(run, layout));
+const [, axisEnd] = $derived(scale.domain() as [number, number]);
+const getX = (time: number) => toPercent(scale(Math.min(time, axisEnd)));
 const periods = $derived(run.periods.filter(({ from }) => from <= now));
 const attempts = $derived(run.attempts.filter(({ start }) => start <= now));
 const current = $derived(getPeriod(run, now));
 const deadline = $derived(getDeadline(run, now));
 const backoffNote = $derived(getBackoffNote(run, now));
 const ticks = $derived.by(() => {
-  const interval = span.max > 130 ? 2 * TICK_INTERVAL : TICK_INTERVAL;
-  return Array.from({ length: Math.floor(span.max / interval) + 1 }, (_, i) => i * interval);
+  const interval = axisEnd > 130 ? 2 * TICK_INTERVAL : TICK_INTERVAL;
+  return Array.from({ length: Math.floor(axisEnd / interval) + 1 }, (_, i) => i * interval);
 });
 
 describePicture(() => ({
@@ -53,7 +54,7 @@ describePicture(() => ({
 {#each WORKERS as { worker, tone, y, noteY, from, to } (worker)}
   {@const own = attempts.filter((attempt) => attempt.worker === worker)}
   {@const bars = own.map(({ start, end }) => ({ from: start, to: Math.min(end, now), tone }))}
-  <Gantt title={null} lanes={[{ name: `Worker ${worker}`, bars }]} {span} {y} height={LANE} />
+  <Gantt title={null} lanes={[{ name: `Worker ${worker}`, bars }]} {scale} {y} height={LANE} />
   {#each own as attempt (attempt.start)}
     <Signals {attempt} {now} {getX} {from} {to} />
     {#if attempt.end <= now}
@@ -81,7 +82,7 @@ describePicture(() => ({
       .filter(({ state }) => state === name)
       .map(({ from, to }) => ({ from, to: Math.min(to, now), tone: TONES[name] })),
   }))}
-  {span}
+  {scale}
   y={Y.states}
   height={JOB_STATES.length * ROW}
 />
@@ -90,7 +91,7 @@ describePicture(() => ({
     class="deadline"
     x={getX(now)}
     y={getRowTop(current.state)}
-    width={toPercent(locate(span, Math.min(deadline, span.max)) - locate(span, now))}
+    width={toPercent(scale(Math.min(deadline, axisEnd)) - scale(now))}
     height={ROW - 3}
     rx="2"
   />
@@ -115,7 +116,7 @@ describePicture(() => ({
     {backoffNote.text}
   </text>
 {/if}
-<SpanAxis {span} y={Y.axis} {ticks} title="time in seconds" />
+<Axis scale={toPercentScale(scale)} y={Y.axis} {ticks} title="time in seconds" format={String} />
 
 <style>
 .note {

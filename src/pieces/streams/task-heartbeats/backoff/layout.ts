@@ -1,5 +1,6 @@
-import type { Layout } from '#drawing/sketch/sketch.ts';
-import type { Span } from '#drawing/span.ts';
+import { scaleLinear } from 'd3-scale';
+import type { FractionScale } from '#drawing/scale.ts';
+import type { Layout } from '#drawing/sketch/layouts.ts';
 import { type BackoffRun, JOB_STATES, type JobState } from './model.ts';
 
 export const LANE = 32;
@@ -14,12 +15,8 @@ export const getRowTop = (state: JobState): number => Y.states + JOB_STATES.inde
 /** Returns the end of the time axis, which has room for the mark of the success. */
 const getEnd = ({ times }: BackoffRun): number => Math.max(110, times.at(-1)! + 5);
 
-export const getSpan = (run: BackoffRun, layout: Layout): Span => ({
-  min: 0,
-  max: getEnd(run),
-  left: layout === 'wide' ? 0.2 : 0.3,
-  right: 0.99,
-});
+export const createTimeScale = (run: BackoffRun, layout: Layout): FractionScale =>
+  scaleLinear([0, getEnd(run)], [layout === 'wide' ? 0.2 : 0.3, 0.99]);
 
 /** Returns the note that lists the waits so far, and the time after which it stands. */
 export function getBackoffNote(run: BackoffRun, now: number): { at: number; text: string } | null {
