@@ -5,10 +5,10 @@ import type { Layout } from '#drawing/sketch/layouts.ts';
 import { type Drawing, label, listShapes, type Shape, ungroup } from '#drawing/sketch/shapes.ts';
 
 /** The first steps of a run, which frame 0 draws in dashed lines so that its lanes are not empty. */
-export interface Preview<Part = Shape> {
+export interface Preview {
   readonly steps: number;
-  /** Selects among the parts that the steps add. Leave out results, and what would cover a text. */
-  includes(part: Part, layout: Layout): boolean;
+  /** Selects among the shapes that the steps add. Leave out results, and what would cover a text. */
+  includes(shape: Shape, layout: Layout): boolean;
   /** Centre of `PREVIEW_NOTE`. */
   readonly noteAt: Readonly<Record<Layout, Point>>;
 }

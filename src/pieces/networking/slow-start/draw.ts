@@ -33,7 +33,7 @@ import { type Connection, isDuplicate } from './reno.ts';
 const MAX_PITCH = 40;
 /** An ACK shows its number only if it is wider than this. */
 const LABELLED_ACK_WIDTH = 26;
-const DUPLICATES: Size = [160, 22];
+const DUPLICATES: Size = [174, 22];
 const MAX_WINDOW = 40;
 const TURN_WIDTH = 20;
 
