@@ -12,7 +12,9 @@ function findChanged(state: HTMLElement, changes: readonly MutationRecord[]): El
   // A button that becomes enabled is not a change of the state.
   const values = touched.filter((element) => !element?.closest('button, .by-hand'));
   const candidates = [...values, ...state.querySelectorAll(MARKED)];
-  const changed = candidates.findLast((element) => element?.checkVisibility());
+  const changed = candidates.findLast((element) =>
+    element?.checkVisibility({ visibilityProperty: true }),
+  );
   return changed?.closest('.state :is(tr, li)') ?? changed ?? undefined;
 }
 

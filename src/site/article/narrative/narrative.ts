@@ -13,6 +13,7 @@ import {
   scrollToLine,
   twoColumns,
 } from './marks.ts';
+import { refitPiece } from './piece-fit.ts';
 import { choose, revealAnswer } from './predictions.ts';
 import type { WideOpening } from './wide-opening.ts';
 
@@ -174,6 +175,7 @@ export class Narrative {
     if (figure !== this.#current.scene.id) return;
     this.#outlinePassage(isAway);
     observeCaption(this.#current.scene);
+    refitPiece(this.#current.scene);
   }
 
   /** Shows a linked figure in the current figure's place, or in one column over the page. */
