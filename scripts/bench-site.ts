@@ -3,11 +3,12 @@ import { type Browser, chromium } from '@playwright/test';
 import { serveBuilt } from '../src/cli/server/static-server.ts';
 import { BROWSER_ARGS, findBrowser } from './browser.mjs';
 
-/** Serves the built site and opens Chromium, for the duration of a measurement. */
+/** Serves a built site and opens Chromium, for the duration of a measurement. */
 export async function withBuiltSite<Result>(
   measure: (browser: Browser, origin: string) => Promise<Result>,
+  folder = 'dist',
 ): Promise<Result> {
-  const server = serveBuilt('dist');
+  const server = serveBuilt(folder);
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
   const executablePath = findBrowser()?.path;

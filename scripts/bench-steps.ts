@@ -1,86 +1,121 @@
-import type { Page } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
 import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
 import { getSimulatorPath } from '#core/topic.ts';
-import { withBuiltSite } from './bench-site.ts';
 
-const STEPS = 120;
-/** Pieces are many and alike, so the first few stand for all. */
-const PIECE_COUNT = 10;
+const STEPS_PER_RUN = 30;
 const PRESET_LOAD_MS = 500;
 
-/** Milliseconds of script, style and layout for one press of Step. */
+/** CPU milliseconds of script, style and layout for one press of Step. */
 export interface StepTimes {
-  readonly path: string;
   readonly median: number;
   readonly p95: number;
 }
 
-export function summarizeTimes(times: readonly number[]): Omit<StepTimes, 'path'> {
+export function summarizeTimes(times: readonly number[]): StepTimes {
   const sorted = times.toSorted((a, b) => a - b);
   const getQuantile = (share: number) => sorted[Math.floor(sorted.length * share)]!;
   return { median: getQuantile(0.5), p95: getQuantile(0.95) };
 }
 
-/** Times presses of Step, with the microtasks that they queue. At its end a run begins again. */
-export const timeSteps = (page: Page, count: number): Promise<number[]> =>
-  page.evaluate(async (steps) => {
-    const find = (selector: string) => document.querySelector<HTMLElement>(selector)!;
-    const nextFrame = () => new Promise(requestAnimationFrame);
-    const times: number[] = [];
-    while (times.length < steps) {
-      if (find('.transport .step').ariaDisabled === 'true') find('.transport .first').click();
+/** Presses Step between two time stamps, which include its microtasks. At its end a run returns to `firstFrame`. */
+const pressStep = (page: Page, count: number, firstFrame: number): Promise<void> =>
+  page.evaluate(
+    async ([steps, first]) => {
+      const find = (selector: string) => document.querySelector<HTMLElement>(selector)!;
+      const nextFrame = () => new Promise(requestAnimationFrame);
+      for (let step = 0; step < steps; step += 1) {
+        if (find('.transport .step').ariaDisabled === 'true') {
+          const slider = find('.transport .scrubber input') as HTMLInputElement;
+          slider.valueAsNumber = first;
+          for (const type of ['input', 'change'])
+            slider.dispatchEvent(new Event(type, { bubbles: true }));
+        }
+        await nextFrame();
+        // A reader's next press comes after the motion.
+        for (const animation of document.getAnimations()) animation.finish();
+        // The first frame removes what the motion left, and the second has that laid out.
+        await nextFrame();
+        await nextFrame();
+        console.timeStamp('start');
+        find('.transport .step').click();
+        for (let turn = 0; turn < 8; turn += 1) await Promise.resolve();
+        find('section.figure').getBoundingClientRect();
+        console.timeStamp('end');
+      }
       await nextFrame();
-      // A reader's next press comes after the motion.
-      for (const animation of document.getAnimations()) animation.finish();
-      // The first frame removes what the motion left, and the second has that laid out.
-      await nextFrame();
-      await nextFrame();
-      const startTime = performance.now();
-      find('.transport .step').click();
-      for (let turn = 0; turn < 8; turn += 1) await Promise.resolve();
-      find('section.figure').getBoundingClientRect();
-      times.push(performance.now() - startTime);
-    }
-    return times;
-  }, count);
+    },
+    [count, firstFrame] as const,
+  );
 
-/** Steps through a page's figure, and through each of its presets that has a course. */
-async function timePage(page: Page, url: string, presets: readonly string[]): Promise<number[]> {
-  await page.goto(url);
-  await page.mouse.move(1, 1);
-  await page.locator('section.figure').first().scrollIntoViewIfNeeded();
-  await page.locator('section[data-ready]').first().waitFor();
-  if (presets.length === 0) return timeSteps(page, STEPS);
+/** Measures the main thread's CPU time for each press, which other programs affect less than elapsed time. */
+export async function timeSteps(
+  page: Page,
+  count = STEPS_PER_RUN,
+  firstFrame = 0,
+): Promise<number[]> {
+  const session = await page.context().newCDPSession(page);
   const times: number[] = [];
-  for (const preset of presets) {
-    await page.getByLabel('Preset').selectOption(preset);
-    await page.waitForTimeout(PRESET_LOAD_MS);
-    if (await page.locator('.transport .step').isDisabled()) continue;
-    times.push(...(await timeSteps(page, STEPS / 4)));
-  }
+  let start = 0;
+  session.on('Performance.metrics', ({ title, metrics }) => {
+    const now = 1000 * metrics.find(({ name }) => name === 'ThreadTime')!.value;
+    if (title === 'start') start = now;
+    else times.push(now - start);
+  });
+  await session.send('Performance.enable');
+  await pressStep(page, count, firstFrame);
+  await session.detach();
   return times;
 }
 
-/** Measures each simulator, a figure of each other topic, and pieces, in the built site. */
-export async function measureStepTimes(): Promise<readonly StepTimes[]> {
-  const only = process.env.TOPICS?.split(',');
-  const pages = [
-    ...topics
-      .filter(({ id, article }) => article && (only?.includes(id) ?? true))
-      .map(({ id, simulator, scenarios }) => ({
-        path: simulator ? getSimulatorPath(id) : `/embed/${id}/${scenarios[0]!.id}/?f=0`,
-        presets: simulator?.presets ?? [],
-      })),
-    ...pieces.slice(0, PIECE_COUNT).map(({ id }) => ({ path: `/pieces/${id}/`, presets: [] })),
-  ];
-  return withBuiltSite(async (browser, origin) => {
-    const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
-    const results: StepTimes[] = [];
-    for (const { path, presets } of pages) {
-      const times = await timePage(page, origin + path, presets);
-      results.push({ path, ...summarizeTimes(times) });
-    }
-    return results;
-  });
+export interface SteppedPage {
+  /** ID of the topic or piece. */
+  readonly id: string;
+  readonly path: string;
+  readonly presets: readonly string[];
+}
+
+export const STEPPED_PAGES: readonly SteppedPage[] = [
+  ...topics.flatMap(({ id, simulator }) =>
+    simulator ? { id, path: getSimulatorPath(id), presets: simulator.presets } : [],
+  ),
+  ...pieces.map(({ id }) => ({ id, path: `/pieces/${id}/`, presets: [] })),
+];
+
+/** Opens a page in a new tab, and waits until its first figure runs. */
+export async function openFigure(browser: Browser, url: string): Promise<Page> {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
+  await page.goto(url);
+  await page.mouse.move(1, 1);
+  await page.locator('section[data-ready]').first().waitFor();
+  return page;
+}
+
+/** Selects a preset, and returns whether the page has it, with a frame to step to. */
+async function selectPreset(page: Page, preset: string): Promise<boolean> {
+  const menu = page.getByLabel('Preset');
+  if ((await menu.locator(`[value="${preset}"]`).count()) === 0) return false;
+  await menu.selectOption(preset);
+  await page.waitForTimeout(PRESET_LOAD_MS);
+  return page.locator('.transport .step').isEnabled();
+}
+
+/** Measures one page of several sites in turns, over the presets that all of them have. */
+export async function measureSteps(
+  browser: Browser,
+  origins: readonly string[],
+  { path, presets }: SteppedPage,
+): Promise<StepTimes[]> {
+  const pages = await Promise.all(origins.map((origin) => openFigure(browser, origin + path)));
+  const times = pages.map((): number[] => []);
+  const timeEach = async (): Promise<void> => {
+    for (const [i, page] of pages.entries()) times[i]!.push(...(await timeSteps(page)));
+  };
+  if (presets.length === 0) await timeEach();
+  for (const preset of presets) {
+    const canStep = await Promise.all(pages.map((page) => selectPreset(page, preset)));
+    if (canStep.every(Boolean)) await timeEach();
+  }
+  for (const page of pages) await page.close();
+  return times.map(summarizeTimes);
 }

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import type { Browser } from '@playwright/test';
 import { runToEnd } from '#core/slices.ts';
 import { replayTrace } from '#topics/crdt/engine/replay/replay.ts';
 import { createSampleTrace } from '#topics/crdt/engine/replay/sample.ts';
@@ -10,7 +11,9 @@ import { simEngine } from '#topics/lsm/engine/sim/engine.ts';
 import { checkModel } from '#topics/paxos/engine/packed/check.ts';
 import { createModelConfig } from '#topics/paxos/engine/spec/model-config.ts';
 import { INPUT_WORK } from './bench-inputs.ts';
-import { measureStepTimes } from './bench-steps.ts';
+import { measureLongRun } from './bench-long-runs.ts';
+import { withBuiltSite } from './bench-site.ts';
+import { measureSteps, STEPPED_PAGES } from './bench-steps.ts';
 import {
   getBlockingTime,
   measurePlaying,
@@ -27,6 +30,8 @@ interface EnginePair {
   readonly plain: () => unknown;
 }
 
+/** Numbers of a reader's actions after which a simulator is measured. */
+const ACTION_COUNTS = [200, 2000];
 const ROUNDS = 3;
 const INPUTS_PER_ROUND = 20;
 
@@ -74,17 +79,16 @@ function measureBest(work: () => unknown): number {
 }
 
 const formatCell = (value: number): string =>
-  value.toLocaleString('en', { maximumFractionDigits: 1 }).padStart(10);
+  value.toLocaleString('en', { maximumFractionDigits: value < 10 ? 2 : 1 }).padStart(10);
 
-function print(
-  heading: readonly string[],
-  rows: readonly (readonly [string, ...number[]])[],
-): void {
-  const [title, ...columns] = heading;
+type Row = readonly [string, ...number[]];
+
+const printRow = ([name, ...values]: Row): void =>
+  console.log(`${name.padEnd(40)}${values.map(formatCell).join('')}`);
+
+function print([title, ...columns]: readonly string[], rows: readonly Row[] = []): void {
   console.log(`\n${title!.padEnd(40)}${columns.map((name) => name.padStart(10)).join('')}`);
-  for (const [name, ...values] of rows) {
-    console.log(`${name.padEnd(40)}${values.map(formatCell).join('')}`);
-  }
+  for (const row of rows) printRow(row);
 }
 
 function printEngines(): void {
@@ -110,16 +114,46 @@ function printInputs(): void {
   );
 }
 
-async function printSteps(): Promise<void> {
-  const steps = await measureStepTimes();
-  const simplestPiece = Math.min(
-    ...steps.filter(({ path }) => path.startsWith('/pieces/')).map(({ median }) => median),
-  );
-  print(
-    ['One step of a figure', 'median, ms', 'p95, ms', 'to piece'],
-    steps.map(({ path, median, p95 }) => [path, median, p95, median / simplestPiece]),
-  );
+/** Lists the simulators and pieces that `TOPICS` names, or else all. */
+function selectPages(): typeof STEPPED_PAGES {
+  return (process.env.TOPICS || 'all').split(',').flatMap((name) => {
+    const pages = STEPPED_PAGES.filter(({ id, path }) =>
+      [id, path.split('/')[1], 'all'].includes(name),
+    );
+    if (pages.length === 0)
+      throw new Error(`TOPICS names “${name}”, which is no simulator or piece.`);
+    return pages;
+  });
 }
+
+async function printStepsOf(browser: Browser, ...origins: string[]): Promise<void> {
+  const compared = origins.length > 1 ? ['before', 'ratio'] : [];
+  print(['One step of a figure, ms', 'median', 'p95', ...compared]);
+  for (const page of selectPages()) {
+    const [now, before] = await measureSteps(browser, origins, page);
+    const { median, p95 } = now!;
+    printRow([page.path, median, p95, ...(before ? [before.median, median / before.median] : [])]);
+  }
+}
+
+const printSteps = (): Promise<void> =>
+  withBuiltSite((browser, origin) => {
+    const { BEFORE } = process.env;
+    if (!BEFORE) return printStepsOf(browser, origin);
+    return withBuiltSite((_, before) => printStepsOf(browser, origin, before), BEFORE);
+  });
+
+const printLongRuns = (): Promise<void> =>
+  withBuiltSite(async (browser, origin) => {
+    print(['One step after random actions', 'actions', 'ms', 'heap, MB']);
+    for (const page of selectPages().filter(({ presets }) => presets.length > 0)) {
+      for (const count of ACTION_COUNTS) {
+        const { actions, median, heapBytes } = await measureLongRun(browser, origin, page, count);
+        printRow([page.path, actions, median, heapBytes / 1e6]);
+        if (actions < count) break;
+      }
+    }
+  });
 
 async function printTimelineSteps(): Promise<void> {
   print(
@@ -144,6 +178,7 @@ const BENCHMARKS: Readonly<Record<string, () => void | Promise<void>>> = {
   engines: printEngines,
   inputs: printInputs,
   steps: printSteps,
+  'long-runs': printLongRuns,
   timeline: printTimelineSteps,
   starts: async () => printTasks('Tasks of a slow phone’s start, ms', await measureStarts()),
   playing: async () => printTasks('Tasks while Raft plays, ms', await measurePlaying()),
