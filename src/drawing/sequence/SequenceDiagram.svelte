@@ -99,7 +99,6 @@ const heads = $derived(
         width={part.width}
         height={part.height}
         rx="3"
-        style:stroke={toPaint(part.outline)}
         style:fill={toPaint(part.colour)}
       />
     {:else if part.type === 'party'}
@@ -115,13 +114,7 @@ const heads = $derived(
         </g>
       </svg>
     {:else}
-      <g
-        class={[part.className, part.isFaint && 'faint']}
-        data-shared-id={part.sharedId}
-        data-from={part.entersFrom}
-        data-enter={part.entersIn}
-        data-to={part.exitsTo}
-      >
+      <g class={[part.className, part.isFaint && 'faint']} data-shared-id={part.sharedId}>
         {@render draw(part.parts)}
       </g>
     {/if}

@@ -28,8 +28,6 @@ export interface Area extends NamedPart, Position {
   readonly kind: 'plain' | 'box' | 'planned' | 'now' | 'focus';
   readonly width: number | string;
   readonly height: number;
-  /** Colour of the outline. */
-  readonly outline?: string | undefined;
 }
 
 /** Part of a lifeline, a bar on it such as a lock that is `held`, or a line across the lanes. */
@@ -118,11 +116,6 @@ export interface Group extends NamedPart {
   readonly type: 'group';
   readonly parts: Scene;
   readonly isFaint?: boolean;
-  /** Shared IDs of the parts from which the group enters, and into which it exits. */
-  readonly entersFrom?: string | undefined;
-  readonly exitsTo?: string | undefined;
-  /** Half of the step in which the group enters. */
-  readonly entersIn?: 'first' | 'second' | undefined;
 }
 
 /** What a `SequenceDiagram` draws, from back to front. A layout function computes it. */

@@ -21,7 +21,7 @@ test('seed 511 fails twice in the same way, and passes with the real clock', () 
 });
 
 test.each(['wide', 'narrow'] as const)('the last %s picture shows both failures', (layout) => {
-  const end = getStateAt(piece, 'simulation-testing-replay', 'end');
+  const end: ReplayState = getStateAt(piece, 'simulation-testing-replay', 'end');
   const { shapes } = createSketch((canvas) => drawRuns(canvas, end), layout, 394);
   expect(shapes.filter((shape) => shape.kind === 'card' && shape.text === '2 seats')).toHaveLength(
     2,

@@ -141,7 +141,7 @@ function drawDelay({ steps, getX }: Diagram, y: number, paint: Paint): Drawing {
   const x = getX(DELAY_LANE);
   return [
     line([getX(LANES.reader), sentY], [x, y], { via: [[x, sentY + 8]], paint, thickness: 3 }),
-    label([x - 5, sentY + 1], 'set is delayed', { anchor: 'end', paint }),
+    label([x - 5, sentY - 4], 'set is delayed', { anchor: 'end', paint }),
   ];
 }
 

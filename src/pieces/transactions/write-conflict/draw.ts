@@ -6,6 +6,7 @@ import {
   boxAt,
   centre,
   columns,
+  enclose,
   inset,
   inside,
   type Point,
@@ -116,11 +117,13 @@ function drawAttempts({ operations }: CounterState, { place, locate, canvas }: A
       id: `attempt ${time}`,
     });
     if (canvas.isNarrow) return [bar];
+    const start = locate(time, transaction === 0 ? -0.17 : 1.17);
+    const note = `snapshot ${value}`;
     return [
       bar,
       label(
-        locate(time, transaction === 0 ? -0.17 : 1.17),
-        `${isRetry ? 'retry: ' : ''}snapshot ${value}`,
+        enclose(start, [canvas.width, start[1]]),
+        isRetry ? firstThatFits(`retry: ${note}`, 'retry') : note,
         { anchor: 'start', paint: 'soft' },
       ),
     ];
