@@ -1,5 +1,6 @@
 import type { AnyScenario } from '#core/engine.ts';
 import type { Run } from '#core/timeline.ts';
+import { measureText } from '#drawing/text-width.ts';
 
 /** Named phases below the scrubber's track. */
 
@@ -19,8 +20,8 @@ const MAX_PHASES = 6;
 /** Width of a track in a typical bar, and of the frame count after it, in CSS pixels. */
 const TRACK_PX = 280;
 const COUNT_PX = 56;
-/** Width of a name in CSS pixels: a letter of 12 px text is 6.5 px wide, and a tick needs 10 px. */
-const estimateWidth = (name: string): number => 6.5 * name.length + 10;
+const FONT_PX = 13;
+const TICK_PX = 10;
 
 /** Tests whether the names of a scenario's phases were written for a run. */
 export const hasPhases = (scenario: AnyScenario, { config, deviations }: Run): boolean =>
@@ -55,7 +56,7 @@ function dropCrowded(phases: readonly Phase[], { first, last }: Track): readonly
   let freeFrom = 0;
   for (const phase of phases) {
     const left = (TRACK_PX * (phase.start - first)) / (last - first);
-    const right = left + estimateWidth(phase.name);
+    const right = left + TICK_PX + measureText(phase.name, FONT_PX, { isBold: true });
     if (left < freeFrom || right > TRACK_PX + COUNT_PX) continue;
     kept.push(phase);
     freeFrom = right;
