@@ -1,9 +1,8 @@
-import type { Tone } from '#drawing/paints.ts';
 import { formatWeight, listDoneBlocks, TERMS, type ViewState } from './engine.ts';
 import { type Block, joinBlocks, type Match, type Row } from './join.ts';
 
 interface MatchView extends Match {
-  readonly tone: Tone;
+  readonly tone: 'data' | 'active' | 'done' | 'lost';
   readonly text: string;
 }
 
