@@ -89,7 +89,8 @@ async function expectSelfContainedExport(figure: FigureView): Promise<void> {
 /** Expects the figure to be as high as its oEmbed file states. */
 async function expectStatedHeight(figure: FigureView, id: string): Promise<void> {
   const { height } = (await figure.root.boundingBox())!;
-  const stated = JSON.parse(readFileSync(`dist/oembed/${id}.json`, 'utf8')).height;
+  const response = await figure.root.page().request.get(`/oembed/${id}.json`);
+  const stated = (await response.json()).height;
   expect(Math.abs(height - stated), 'difference from the stated height').toBeLessThan(
     HEIGHT_TOLERANCE_PX,
   );
