@@ -1,13 +1,13 @@
 <script lang="ts">
 import Machine from '../Machine.svelte';
 import { PAINTS } from '../paints.ts';
+import { MACHINE } from './layouts.ts';
 import type { Mark, Sign } from './shapes.ts';
 import { getStroke } from './stroke.ts';
 
 /** Drawing of a fixed size, centred at the origin. */
 const { mark }: { mark: Mark } = $props();
 
-const MACHINE = { width: 26, height: 36 } as const;
 const SIGNS: Readonly<Record<Sign, string>> = {
   equal: 'M-4-2h8M-4 2h8',
   unequal: 'M-4-2h8M-4 2h8M2-5-2 5',

@@ -11,6 +11,7 @@ import {
   label,
   line,
   listShapes,
+  machine,
   rectangle,
   ungroup,
 } from './shapes.ts';
@@ -64,6 +65,7 @@ test.each<[string, Drawing]>([
   ['leaves the picture', label([0, 20], 'edge')],
   ['leaves the picture', label([Number.NaN, 20], 'nowhere')],
   ['leaves its box', card(BOX, LONG)],
+  ['wider than its machine', [machine(BOX, 'Client'), machine(BOX, 'Client', { width: 80 })]],
   ['overlaps', [label(BOX, 'one'), group(label(BOX, 'two'), {})]],
   ['partly behind', [label([100, 40], 'covered'), rectangle(BOX)]],
 ])('the check reports “%s”', (fault, drawing) => {

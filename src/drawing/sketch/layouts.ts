@@ -11,6 +11,9 @@ export const SKETCH_WIDTH: Readonly<Record<Layout, number>> = { wide: 700, narro
  */
 export const TIGHT_WIDTH_PX: Readonly<Record<Layout, number>> = { wide: 600, narrow: 324 };
 
+/** Default size of a machine, in CSS pixels. */
+export const MACHINE = { width: 26, height: 36 } as const;
+
 /** Converts a horizontal position or length to a percentage of the picture. */
 export const stretch = (units: number, layout: Layout): string =>
   toPercent(units / SKETCH_WIDTH[layout]);

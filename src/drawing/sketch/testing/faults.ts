@@ -1,11 +1,15 @@
 import { PAINTS } from '../../paints.ts';
+import { measureText } from '../../text-width.ts';
 import type { Box } from '../boxes.ts';
 import type { Sketch } from '../canvas.ts';
+import { MACHINE } from '../layouts.ts';
 import { type Shape, ungroup } from '../shapes.ts';
 import { fitsIn, type PlacedLine, placeText } from '../text.ts';
 
 /** Letters do not fill their advance width or their font's height, so bounds may cross this far. */
 const TOLERANCE = 1.5;
+/** Font sizes of a machine's name, as in `SketchMark.svelte`. */
+const NAME_FONT_PX = { small: 13, large: 17 } as const;
 
 const overlap = (a: Box, b: Box): boolean =>
   Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > TOLERANCE &&
@@ -21,9 +25,18 @@ function findCover(shape: Shape): Box | null {
   return PAINTS[shape.paint ?? 'plain'].fill === 'none' ? null : shape.box;
 }
 
+function listNameFaults(shape: Shape): readonly string[] {
+  if (shape.kind !== 'machine') return [];
+  const { name, width = MACHINE.width } = shape;
+  const fontSize = NAME_FONT_PX[width < 2 * MACHINE.width ? 'small' : 'large'];
+  const needed = measureText(name, fontSize, { isBold: true });
+  if (needed <= width + TOLERANCE) return [];
+  return [`“${name}” (${needed.toFixed()} px) is wider than its machine (${width} px)`];
+}
+
 /** Lists a sketch's clipped and overlapping text. A card may hide a line, but not a part of one. */
 export function listTextFaults({ canvas, shapes }: Sketch): readonly string[] {
-  const faults: string[] = [];
+  const faults: string[] = ungroup(shapes).flatMap(listNameFaults);
   let visible: PlacedLine[] = [];
   for (const shape of ungroup(shapes)) {
     const cover = findCover(shape);
