@@ -42,7 +42,7 @@ const WIDTH = 960;
 const FRAME_HEIGHT_PX = 200;
 const DAY_SECONDS = 86_400;
 /** Pattern that extracts the picture's height from rendered HTML. */
-const SHEET_HEIGHT = /class="sheet[^>]*[" ;]height: ?var\(--picture-height, ([\d.]+)px/;
+const SHEET_HEIGHT = /class="sheet[^>]*[" ;]height: ?(?:var\(--picture-height, )?([\d.]+)px/;
 
 /** Controller for measuring: an embedded picture is interactive, and then may be taller. */
 const INERT_CONTROLLER: AnyStageController = {
