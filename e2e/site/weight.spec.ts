@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs';
 import { brotliCompressSync, constants } from 'node:zlib';
 import type { Page, Request } from '@playwright/test';
 import { pieces } from '#catalog/pieces.ts';
+import { topics } from '#catalog/topics.ts';
+import { getSimulatorPath } from '#core/topic.ts';
 import { getBuiltFile } from '../support/built-site.ts';
 import { findPiecesIn, measurePieceScripts } from '../support/piece-scripts.ts';
 import { articles, loadDefaultRun, sitePages } from '../support/runs.ts';
@@ -10,9 +12,13 @@ import { expect, test } from '../support/site.ts';
 /** Limits after Brotli compression. `npm run lighthouse` measures the time until a figure runs. */
 const MAX_HTML_BYTES = 150_000;
 const MAX_EARLY_SCRIPT_BYTES = 140_000;
+/** A simulator also has all presets and settings of its topic. */
+const MAX_SIMULATOR_SCRIPT_BYTES = 145_000;
 /** Limit on the scripts that load before the first paint. */
 const MAX_FIRST_SCRIPT_BYTES = 12_000;
 const FIRST_SCRIPT_URL = /(?:rel="modulepreload" href|type="module" src)="([^"]+)"/g;
+
+const simulators = topics.flatMap(({ id, simulator }) => (simulator ? getSimulatorPath(id) : []));
 
 /** Compression at the best quality is slow, and only needed where a quick one exceeds the limit. */
 function expectSmaller(text: string, limit: number, path: string): void {
@@ -38,7 +44,8 @@ async function loadPage(page: Page, path: string): Promise<{ html: string; scrip
   page.on('request', collect);
   const html = await (await page.goto(path, { waitUntil: 'networkidle' }))!.text();
   // The network can be idle before the opening figure has asked for its scripts.
-  if (articles.includes(path)) await expect.poll(() => [...files].join()).toContain('/libraries.');
+  if ([...articles, ...simulators].includes(path))
+    await expect.poll(() => [...files].join()).toContain('/libraries.');
   page.off('request', collect);
   return { html, scripts: readScripts(files) };
 }
@@ -59,6 +66,17 @@ test('a page is light, and brings the scripts of its first figure alone before a
     const first = [...html.matchAll(FIRST_SCRIPT_URL)].map(([, file]) => file!);
     expect(first.length, path).toBeGreaterThan(0);
     expectSmaller(readScripts(first), MAX_FIRST_SCRIPT_BYTES, path);
+  }
+});
+
+test('every simulator is light', async ({ page }) => {
+  await page.addInitScript(() => {
+    IntersectionObserver.prototype.observe = () => {};
+  });
+  for (const path of simulators) {
+    const { html, scripts } = await loadPage(page, path);
+    expectSmaller(html, MAX_HTML_BYTES, path);
+    expectSmaller(scripts, MAX_SIMULATOR_SCRIPT_BYTES, path);
   }
 });
 
