@@ -42,6 +42,13 @@ const listPointers = () =>
     pointers.map((each) => ({ ...each, mount: mounts.find(({ id }) => id === each.figureId) })),
   );
 
+test('no prerendered figure has code or a missing value in a style', () => {
+  const broken = globSync('dist/embed/*/*/index.html').filter((file) =>
+    / style="[^"]*(=>|function|NaN|undefined)/.test(readFileSync(file, 'utf8')),
+  );
+  expect(broken).toEqual([]);
+});
+
 test('every link, picture, script and style of every page exists', () => {
   /** A fragment with `=` holds data instead of an element's ID, and `/3` is a slide of reveal.js. */
   const isAnchor = (id: string) => id !== '' && !/=|^\/\d+$/.test(id);

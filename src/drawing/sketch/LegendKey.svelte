@@ -14,13 +14,14 @@ interface Props extends Style {
   drawnAs?: string;
 }
 const { meaning, sample = 'card', drawnAs, ...style }: Props = $props();
-const { fill, area } = $derived(PAINTS[style.paint ?? 'plain']);
+// On the server, Svelte prints the getter of a derived value in the shorthand `style:fill`.
+const paint = $derived(PAINTS[style.paint ?? 'plain']);
 const stroke = $derived(getStroke({ isBold: !style.isDashed, ...style }));
 </script>
 
 <LegendItem {meaning} {drawnAs}>
   {#if sample === 'card'}
-    <rect {...stroke} x="-7" y="-7" width="14" height="14" rx="3" style:fill />
+    <rect {...stroke} x="-7" y="-7" width="14" height="14" rx="3" style:fill={paint.fill} />
   {:else if sample === 'line'}
     <line {...stroke} x1="-8" x2="8" />
   {:else if sample === 'shade'}
@@ -28,7 +29,7 @@ const stroke = $derived(getStroke({ isBold: !style.isDashed, ...style }));
       {...getStroke(style)}
       d="M-7-8V8H9z"
       fill-opacity={style.opacity}
-      style:fill={area ?? fill}
+      style:fill={paint.area ?? paint.fill}
     />
   {:else if sample === 'dot'}
     <SketchMark mark={{ ...style, kind: 'dot' }} />
