@@ -1,6 +1,8 @@
 import { getFoldingCaption, type Scene } from './marks.ts';
 
-/** Two rows. A lower state is left to the expanded figure. */
+/** Three rows. A state with less room is left to the expanded figure. */
+const USEFUL_STATE_PX = 72;
+/** One row of the controls that the text names. */
 const MIN_STATE_PX = 48;
 /** A smaller picture would be unreadable. */
 const MIN_SCALE = 0.8;
@@ -18,7 +20,7 @@ function fitInto(scene: Scene, limit: number): boolean {
   dataset.fit = 'measuring';
   const room = limit - figure.offsetHeight;
   const roomWhileReading = room + (getFoldingCaption(scene)?.offsetHeight ?? 0);
-  const hasState = roomWhileReading >= MIN_STATE_PX || figure.closest('.keeps-controls');
+  const hasState = room >= USEFUL_STATE_PX || figure.closest('.keeps-controls');
   const excess = Math.max(0, (hasState ? MIN_STATE_PX : 0) - roomWhileReading);
   const scale = Math.max(MIN_SCALE, 1 - excess / stage.offsetHeight);
   style.setProperty('--state-height', `${Math.max(room, MIN_STATE_PX)}px`);
