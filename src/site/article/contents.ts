@@ -42,3 +42,5 @@ document.addEventListener('click', ({ target }) => {
   if (isLink || (isOutside && getComputedStyle(nav).position === 'sticky')) setOpen(false);
 });
 document.addEventListener('scroll', showPlace, { passive: true });
+// A reload may restore the position before this script runs.
+if (!('deferred' in document.documentElement.dataset)) showPlace();

@@ -134,7 +134,7 @@ export function describeConflict({ names, calls }: History, conflict: Conflict):
   const reader = names[older.last.client];
   // Neither value is the older one if their first calls overlap and both are read afterwards.
   if (first.to < last.from && first.from <= older.first.to)
-    return `The register must hold ${older.value} until ${reader} reads, and ${value} until ${names[last.client]} reads. It cannot hold both values at once.`;
+    return `The register must hold ${older.value} until ${reader} reads it, and ${value} until ${names[last.client]} reads that. It cannot hold both values at once.`;
   const before = first.client === older.last.client ? 'and then' : `before ${reader}`;
   return first.written === null
     ? `${names[first.client]} read ${value} ${before} read ${older.value}. Once a new value has been read, no later read may return the old one.`

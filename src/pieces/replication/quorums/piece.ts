@@ -111,7 +111,8 @@ export default definePiece({
       ...GAME,
       id: 'miss-a-quorum-write',
       title: 'Get a stale read with W = R = 2',
-      goal: 'Make a read miss a confirmed write, although both wait for two replies and the key has three replicas.',
+      goal: 'Make a read miss a confirmed write. Both wait for two of three replicas.',
+      rules: 'You have three writes, and can cut the network.',
       config: { w: 2, r: 2 },
       lesson: 'R + W > N guarantees an overlap only if both quorums come from the same N replicas.',
       explanation:
