@@ -106,3 +106,14 @@ test('the longest queue counts the requests that one server has at the same time
     ]),
   ).toBe(2);
 });
+
+test('two choices wins with recent counts, and is always within a third of the best', () => {
+  const getSlowdown = (policy: Policy, counts: Counts) =>
+    getSummary(policy, counts).p99 /
+    Math.min(...POLICIES.map((each) => getSummary(each, counts).p99));
+  expect(getSlowdown('two', 250)).toBe(1);
+  expect(getSummary('two', 250).p99).toBeCloseTo(966, 0);
+  expect(getSummary('least', 250).p99).toBeCloseTo(1941, 0);
+  for (const counts of COUNTS) expect(getSlowdown('two', counts)).toBeLessThan(4 / 3);
+  expect(getSlowdown('least', 1000)).toBeCloseTo(5, 0);
+});

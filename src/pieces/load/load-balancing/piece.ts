@@ -65,6 +65,18 @@ export default definePiece({
       summary: 'Comparing two random servers spreads the requests, even if the counts are old.',
       config: { policy: 'two', counts: 1000, isFailing: false },
     },
+    'load-balancing-recent': {
+      ...RUN,
+      title: 'Two choices, recent counts',
+      summary: 'With counts that are only slightly stale, two choices has the lowest p99 latency.',
+      config: { policy: 'two', counts: 250, isFailing: false },
+    },
+    'load-balancing-separate': {
+      ...RUN,
+      title: 'Eight separate balancers',
+      summary: 'If each balancer counts its own requests, least request forms no herd.',
+      config: { policy: 'least', counts: 'local', isFailing: false },
+    },
     'load-balancing-failing': {
       ...RUN,
       title: 'A failing server',

@@ -96,8 +96,10 @@ describePicture(() => ({
         [{ type: 'wait' }, 'Wait 60 s'],
       ]}
     />
-    <p><b>Sockets in each state</b></p>
-    <StateTable columns={['Client', 'Server']} rows={counts} />
+    <div>
+      <p><b>Sockets in each state</b></p>
+      <StateTable columns={['Client', 'Server']} rows={counts} />
+    </div>
   {/snippet}
   {#snippet legend()}
     <Legend

@@ -41,3 +41,9 @@ test('the picture has every layer, and the route passes through each', () => {
   expect(layOutLayers(search).layers.map(({ rows }) => rows.length)).toEqual([60, 18, 7, 2, 1]);
   expect(search.route.map(({ layer }) => layer)).toEqual([4, 3, 2, 2, 1, 0]);
 });
+
+test('the dead end is three times as far from the query as row 32', () => {
+  const { candidates, config } = getSearch('-dead-end');
+  expect(candidates).toEqual([59]);
+  expect(Math.sqrt(getDistance(config, 59) / getDistance(config, 32))).toBeCloseTo(3, 0);
+});

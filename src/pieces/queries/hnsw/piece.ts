@@ -63,6 +63,12 @@ export default definePiece({
       summary: 'With one candidate, the search can stop at a row that is not the nearest.',
       config: { ...QUERY, ef: 1 },
     },
+    'hnsw-dead-end': {
+      ...RUN,
+      title: 'Dead end',
+      summary: 'With one candidate, the search stops where no link leads nearer to the query.',
+      config: { x: 445, y: 220, ef: 1 },
+    },
   },
   check: {
     coverage: 'partial',

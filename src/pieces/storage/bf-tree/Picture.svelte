@@ -30,16 +30,19 @@ const ACTIONS = [
   [{ type: 'flush' }, 'Write all to disk'],
 ] as const;
 
-/** Divides the bytes written by the bytes of the records that have reached the disk. */
+/** Counts the bytes of the records that have reached the disk. */
+const countSavedBytes = (cache: Cache, inserts: number): number =>
+  100 * cache.entries.reduce((rest, { records }) => rest - records, inserts);
+
 function formatAmplification(cache: Cache, inserts: number): string {
-  const stored = cache.entries.reduce((rest, { records }) => rest - records, inserts);
-  return stored ? ((countDiskWrites(cache) * PAGE_SIZE) / (stored * 100)).toFixed(0) : '–';
+  const saved = countSavedBytes(cache, inserts);
+  return saved ? ((countDiskWrites(cache) * PAGE_SIZE) / saved).toFixed(0) : '–';
 }
 
 function listRows({ pages, miniPages, inserts }: TreeState) {
   const list = (format: (cache: Cache) => string) => [pages, miniPages].map(format);
   return [
-    ['Bytes inserted', ...list(() => formatInteger(inserts * 100))],
+    ['Record bytes on disk', ...list((cache) => formatInteger(countSavedBytes(cache, inserts)))],
     ['Bytes written', ...list((cache) => formatInteger(countDiskWrites(cache) * PAGE_SIZE))],
     ['Write amplification', ...list((cache) => formatAmplification(cache, inserts))],
   ] as const;

@@ -15,7 +15,7 @@ import {
   listAssigned,
   toHex,
 } from './engine.ts';
-import { hashKey, mayContain, xorSlots } from './filter.ts';
+import { hashKey, mayContain } from './filter.ts';
 import Rows from './Rows.svelte';
 import { SIZES } from './sizes.ts';
 
@@ -32,19 +32,29 @@ const combined = $derived(
   query === null ? assigned > 0 && hashed[latest!.index] : hashKey(query, seed),
 );
 
+/** The three numbers whose XOR this step computes. */
+const operands = $derived.by(() => {
+  if (!combined) return [];
+  if (query !== null) return combined.slots.map((slot) => values[slot]!);
+  const others = combined.slots.filter((slot) => slot !== latest!.slot);
+  return [combined.fingerprint, ...others.map((slot) => values[slot]!)];
+});
+const toBits = (value: number): string => value.toString(2).padStart(4, '0');
+const formatXor = (format: (value: number) => string): string =>
+  `${operands.map(format).join(' XOR ')} = ${format(operands.reduce((a, b) => a ^ b, 0))}`;
+
 const outcome = $derived.by(() => {
   if (next === 'reseed')
     return { tone: 'bad', text: 'Stuck: no slot has exactly one key.' } as const;
   if (!combined) return { text: `${peeled.length} of ${keys.length} keys are peeled.` };
   if (query === null) {
     const { index, slot } = latest!;
-    const others = combined.slots.filter((each) => each !== slot).map((each) => values[each]!);
     return {
-      text: `Slot ${slot}, in hex: ${[combined.fingerprint, ...others].map(toHex).join(' XOR ')} = ${toHex(values[slot]!)}`,
+      text: `Slot ${slot}, in hex: ${formatXor(toHex)}`,
       detail: `(fingerprint of “${keys[index]}” XOR its other two slots)`,
     };
   }
-  const sum = `In hex, ${combined.slots.map((slot) => toHex(values[slot]!)).join(' XOR ')} = ${toHex(xorSlots(values, combined))}`;
+  const sum = `In hex, ${formatXor(toHex)}`;
   const detail = `The fingerprint of “${query}” is ${toHex(combined.fingerprint)}.`;
   if (!mayContain(values, combined))
     return { tone: 'good', text: `${sum}: absent.`, detail } as const;
@@ -53,7 +63,7 @@ const outcome = $derived.by(() => {
 });
 </script>
 
-<Stage height={332} panelWidth={320}>
+<Stage height={352} panelWidth={320}>
   {#snippet picture()}
     <Rows
       fuse={frame.state}
@@ -61,6 +71,7 @@ const outcome = $derived.by(() => {
       currentSlots={combined ? combined.slots : latest ? [latest.slot] : []}
     />
     <Outcome y={326} {...outcome} />
+    {#if combined}<Outcome y={346} title="Calculation" text="In bits, {formatXor(toBits)}" />{/if}
   {/snippet}
   {#snippet field()}
     <KeyField
@@ -76,8 +87,10 @@ const outcome = $derived.by(() => {
   {/snippet}
   {#snippet panel()}
     <Moves columns={1} actions={[[{ type: 'finish' }, 'Finish building']]} />
-    <b>Large sets, 8-bit fingerprints</b>
-    <StateTable columns={['bits per key', 'false pos.']} rows={SIZES} />
+    <div>
+      <b>Large sets, 8-bit fingerprints</b>
+      <StateTable columns={['bits per key', 'false pos.']} rows={SIZES} />
+    </div>
   {/snippet}
   {#snippet legend()}
     <Legend

@@ -61,3 +61,11 @@ test('the panel has the sizes and rates of the text', () => {
     '11.5 0.39%',
   ]);
 });
+
+test('the lookup of “fox” has the slots and bits of the text', () => {
+  const state = getState('found');
+  const { slots, fingerprint } = hashKey('fox', state.seed);
+  expect(slots).toEqual([1, 6, 9]);
+  expect(slots.map((slot) => getValues(state)[slot])).toEqual([0b1101, 0b1001, 0b1011]);
+  expect(fingerprint).toBe(0b1101 ^ 0b1001 ^ 0b1011);
+});

@@ -5,9 +5,9 @@ import ConfigMenus from '#player/controls/ConfigMenus.svelte';
 import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import KeyField from '../../kit/KeyField.svelte';
-import costs from './costs.json' with { type: 'json' };
 import { drawSort } from './draw.ts';
 import { getStep, mergeEngine, NUMBERS_FORMAT, THREE_RUNS } from './engine.ts';
+import { mergeSort } from './merge-sort.ts';
 
 /** The input, its runs, and the output of the current merge. */
 const stage = getStage<typeof mergeEngine>();
@@ -64,12 +64,18 @@ describePicture(() => ({
         ],
       }}
     />
-    <div style:margin-top="8px">Comparisons so far: <b>{step.comparisons}</b></div>
     <CompareBars
-      title="Comparisons per item when Python sorts 10,000 items"
-      bars={costs.runs}
-      isPending={step.kind !== 'end'}
-      format={(value) => value.toFixed(1)}
+      title="Comparisons for this input"
+      bars={[
+        {
+          name: step.kind === 'end' ? 'Timsort' : 'Timsort so far',
+          value: step.comparisons,
+          isCurrent: true,
+        },
+        { name: 'Merge sort', value: mergeSort(config.values).comparisons },
+      ]}
+      format={String}
+      isCompact
     />
   {/snippet}
 </SketchStage>

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { loadRecording } from '#core/testing/recorded.ts';
 import { getStateAt } from '../../kit/testing/frames.ts';
-import { getStep } from './engine.ts';
+import costs from './costs.json' with { type: 'json' };
+import { getStep, type MergeState } from './engine.ts';
+import { mergeSort } from './merge-sort.ts';
 import piece from './piece.ts';
 import { getMinRun, traceSort } from './sort.ts';
 
@@ -30,4 +32,20 @@ test('six probes move ten items, and four appended items take 101 comparisons', 
   expect(gallop!.probes.map(({ at }) => at - moved[0]!)).toEqual([0, 1, 3, 7, 9, 10]);
   expect(moved).toHaveLength(10);
   expect(getStep(getStateAt(piece, 'timsort-cpython', 'end')).comparisons).toBe(101);
+});
+
+test('merge sort takes (n/2) log n comparisons at best, and n log n − n + 1 at worst', () => {
+  const sorted = [0, 1, 2, 3, 4, 5, 6, 7];
+  expect(mergeSort(sorted)).toEqual({ sorted, comparisons: 12 });
+  expect(mergeSort([0, 4, 2, 6, 1, 5, 3, 7])).toEqual({ sorted, comparisons: 17 });
+});
+
+test('the text has the counts of both sorts, and of Python', () => {
+  const count = (id: string): number[] => {
+    const state = getStateAt<MergeState>(piece, id, 'end');
+    return [getStep(state).comparisons, mergeSort(state.config.values).comparisons];
+  };
+  expect(count('timsort-runs')).toEqual([48, 66]);
+  expect(count('timsort-cpython')).toEqual([101, 202]);
+  expect(costs.runs.map(({ value }) => value.toFixed(1))).toEqual(['1.0', '1.0', '12.0']);
 });
