@@ -44,9 +44,9 @@ describe.each(pieces)('$id', (piece) => {
   test('has one paragraph before its figure, and “In practice” as its last section', () => {
     const text = readFileSync(`${folder}/page.mdx`, 'utf8').replace(/^---\n.*?\n---\n\n/s, '');
     expect(text.split('\n\n').findIndex((part) => part.startsWith('<Figure'))).toBe(1);
-    const [main, second] = text.split('<SecondFigure');
-    expect(second !== undefined).toBe(piece.second !== undefined);
-    expect(main!.match(/^## .*/gm)?.at(-1)).toBe('## In practice');
+    expect(text.includes('<SecondFigure')).toBe(piece.second !== undefined);
+    const main = text.replace(/<SecondFigure.*<\/SecondFigure>/s, '');
+    expect(main.match(/^## .*/gm)?.at(-1)).toBe('## In practice');
   });
 
   test('cites a source', () => {
