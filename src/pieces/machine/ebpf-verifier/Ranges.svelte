@@ -1,4 +1,5 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { getGuard, type VerifierState } from './engine.ts';
@@ -17,8 +18,8 @@ const { state, y }: { state: VerifierState; y: number } = $props();
 const [PITCH, BAR_HEIGHT] = [38, 16];
 /** Share of the width on each side of the buffer, which stands for all other 64-bit values. */
 const OUTSIDE = 0.2;
-const toX = (value: number) =>
-  Math.min(1, Math.max(0, OUTSIDE + (value / BUFFER_SIZE) * (1 - 2 * OUTSIDE)));
+const bufferScale = scaleLinear([0, BUFFER_SIZE], [OUTSIDE, 1 - OUTSIDE]);
+const toX = scaleLinear([bufferScale.invert(0), bufferScale.invert(1)], [0, 1]).clamp(true);
 const TICKS = [
   [-Infinity, '−2⁶³ …', 'start'],
   [0, '0', 'middle'],

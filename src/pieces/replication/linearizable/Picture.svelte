@@ -1,4 +1,5 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import Block from '#drawing/Block.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
@@ -32,9 +33,9 @@ const calls = $derived(
 );
 
 const end = $derived(Math.max(...calls.map(({ to }) => to)));
-const getShare = (duration: number) => ((1 - LANE.left) * duration) / (end + 2 * MARGIN);
-const getX = (time: number) => LANE.left + getShare(Math.max(0, time + MARGIN));
-const getY = (client: number) => LANE.top + LANE.pitch * client;
+const getX = $derived(scaleLinear([-MARGIN, end + MARGIN], [LANE.left, 1]).clamp(true));
+const getShare = $derived(scaleLinear([0, end + 2 * MARGIN], [0, 1 - LANE.left]));
+const getY = scaleLinear([LANE.top, LANE.top + LANE.pitch]);
 const getSpan = (from: number, to: number) => ({
   x: toPercent(getX(from)),
   width: toPercent(getX(to) - getX(from)),

@@ -9,6 +9,7 @@ import { drawWithPreview } from '../../kit/preview.ts';
 import { placeColumns } from './columns.ts';
 import { drawButtons, drawHistory } from './draw.ts';
 import type { QuorumAction, quorumEngine } from './engine.ts';
+import { HEIGHT } from './layout.ts';
 import { FALLBACKS, listHinted, NODE_NAMES, REPLICAS } from './model.ts';
 import OverlapTable from './OverlapTable.svelte';
 import { PREVIEW } from './preview.ts';
@@ -51,7 +52,7 @@ describePicture(() => ({
     ),
     drawButtons(placeColumns(canvas, history)),
   ]}
-  height={368}
+  height={HEIGHT}
   keys={[
     { paint: 'clear', outline: 'plain', meaning: 'write quorum' },
     { paint: 'clear', outline: 'accent', meaning: 'read quorum' },

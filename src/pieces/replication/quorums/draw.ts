@@ -1,6 +1,17 @@
 import type { Paint } from '#drawing/paints.ts';
-import { beside, boxAt, enclose, inset, type Size } from '#drawing/sketch/boxes.ts';
+import {
+  anchor,
+  type Box,
+  beside,
+  boxAt,
+  cell,
+  centre,
+  columns,
+  enclose,
+  type Size,
+} from '#drawing/sketch/boxes.ts';
 import type { Canvas } from '#drawing/sketch/canvas.ts';
+import { traceBracket } from '#drawing/sketch/paths.ts';
 import {
   arrow,
   badge,
@@ -16,6 +27,7 @@ import {
 } from '#drawing/sketch/shapes.ts';
 import { bold, firstThatFits } from '#drawing/sketch/text.ts';
 import { CARD_WIDTH, type Column, LANE_START } from './columns.ts';
+import { LANES, locate, placeVersion, ROW } from './layout.ts';
 import {
   FALLBACKS,
   isStaleRead,
@@ -26,17 +38,26 @@ import {
   type Write,
 } from './model.ts';
 
-const QUORUM_MARGIN = 19;
-const QUORUM_SIZE_Y = 60;
-const VERSION: Size = [27, 26];
+const QUORUM: Size = [36, 38];
 const MESSAGE_BUTTON: Size = [60, 42];
-const READER_Y = 22;
-const WRITER_Y = 346;
-const PARTITION_Y = 172;
-const CARD_SIZE = [CARD_WIDTH, 40] as const;
-/** Distance from a write's column to the line on which its messages rise. */
-const TRUNK = 36;
-const getY = (node: number): number => [90, 132, 202, 252, 294][node]!;
+const MACHINE: Size = [36, 36];
+const BAR_HEIGHT = 24;
+const GAP = 3;
+const NOTE_GAP = 12;
+const LINE_HEIGHT = 18;
+/** Distances before a column, at which its messages start, rise and end. */
+const LEAD = { trunk: 36, source: 34, middle: 10, end: 8 } as const;
+/** Length by which the bars extend beyond the last column. */
+const OVERHANG = 64;
+/** Room for the version at the start of a bar, and the least width of a bar with a hint. */
+const VERSION_WIDTH = 23;
+const MIN_HINT_WIDTH = 55;
+
+const placeMachine = ({ layout }: Canvas, row: Box): Box =>
+  beside(cell(LANE_START[layout], row), 'left', MACHINE);
+
+const placeQuorum = (x: number, nodes: readonly number[]): Box =>
+  enclose(...nodes.map((node) => boxAt(locate(x, node), QUORUM)));
 
 const getVersionPaint = (version: number): Paint =>
   version === 0 ? 'plain' : version % 2 ? 'data' : 'dark';
@@ -44,7 +65,7 @@ const getVersionPaint = (version: number): Paint =>
 /** Draws the version that a node has in a column. */
 function drawVersion({ x, state, index }: Column, node: number, from?: string): Shape {
   const version = state.stored[node]!;
-  return card(boxAt([x, getY(node)], VERSION), `v${version}`, {
+  return card(placeVersion(x, node), `v${version}`, {
     paint: getVersionPaint(version),
     isRound: true,
     isBold: true,
@@ -57,30 +78,28 @@ function drawVersion({ x, state, index }: Column, node: number, from?: string): 
 function drawQuorum(column: Column, nodes: readonly number[], paint: Paint): Drawing {
   const [first, last] = [Math.min(...nodes), Math.max(...nodes)];
   if (last - first >= nodes.length) return nodes.map((node) => drawQuorum(column, [node], paint));
-  return rectangle(
-    inset(
-      enclose([column.x, getY(first)], [column.x, getY(last)]),
-      1 - QUORUM_MARGIN,
-      -QUORUM_MARGIN,
-    ),
-    {
-      paint: 'clear',
-      outline: paint,
-      isRound: true,
-      isBold: true,
-      id: `quorum ${column.index} ${first}`,
-    },
-  );
+  return rectangle(placeQuorum(column.x, nodes), {
+    paint: 'clear',
+    outline: paint,
+    isRound: true,
+    isBold: true,
+    id: `quorum ${column.index} ${first}`,
+  });
 }
 
 const drawCard = (
   { x, index }: Column,
-  y: number,
+  row: Box,
   lines: readonly string[],
   paint: Paint,
   from?: string,
 ): Shape =>
-  card(boxAt([x, y], CARD_SIZE), lines, { paint, isBold: true, id: `card ${index}`, from });
+  card(boxAt(cell(x, row), [CARD_WIDTH, row.height]), lines, {
+    paint,
+    isBold: true,
+    id: `card ${index}`,
+    from,
+  });
 
 function drawWrite(column: Column, { nodes, lost, version, isSloppy }: Write): Drawing {
   const { x, index } = column;
@@ -90,17 +109,18 @@ function drawWrite(column: Column, { nodes, lost, version, isSloppy }: Write): D
     `${isSloppy ? 'sloppy' : 'write'} v${version}`,
     isConfirmed ? 'confirmed' : `failed: ${nodes.length} of ${w}`,
   ];
+  const trunk = x - LEAD.trunk;
   return [
-    line([x - TRUNK, WRITER_Y - 20], [x - TRUNK, getY(Math.min(...nodes, ...lost))]),
-    nodes.map((node) => arrow([x - TRUNK, getY(node)], [x - 20, getY(node)])),
-    lost.map((node) => [
-      line([x - TRUNK, getY(node)], [x - 8, getY(node)]),
-      badge([x - 8, getY(node)], 'cross'),
-    ]),
-    drawCard(column, WRITER_Y, lines, isConfirmed ? 'good' : 'bad'),
+    line(cell(trunk, ROW.writer), locate(trunk, Math.min(...nodes, ...lost))),
+    nodes.map((node) => arrow(locate(trunk, node), placeQuorum(x, [node]))),
+    lost.map((node) => {
+      const end = locate(x - LEAD.end, node);
+      return [line(locate(trunk, node), end), badge(end, 'cross')];
+    }),
+    drawCard(column, ROW.writer, lines, isConfirmed ? 'good' : 'bad'),
     nodes.map((node) => drawVersion(column, node, `card ${index}`)),
     isConfirmed && drawQuorum(column, nodes.slice(0, w), 'plain'),
-    isConfirmed && nodes[0] === 0 && label([x, QUORUM_SIZE_Y], `W = ${w}`, { isBold: true }),
+    isConfirmed && nodes[0] === 0 && label(cell(x, ROW.quorumSize), `W = ${w}`, { isBold: true }),
   ];
 }
 
@@ -112,11 +132,11 @@ function drawRead(column: Column, { nodes, version }: Read): Drawing {
   const choice = nodes.length === 1 ? 'only reply' : `newest of ${nodes.length}`;
   const verdict = shared.length === 1 ? `${NODE_NAMES[shared[0]!]} is in both` : choice;
   return [
-    arrow([x, getY(Math.min(...nodes)) - QUORUM_MARGIN], [x, READER_Y + 23], {
+    arrow(placeQuorum(x, nodes), cell(x, ROW.reader), {
       paint: 'accent',
       isBold: true,
     }),
-    label([x + 7, QUORUM_SIZE_Y], `R = ${nodes.length}`, {
+    label(anchor(cell(x, ROW.quorumSize), 'right', 2 * GAP), `R = ${nodes.length}`, {
       paint: 'accent',
       isBold: true,
       anchor: 'start',
@@ -125,7 +145,7 @@ function drawRead(column: Column, { nodes, version }: Read): Drawing {
     drawQuorum(column, nodes, 'accent'),
     drawCard(
       column,
-      READER_Y,
+      ROW.reader,
       [`${isStale ? 'stale ' : ''}read v${version}`, isStale ? 'no overlap' : verdict],
       isStale ? 'bad' : 'good',
       `version ${index} ${newest}`,
@@ -143,38 +163,46 @@ function drawOperation(column: Column): Drawing {
       return drawRead(column, last);
     case 'refused-write':
       return [
-        arrow([x, WRITER_Y - 20], [x, getY(2) + 15], { isDashed: true }),
-        drawCard(column, WRITER_Y, [`write v${sent + 1}`, `refused: 1 of ${config.w}`], 'bad'),
+        arrow(cell(x, ROW.writer), placeVersion(x, 2), { isDashed: true }),
+        drawCard(column, ROW.writer, [`write v${sent + 1}`, `refused: 1 of ${config.w}`], 'bad'),
       ];
     case 'refused-read':
-      return drawCard(column, READER_Y, ['read', `refused: 2 of ${config.r}`], 'bad');
-    case 'repair':
+      return drawCard(column, ROW.reader, ['read', `refused: 2 of ${config.r}`], 'bad');
+    case 'repair': {
+      const noteRow = [last.source, ...last.nodes].includes(2)
+        ? ROW.nearWriter
+        : ROW.abovePartition;
       return [
         last.nodes.map((node) => [
           arrow(
-            [x - 33, getY(last.source)],
-            [x - 7, getY(node) + 16 * Math.sign(last.source - node)],
+            locate(x - LEAD.source, last.source),
+            anchor(cell(x - LEAD.end, LANES[node]!), last.source > node ? 'bottom' : 'top'),
             { paint: 'good', isBold: true },
           ),
           drawVersion(column, node, `version ${index - 1} ${last.source}`),
         ]),
-        label([x - 10, last.nodes.includes(2) || last.source === 2 ? 231 : 184], 'read repair', {
+        label(anchor(cell(x - LEAD.middle, noteRow), 'bottom', NOTE_GAP), 'read repair', {
           paint: 'good',
           isBold: true,
           id: `repair ${index}`,
         }),
       ];
+    }
     case 'handoff':
       return [
         last.nodes.map((node) => [
           arrow(
-            [x - (node ? 0 : 34), getY(FALLBACKS[node]!) - 12],
-            [x - (node ? 0 : 14), getY(node) + 16],
+            // A's arrow slants, to pass B's version.
+            anchor(placeVersion(node === 0 ? x - LEAD.source : x, FALLBACKS[node]!), 'top'),
+            anchor(
+              cell(placeVersion(x, node), LANES[node]!),
+              node === 0 ? 'bottom-left' : 'bottom',
+            ),
             { paint: 'active', isBold: true },
           ),
           drawVersion(column, node, `hint ${FALLBACKS[node]}`),
         ]),
-        drawCard(column, WRITER_Y, ['hinted handoff'], 'active'),
+        drawCard(column, ROW.writer, ['hinted handoff'], 'active'),
       ];
     default:
       return [];
@@ -183,12 +211,12 @@ function drawOperation(column: Column): Drawing {
 
 /** Divides the time axis into the periods in which a value stays the same. */
 function listPeriods<Value>(
-  columns: readonly Column[],
+  history: readonly Column[],
   end: number,
   getValue: (column: Column) => Value,
 ): readonly (Column & { value: Value; width: number })[] {
-  const starts = columns.filter(
-    (column, i) => i === 0 || getValue(column) !== getValue(columns[i - 1]!),
+  const starts = history.filter(
+    (column, i) => i === 0 || getValue(column) !== getValue(history[i - 1]!),
   );
   return starts.map((column, i) => ({
     ...column,
@@ -197,87 +225,90 @@ function listPeriods<Value>(
   }));
 }
 
-function drawLane(canvas: Canvas, columns: readonly Column[], now: number, node: number): Drawing {
-  const y = getY(node);
+function drawLane(canvas: Canvas, history: readonly Column[], now: number, node: number): Drawing {
   const start = LANE_START[canvas.layout];
   const owner = NODE_NAMES[FALLBACKS.indexOf(node)];
-  const periods = listPeriods(columns, now, ({ state }) => state.stored[node]!).filter(
+  const periods = listPeriods(history, now, ({ state }) => state.stored[node]!).filter(
     ({ value }) => !owner || value > 0,
   );
-  const shapes: Drawing[] = [
-    machine([start - 18, y - 1], NODE_NAMES[node]!),
-    line([start, y], [canvas.width, y], { paint: 'soft', isDashed: true }),
+  return [
+    machine(placeMachine(canvas, LANES[node]!), NODE_NAMES[node]!),
+    line(locate(start, node), locate(canvas.width, node), { paint: 'soft', isDashed: true }),
+    periods.map(({ x, width, value }, i) => {
+      const paint = getVersionPaint(value);
+      const bar = beside(locate(x, node), 'right', [width, BAR_HEIGHT]);
+      const { version, hint } = columns(bar, { version: VERSION_WIDTH, hint: '1fr' });
+      const hasHint = owner !== undefined && width > MIN_HINT_WIDTH && i === periods.length - 1;
+      return [
+        rectangle(bar, { paint, id: `bar ${node} ${value}` }),
+        x === start && label(centre(version), `v${value}`, { paint }),
+        hasHint &&
+          label(hint, firstThatFits(`hint for ${owner}`, `for ${owner}`), {
+            paint,
+            anchor: 'start',
+            id: `hint ${node}`,
+          }),
+      ];
+    }),
   ];
-  for (const [i, { x, width, value }] of periods.entries()) {
-    const paint = getVersionPaint(value);
-    shapes.push(
-      rectangle({ x, y: y - 12, width, height: 24 }, { paint, id: `bar ${node} ${value}` }),
-    );
-    if (x === start) shapes.push(label([x + 12, y], `v${value}`, { paint }));
-    if (owner && width > 55 && i === periods.length - 1)
-      shapes.push(
-        label(
-          beside([x + 23, y], 'right', [width - 23, 0]),
-          firstThatFits(`hint for ${owner}`, `for ${owner}`),
-          { paint, anchor: 'start', id: `hint ${node}` },
-        ),
-      );
-  }
-  return shapes;
 }
 
-const drawPartitions = (canvas: Canvas, columns: readonly Column[], now: number): Drawing =>
-  listPeriods(columns, now, ({ state }) => state.isCut)
+const drawPartitions = (canvas: Canvas, history: readonly Column[], now: number): Drawing =>
+  listPeriods(history, now, ({ state }) => state.isCut)
     .filter(({ value }) => value)
-    .map(({ x, width }, i) => [
-      shade(`M${x} 46h${width}V322H${x}Z`, { paint: 'bad' }),
-      line([x, PARTITION_Y], [x + width, PARTITION_Y], {
-        paint: 'bad',
-        isBold: true,
-        isDashed: true,
-      }),
-      width > canvas.measure('partition', { isBold: true }) &&
-        label([x + 3, PARTITION_Y - 11], bold('partition'), {
-          anchor: 'start',
-          id: `partition ${i}`,
+    .map(({ x, width }, i) => {
+      const period = { ...ROW.network, x, width };
+      const note = cell(period, ROW.abovePartition);
+      return [
+        shade(traceBracket(period), { paint: 'bad' }),
+        line(anchor(note, 'bottom-left'), anchor(note, 'bottom-right'), {
+          paint: 'bad',
+          isBold: true,
+          isDashed: true,
         }),
-    ]);
+        width > canvas.measure('partition', { isBold: true }) &&
+          label(anchor(note, 'left', -GAP), bold('partition'), {
+            anchor: 'start',
+            id: `partition ${i}`,
+          }),
+      ];
+    });
 
 /** Draws each node's version over time, between the reads above and the writes below. */
 export function drawHistory(
   canvas: Canvas,
-  columns: readonly Column[],
+  history: readonly Column[],
   hasFallbacks: boolean,
 ): Drawing {
-  const now = Math.min(canvas.width, columns.at(-1)!.x + 64);
+  const now = Math.min(canvas.width, history.at(-1)!.x + OVERHANG);
   const heading = { isBold: true, anchor: 'start' } as const;
-  const shapes: Drawing[] = [
-    drawPartitions(canvas, columns, now),
-    label([0, READER_Y], 'Reader', heading),
-    label([0, WRITER_Y], 'Writer', heading),
-    label([canvas.width, 315], 'time →', { anchor: 'end' }),
+  return [
+    drawPartitions(canvas, history, now),
+    label(ROW.reader, 'Reader', heading),
+    label(ROW.writer, 'Writer', heading),
+    label(cell(canvas.width, ROW.timeNote), 'time →', { anchor: 'end' }),
     [...REPLICAS, ...(hasFallbacks ? FALLBACKS : [])].map((node) =>
-      drawLane(canvas, columns, now, node),
+      drawLane(canvas, history, now, node),
     ),
-    columns.slice(1).map(drawOperation),
+    history.slice(1).map(drawOperation),
+    !canvas.isNarrow && [
+      machine(placeMachine(canvas, ROW.reader), ''),
+      machine(placeMachine(canvas, ROW.writer), ''),
+      label(LANES[1]!, 'Replicas', heading),
+      label(anchor(centre(LANES[1]!), 'bottom', LINE_HEIGHT), 'N = 3', {
+        anchor: 'start',
+        paint: 'soft',
+      }),
+      hasFallbacks && label(ROW.fallbacks, ['Fallback', 'nodes'], heading),
+    ],
   ];
-  if (canvas.isNarrow) return shapes;
-  shapes.push(
-    machine([78, READER_Y], ''),
-    machine([78, WRITER_Y], ''),
-    label([0, getY(1)], 'Replicas', heading),
-    label([0, getY(1) + 18], 'N = 3', { anchor: 'start', paint: 'soft' }),
-  );
-  if (hasFallbacks)
-    shapes.push(label([0, (getY(3) + getY(4)) / 2], ['Fallback', 'nodes'], heading));
-  return shapes;
 }
 
 /** Lists the messages of the latest write, which a press loses. */
-export function drawButtons(columns: readonly Column[]): Drawing {
-  const { x, state } = columns.at(-1)!;
+export function drawButtons(history: readonly Column[]): Drawing {
+  const { x, state } = history.at(-1)!;
   if (state.last.kind !== 'write') return [];
   return state.last.nodes.map((node) =>
-    button(boxAt([x - 10, getY(node)], MESSAGE_BUTTON), { type: 'lose', node }),
+    button(boxAt(locate(x - LEAD.middle, node), MESSAGE_BUTTON), { type: 'lose', node }),
   );
 }

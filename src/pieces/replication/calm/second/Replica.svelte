@@ -1,7 +1,9 @@
 <script lang="ts">
+import { scaleLinear } from 'd3-scale';
 import { describePicture } from '#drawing/description.svelte.ts';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
+import { createXScale } from '#drawing/scale.ts';
 import { abbreviate, type CalmConfig, getAnswer, getCart, getName, MESSAGES } from './engine.ts';
 
 /** One replica: the messages in transit to it, those it has received, its cart, manifest and answer. */
@@ -25,7 +27,10 @@ const answerText = $derived(
     retracted: 'Yes is retracted',
   }[answer],
 );
-const getX = (slot: number): string => toPercent((slot + 0.5) / MESSAGES.length);
+const getX = createXScale(-0.5, MESSAGES.length - 0.5);
+/** Place of the manifest's entries, in shares of the replica's width. */
+const MANIFEST = { left: 0.45, right: 0.99, entryWidth: 0.125 } as const;
+const getEntryLeft = scaleLinear([0, MESSAGES.length], [MANIFEST.left, MANIFEST.right]);
 
 describePicture(() => ({
   [`Replica ${getName(replica)}`]: `received ${received.map(abbreviate).join(', ') || 'nothing'}. Cart: ${getCart(received).items.join(', ') || 'empty'}. ${answerText}`,
@@ -63,10 +68,16 @@ describePicture(() => ({
   {#if config.hasManifest}
     <text class="small" x="8" y="131">Manifest</text>
     {#each MESSAGES, message (message)}
-      {@const left = 0.45 + 0.135 * message}
+      {@const left = getEntryLeft(message)}
       <g class="entry" class:arrived={received.includes(message)}>
-        <rect x={toPercent(left)} y="118" width="12.5%" height="17" rx="2" />
-        <text x={toPercent(left + 0.0625)} y="131">{abbreviate(message)}</text>
+        <rect
+          x={toPercent(left)}
+          y="118"
+          width={toPercent(MANIFEST.entryWidth)}
+          height="17"
+          rx="2"
+        />
+        <text x={toPercent(left + MANIFEST.entryWidth / 2)} y="131">{abbreviate(message)}</text>
       </g>
     {/each}
   {:else}
