@@ -2,6 +2,7 @@ import type { AnyScenario } from '#core/engine.ts';
 import type { Point } from '#drawing/sketch/boxes.ts';
 import type { Canvas } from '#drawing/sketch/canvas.ts';
 import type { Layout } from '#drawing/sketch/layouts.ts';
+import { omitCovered } from '#drawing/sketch/overlap.ts';
 import { type Drawing, label, listShapes, type Shape, ungroup } from '#drawing/sketch/shapes.ts';
 
 /** The first steps of a run, which frame 0 draws in dashed lines so that its lanes are not empty. */
@@ -44,11 +45,12 @@ const toDashed = (shape: Shape): Shape => ({
 
 /** Draws the current frame of a sketch, with a preview if it is frame 0. */
 export function drawWithPreview<Frame>(
-  { layout }: Canvas,
+  canvas: Canvas,
   run: ShownRun<Frame>,
   preview: Preview,
   draw: (frame: Frame) => Drawing,
 ): Drawing {
+  const { layout } = canvas;
   const drawing = draw(run.frame);
   const later = findPreviewFrame(run, preview.steps);
   if (!later) return drawing;
@@ -56,9 +58,7 @@ export function drawWithPreview<Frame>(
   const added = ungroup(listShapes(draw(later)))
     .filter(({ kind }) => kind !== 'button' && kind !== 'slider')
     .filter((shape) => !places.has(getPlace(shape)) && preview.includes(shape, layout));
-  return [
-    drawing,
-    added.map(toDashed),
-    added.length > 0 && label(preview.noteAt[layout], PREVIEW_NOTE, { paint: 'soft' }),
-  ];
+  const note = label(preview.noteAt[layout], PREVIEW_NOTE, { paint: 'soft' });
+  // The steps of a reader's own run may take the note's place.
+  return [drawing, added.map(toDashed), added.length > 0 && omitCovered(canvas, note, added)];
 }

@@ -3,17 +3,12 @@ import { measureText } from '../../text-width.ts';
 import type { Box } from '../boxes.ts';
 import type { Sketch } from '../canvas.ts';
 import { MACHINE } from '../layouts.ts';
+import { overlap, TOLERANCE } from '../overlap.ts';
 import { type Shape, ungroup } from '../shapes.ts';
 import { fitsIn, type PlacedLine, placeText } from '../text.ts';
 
-/** Letters do not fill their advance width or their font's height, so bounds may cross this far. */
-const TOLERANCE = 1.5;
 /** Font sizes of a machine's name, as in `SketchMark.svelte`. */
 const NAME_FONT_PX = { small: 13, large: 17 } as const;
-
-const overlap = (a: Box, b: Box): boolean =>
-  Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > TOLERANCE &&
-  Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > TOLERANCE;
 
 const formatBox = ({ x, y, width, height }: Box): string =>
   `(x ${x.toFixed()} to ${(x + width).toFixed()}, y ${y.toFixed()} to ${(y + height).toFixed()})`;

@@ -10,6 +10,7 @@ import {
   type Size,
 } from '#drawing/sketch/boxes.ts';
 import type { Canvas } from '#drawing/sketch/canvas.ts';
+import { omitCovered } from '#drawing/sketch/overlap.ts';
 import {
   arrow,
   card,
@@ -26,6 +27,8 @@ import { formatWindow, getWindow, LAST_ARRIVAL, listResults, WINDOW_SECONDS } fr
 const WATERMARK: Size = [104, 36];
 const SOURCE: Size = [7, 7];
 const EVENT: Size = [21, 21];
+/** Size of an event that would otherwise cover its neighbour's number. */
+const FLAT_EVENT: Size = [21, 14];
 const HANDLE: Size = [26, 26];
 
 const END = LAST_ARRIVAL + 1;
@@ -41,7 +44,7 @@ const locate = (canvas: Canvas, arrival: number, time: number): Point => [
   toY(time),
 ];
 
-function drawWindow(canvas: Canvas, state: StreamState, start: number): Drawing {
+function drawWindow(canvas: Canvas, state: StreamState, start: number, front: Drawing): Drawing {
   const arrived = listArrived(state);
   const end = start + WINDOW_SECONDS;
   const [left, top] = locate(canvas, 0, Math.min(TOP, end));
@@ -73,7 +76,8 @@ function drawWindow(canvas: Canvas, state: StreamState, start: number): Drawing 
   return [
     shapes,
     rectangle({ x, y: top, width: right - x, height: bottom - top - 2 }, { paint: 'soft' }),
-    right - x > 100 && label([(x + right) / 2, bottom - 20], `closed at ${closedAt} s`),
+    right - x > 100 &&
+      omitCovered(canvas, label([(x + right) / 2, bottom - 20], `closed at ${closedAt} s`), front),
     canvas.pick(
       [arrow([right, middle], result), card(result, lines, style)],
       [card(result, lines.with(0, `${formatWindow(start)}, ${lines[0]}`), style)],
@@ -103,6 +107,27 @@ function drawWatermark(canvas: Canvas, state: StreamState): Drawing {
   ];
 }
 
+function drawEvents(canvas: Canvas, state: StreamState): Drawing {
+  const arrived = listArrived(state);
+  return arrived.map(({ time, arrival, isLate }, i) => {
+    const paint = i === arrived.length - 1 ? 'active' : 'data';
+    const hasNeighbour = arrived.some(
+      (other) =>
+        Math.abs(other.time - time) === 1 && Math.abs(other.arrival - arrival) <= canvas.pick(0, 1),
+    );
+    return card(
+      boxAt(locate(canvas, arrival, time), hasNeighbour ? FLAT_EVENT : EVENT),
+      `${time}`,
+      {
+        paint: isLate ? 'failed' : paint,
+        isRound: true,
+        id: `event ${time}`,
+        from: `source ${time}`,
+      },
+    );
+  });
+}
+
 export function drawStream(canvas: Canvas, state: StreamState): Drawing {
   const arrived = listArrived(state);
   const at = (arrival: number, time: number) => locate(canvas, arrival, time);
@@ -110,13 +135,26 @@ export function drawStream(canvas: Canvas, state: StreamState): Drawing {
     ({ time }) =>
       !arrived.some((each) => each.time === time) && time <= (arrived.at(-1)?.arrival ?? 0) + 2,
   );
+  const events = drawEvents(canvas, state);
+  const lateNote = arrived
+    .filter(({ isLate, arrival }) => isLate && arrival < 23)
+    .slice(-1)
+    .map(({ arrival, time }) =>
+      label(anchor(at(arrival, time), 'right', 15), 'late', {
+        paint: 'bad',
+        isBold: true,
+        anchor: 'start',
+      }),
+    );
   return [
     label([2, 9], '↑ Event time (s): when it happened', { anchor: 'start' }),
     label(
       [at(END / 2, 0)[0], CHART.bottom + 29],
       'Arrival time (s): when it reached the processor →',
     ),
-    range(0, TOP, WINDOW_SECONDS).map((start) => drawWindow(canvas, state, start)),
+    range(0, TOP, WINDOW_SECONDS).map((start) =>
+      drawWindow(canvas, state, start, [events, lateNote]),
+    ),
     range(0, TOP, 5).map((tick) => [
       label(anchor(at(0, tick), 'left', 6), `${tick}`, { anchor: 'end', paint: 'soft' }),
       label([at(tick + 5, 0)[0], CHART.bottom + 11], `${tick + 5}`, { paint: 'soft' }),
@@ -134,25 +172,8 @@ export function drawStream(canvas: Canvas, state: StreamState): Drawing {
         id: `source ${time}`,
       }),
     ),
-    arrived.map(({ time, arrival, isLate }, i) => {
-      const paint = i === arrived.length - 1 ? 'active' : 'data';
-      return card(boxAt(at(arrival, time), EVENT), `${time}`, {
-        paint: isLate ? 'failed' : paint,
-        isRound: true,
-        id: `event ${time}`,
-        from: `source ${time}`,
-      });
-    }),
-    arrived
-      .filter(({ isLate, arrival }) => isLate && arrival < 23)
-      .slice(-1)
-      .map(({ arrival, time }) =>
-        label(anchor(at(arrival, time), 'right', 15), 'late', {
-          paint: 'bad',
-          isBold: true,
-          anchor: 'start',
-        }),
-      ),
+    events,
+    omitCovered(canvas, lateNote, events),
   ];
 }
 

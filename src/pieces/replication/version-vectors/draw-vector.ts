@@ -15,6 +15,7 @@ import {
   yRange,
 } from '#drawing/sketch/boxes.ts';
 import type { Canvas } from '#drawing/sketch/canvas.ts';
+import { omitCovered } from '#drawing/sketch/overlap.ts';
 import { traceBracket } from '#drawing/sketch/paths.ts';
 import {
   arrow,
@@ -124,6 +125,7 @@ export function drawVectors(canvas: Canvas, state: CartState): Drawing {
       from: `version ${own[0]!.vector}`,
     });
   });
+  const yLabel = label(yName, 'writes at B', { paint: 'b', anchor: 'start', isBold: true });
   const ticks = [
     range(1, maxA + 1).map((a) => line(place([a, 0]), place([a, -TICK]), { paint: 'soft' })),
     range(1, maxB + 1).map((b) => line(place([0, b]), place([-TICK, b]), { paint: 'soft' })),
@@ -138,13 +140,13 @@ export function drawVectors(canvas: Canvas, state: CartState): Drawing {
     arrow(origin, anchor(axes, 'bottom-right'), { paint: 'soft' }),
     arrow(origin, anchor(axes, 'top-left'), { paint: 'soft' }),
     label(xName, 'writes at A', { paint: 'a', anchor: 'end', isBold: true }),
-    label(yName, 'writes at B', { paint: 'b', anchor: 'start', isBold: true }),
+    yLabel,
     areConcurrent &&
       label(xName, 'Concurrent: neither covers the other', {
         anchor: 'start',
         isBold: true,
       }),
-    writes.map((entry) => drawWrite(entry, place)),
+    writes.map((entry) => omitCovered(canvas, drawWrite(entry, place), yLabel)),
     card(boxAt(origin, NODE_SIZE), '[0, 0]', { isRound: true, id: 'version 0,0' }),
     nodes,
     carts.map((row, replica) => drawCarts(row, state, replica)),

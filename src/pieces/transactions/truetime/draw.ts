@@ -3,6 +3,7 @@ import { scaleLinear } from 'd3-scale';
 import type { Paint } from '#drawing/paints.ts';
 import { anchor, boxAt, type Point, type Size } from '#drawing/sketch/boxes.ts';
 import type { Canvas } from '#drawing/sketch/canvas.ts';
+import { omitCovered } from '#drawing/sketch/overlap.ts';
 import {
   card,
   curve,
@@ -183,24 +184,27 @@ function drawOrder({ state, left, right }: Chart): Drawing {
   return shapes;
 }
 
-function drawChart(chart: Chart): Drawing {
+function drawChart(canvas: Canvas, chart: Chart): Drawing {
   const { state, left, right, toX, toY } = chart;
   const { progress, waits } = state.trial;
   const { stamp1, t2Time } = getTiming(state);
+  const commits = [
+    progress !== PROGRESS.idle && drawCommit(chart, A, T1_TIME),
+    progress >= PROGRESS.posted && drawCommit(chart, B, t2Time),
+  ];
   const shapes: Drawing[] = [
     rectangle({ x: left, y: 0, width: right - left, height: HEIGHT }, { paint: 'sheet' }),
     drawBands(chart),
     drawAxes(chart),
     // Once A has replied, the wait and its labels need this room.
-    waits && progress >= PROGRESS.replied ? [] : drawEdgeNames(chart),
+    waits && progress >= PROGRESS.replied ? [] : omitCovered(canvas, drawEdgeNames(chart), commits),
   ];
   if (progress === PROGRESS.idle) return shapes;
   return [
     shapes,
     line([toX(T1_TIME), toY(stamp1)], [right - 10, toY(stamp1)], { paint: 'a' }),
     waits && drawWait(chart),
-    drawCommit(chart, A, T1_TIME),
-    progress >= PROGRESS.posted && drawCommit(chart, B, t2Time),
+    commits,
     drawOrder(chart),
   ];
 }
@@ -226,7 +230,7 @@ export function describeTrial(state: TimeState): string {
 export function drawTrials(canvas: Canvas, state: TimeState): Drawing {
   const charts = placeCharts(canvas, state);
   return [
-    charts.map(drawChart),
+    charts.map((chart) => drawChart(canvas, chart)),
     NODES.map((name, node) =>
       card(
         boxAt(getGrip(charts[0]!, node), GRIP),
