@@ -60,6 +60,7 @@ const createScenarioBase = (config: DiscoveryConfig) =>
         'The host asks two STUN servers for its public address. Will both report the same port?',
       buttonLabel: 'Run the tests',
     },
+    phases: { mapping: 'start', filtering: 17 },
     poster: 'verdict',
   }) satisfies Partial<DiscoveryScenario>;
 
@@ -78,7 +79,7 @@ export const discoveryScenarios: readonly AnyScenario[] = [
     isVariant: true,
     title: 'STUN tests of a symmetric NAT',
     summary: 'Each STUN server reports a different public port.',
-    phases: { 'mapping tests': 'start', 'filtering tests': 25 },
+    phases: { mapping: 'start', filtering: 25 },
     labels: { ...LABELS, ...DROP_LABELS },
   }),
   defineScenario(discoveryEngine, {
