@@ -46,6 +46,10 @@ const PALETTE = {
     fill: mix('danger', 14),
     area: mix('danger', 24),
   },
+  safe: {
+    ...fromTokens('card', 'fresh', 'fresh-ink'),
+    fill: `light-dark(${mix('green', 45)}, ${mix('green', 24)})`,
+  },
   done: fromTokens('fresh', 'fresh', 'on-fresh'),
   failed: fromTokens('danger', 'danger', 'on-danger'),
   blue: fromTokens('blue', null, 'on-value'),

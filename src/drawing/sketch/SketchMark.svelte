@@ -37,5 +37,13 @@ const colours = $derived(PAINTS[mark.paint ?? 'plain']);
 {:else if mark.kind === 'dot'}
   <circle {...getStroke(mark)} r="3.5" style:fill={mark.outline ? colours.fill : colours.line} />
 {:else}
-  <path {...getStroke(mark)} d={mark.path} stroke-linejoin="round" style:fill={colours.fill} />
+  {@const outline = mark.outline ? PAINTS[mark.outline] : colours}
+  <!-- In the dark theme, the line of `active` is invisible on its own fill. -->
+  <path
+    {...getStroke(mark)}
+    d={mark.path}
+    stroke-linejoin="round"
+    style:fill={colours.fill}
+    style:stroke={mark.paint === 'active' ? colours.ink : outline.line}
+  />
 {/if}

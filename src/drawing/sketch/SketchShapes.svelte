@@ -17,6 +17,13 @@ const { shapes, layout, symbol }: Props = $props();
 const markerId = $props.id();
 
 const CORNER_RADIUS = { normal: 4, round: 18 } as const;
+/** A round shape up to this height has no straight sides. */
+const MAX_PILL_HEIGHT = 44;
+
+function getRadius(height: number, isRound = false): number {
+  if (!isRound) return Math.min(height / 2, CORNER_RADIUS.normal);
+  return height <= MAX_PILL_HEIGHT ? height / 2 : CORNER_RADIUS.round;
+}
 
 /** Shapes of the last frame by their content. Svelte skips a shape that keeps its object. */
 let drawn = new Map<string, Shape>();
@@ -59,7 +66,7 @@ const heads = $derived.by(() => {
     <g {...motion}><SketchText block={shape} {layout} colour={colours.label} /></g>
   {:else if shape.kind === 'card' || shape.kind === 'rectangle'}
     {@const { x, y, width, height } = shape.box}
-    {@const rx = Math.min(height / 2, CORNER_RADIUS[shape.isRound ? 'round' : 'normal'])}
+    {@const rx = getRadius(height, shape.isRound)}
     {@const rect = { ...getStroke(shape), x: toX(x), y, width: toX(width), height, rx }}
     {#if shape.kind === 'card'}
       <g {...motion}>

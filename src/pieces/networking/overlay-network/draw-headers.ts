@@ -3,6 +3,7 @@ import type { Paint } from '#drawing/paints.ts';
 import {
   anchor,
   type Box,
+  beside,
   cell,
   centre,
   columns,
@@ -91,7 +92,12 @@ export function drawHeaderHistory(area: Box, packet: Packet): Drawing {
   );
   const { outer, inner } = columns(area, { names: 66, outer: '1fr', inner: 276 });
   const [outerPart, innerPart] = [columns(outer, OUTER_WIDTHS), columns(inner, INNER_WIDTHS)];
-  const selector = cell(inset(outerPart.vxlan, -1), row.result);
+  const selector = beside(
+    cell(inner, row.result),
+    'left',
+    [outerPart.vxlan.width + 2, ROW_HEIGHT],
+    6,
+  );
   const results = describeResults(packet);
   const drawHeading = (box: Box, text: string): Drawing =>
     label(box, bold(text), { anchor: 'start' });

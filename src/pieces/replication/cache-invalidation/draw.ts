@@ -111,7 +111,7 @@ function getVerdict(system: System): Content {
   if (isStale(system)) return ['bad', `Stale ${system.cached} until it expires`];
   if (system.readerNext === 'set' && system.selected !== NEW_PRICE)
     return ['well', `set ${system.selected} is on its way`];
-  return ['good', `Readers ${system.cached === null ? 'will load' : 'get'} ${NEW_PRICE}`];
+  return ['safe', `Readers ${system.cached === null ? 'will load' : 'get'} ${NEW_PRICE}`];
 }
 
 /** Draws what the cache or the database holds over time. */
@@ -250,7 +250,7 @@ export function drawCaches(
     return [
       card(tab, [bold(name), bold(text)], {
         paint,
-        outline: paint === 'bad' || paint === 'good' ? paint : 'soft',
+        outline: paint === 'bad' || paint === 'safe' ? paint : 'soft',
       }),
       state.systems.length > 1 && button(tab, { index }, { name, isPressed }),
       isPressed && [

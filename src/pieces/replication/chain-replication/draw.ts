@@ -97,6 +97,12 @@ function drawRoute(clientX: number, serverX: number, isRead: boolean): Drawing {
     : arrow(client, server, { via, thickness: 1.5 });
 }
 
+function getReadStyle(state: ChainState, value: number): Style {
+  if (hasReadGoneBack(state)) return { paint: 'bad' };
+  const isCommitted = value <= getNewest(state.chain, getTail(state.chain));
+  return isCommitted ? { paint: 'safe' } : { outline: 'soft' };
+}
+
 function drawClients(canvas: Canvas, { state, action }: Frame): Drawing {
   const { chain, lastRead } = state;
   const [writerX, readerX] = xRange(inset(canvas, canvas.pick(28, 34)));
@@ -119,7 +125,7 @@ function drawClients(canvas: Canvas, { state, action }: Frame): Drawing {
     (isReading || state.config.isGame) &&
       lastRead &&
       card(result, bold(`read ${lastRead.value}`), {
-        ...(hasReadGoneBack(state) ? { paint: 'bad' } : { outline: 'soft' }),
+        ...getReadStyle(state, lastRead.value),
         id: `read ${lastRead.value} at ${lastRead.server}`,
         from: `server ${lastRead.server}`,
       }),
@@ -182,7 +188,7 @@ function drawLink(canvas: Canvas, { state, action }: Frame, from: number, to: nu
         boxAt([x, y], [width, MESSAGE_HEIGHT]),
         bold(isRest ? `+${messages.length - i}` : text),
         {
-          paint: isAck ? 'good' : writePaint,
+          paint: isAck ? 'safe' : writePaint,
           id: getMessageId(message),
           from: isResent ? `${message.write} at ${from}` : `server ${from}`,
           to: `server ${to}`,
@@ -282,7 +288,7 @@ function drawCommitted(canvas: Canvas, { chain, writeCount }: ChainState): Drawi
       paint: 'well',
     }),
     committed > 0 && [
-      rectangle(placeUpTo(committed), { paint: 'good' }),
+      rectangle(placeUpTo(committed), { paint: 'safe', outline: 'clear' }),
       label(placeName(canvas.pick(1, 0.1)), bold('Committed'), { anchor: 'start', paint: 'good' }),
     ],
     hasUncommitted &&

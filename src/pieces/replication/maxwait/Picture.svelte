@@ -55,7 +55,7 @@ describePicture(() => ({
     { paint: 'soft', sample: 'dot', outline: 'soft', meaning: 'yet to arrive' },
     { paint: 'active', meaning: 'latest' },
     { paint: 'failed', meaning: 'late' },
-    { paint: 'accent', sample: 'line', meaning: 'watermark' },
+    { paint: 'accent', path: 'M-8 5H0V-5H8', meaning: 'watermark' },
     { paint: 'soft', meaning: 'window closed' },
   ]}
 >

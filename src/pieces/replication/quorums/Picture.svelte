@@ -43,6 +43,8 @@ describePicture(() => ({
   'Latest confirmed write': confirmed > 0 ? `v${confirmed}` : 'none',
   Partition: isCut && 'the reader, A and B are separated from the writer, C, D and E',
 }));
+
+const LOOP = 'M-5-3a5 5 0 0 1 10 0v6a5 5 0 0 1-10 0z';
 </script>
 
 <SketchStage
@@ -54,8 +56,8 @@ describePicture(() => ({
   ]}
   height={HEIGHT}
   keys={[
-    { paint: 'clear', outline: 'plain', meaning: 'write quorum' },
-    { paint: 'clear', outline: 'accent', meaning: 'read quorum' },
+    { paint: 'plain', path: LOOP, meaning: 'write quorum' },
+    { paint: 'accent', path: LOOP, meaning: 'read quorum' },
     { paint: 'bad', sample: 'cross', drawnAs: 'circle[style*=danger]', meaning: 'lost' },
   ]}
 >

@@ -193,7 +193,7 @@ function drawHistory(canvas: Canvas, states: readonly LockState[]): Drawing {
       if (!phases.includes(phase)) return [];
       const [left, right] = [toX(phases.indexOf(phase)), toX(phases.lastIndexOf(phase) + 1)];
       const { mode, row, transaction } = request;
-      const words = phase === 'waits' ? 'waits' : `${mode} on ${row}`;
+      const words = phase === 'waits' ? `for ${row}` : `${mode} on ${row}`;
       const bar = beside([left, toY(lane)], 'right', [right - left, pitch - 1]);
       const text = phase === 'waits' ? `waits for ${row}` : `${mode} lock on ${row}`;
       return [
