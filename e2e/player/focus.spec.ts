@@ -42,7 +42,11 @@ test('the arrows are left to fields, menus, sliders, dialogs, scrolling and modi
   await page.locator('main').evaluate((main) => {
     const owners = `<input><select><option>a</select><input type="range"><dialog open><button>a</button></dialog>
       <pre tabindex="0" style="width: 50px; overflow: auto">${'wide '.repeat(50)}</pre>`;
-    main.insertAdjacentHTML('beforeend', `<div id="owners">${owners}</div>`);
+    // Scrolling to them would move the figure with the text.
+    main.insertAdjacentHTML(
+      'afterbegin',
+      `<div id="owners" style="position: fixed">${owners}</div>`,
+    );
   });
   const owners = await page.locator('#owners :is(input, select, button, pre)').all();
   expect(owners).toHaveLength(5);
@@ -50,7 +54,7 @@ test('the arrows are left to fields, menus, sliders, dialogs, scrolling and modi
   for (const modifier of ['Shift', 'Control', 'Meta'])
     await figure.root.press(`${modifier}+ArrowLeft`);
   await figure.expectFrame(frame);
-  await page.getByRole('link').last().press('ArrowLeft');
+  await page.getByRole('link').first().press('ArrowLeft');
   await figure.expectFrame(frame - 1);
 });
 
