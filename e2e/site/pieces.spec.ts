@@ -54,8 +54,9 @@ for (const piece of pieces) {
     async ({ page }) => {
       await page.goto(path);
       expect(await findHiddenParts(page)).toEqual([]);
-      // The figure hydrates while it is measured. It is on the first screen, so no scrolling is needed.
+      await page.evaluate(() => document.querySelector('.folded-figure')?.setAttribute('open', ''));
       await simulateReader(page);
+      await page.waitForSelector('.narrative[data-ready]');
       await expectWholeAtFirstSight(page);
       await expectBarWithPicture(page);
       await page.waitForFunction(() => document.getElementById('piece')!.dataset.ready);

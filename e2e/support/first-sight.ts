@@ -31,9 +31,12 @@ const measureFrames = (page: Page) =>
       const hasOneFrame = figure.parentElement!.dataset.frames === '1';
       // An article leaves a panel that its text does not use to All controls.
       const unused = '.enabled-events, .strategies, .gauges';
-      const state = figure.matches(`.teaching:has(${unused}):not(:has(.gauges .next))`)
-        ? []
-        : ['.side > .state'];
+      // So does a piece on a phone, if it has no room for the panel.
+      const isLeftOut = figure.matches('[data-docked] > .figure-place .teaching');
+      const state =
+        isLeftOut || figure.matches(`.teaching:has(${unused}):not(:has(.gauges .next))`)
+          ? []
+          : ['.side > .state'];
       const required = [
         ...['.name', '.stage .picture', '.caption p:not(.visually-hidden)'],
         ...(!hasOneFrame

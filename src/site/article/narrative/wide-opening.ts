@@ -7,6 +7,8 @@ import { isWide, type Scene, twoColumns } from './marks.ts';
 const TEXT_HEIGHT_PX = 160;
 /** Share of the wide figure that scrolls out of the window before it moves beside the text. */
 const SCROLLED_SHARE = 0.3;
+/** Share of the window down to which a figure that the reader operates keeps all its controls. */
+const OPERATED_SHARE = 0.4;
 /** Distance that the page scrolls back before the figure is wide again. */
 const SCROLL_BACK_PX = 40;
 
@@ -71,10 +73,17 @@ export class WideOpening {
     return top < -scrolledOut && bottom <= window.innerHeight - TEXT_HEIGHT_PX;
   }
 
-  /** An open panel, or a control with the keyboard's focus, must not vanish while it is in view. */
+  /**
+   * Controls must not vanish while the reader uses them: an open panel or menu, the one with the
+   * keyboard's focus, and in one column those below the bar, to which the reader has to scroll.
+   */
   get #isInUse(): boolean {
-    const { root, drawer } = this.#figure;
-    const used = drawer ? root : root.querySelector(':focus-visible');
+    const { root, drawer, player } = this.#figure;
+    const isOperated = !twoColumns.matches && root.contains(document.activeElement);
+    if (isOperated && root.getBoundingClientRect().bottom > OPERATED_SHARE * window.innerHeight)
+      return true;
+    const isOpen = drawer !== null || player.mode === 'branching';
+    const used = isOpen ? root : root.querySelector(':focus-visible');
     return used !== null && used.getBoundingClientRect().bottom > 0;
   }
 
