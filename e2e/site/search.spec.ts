@@ -93,7 +93,7 @@ test.describe('without JavaScript', () => {
 
 test('a term leads to where it is explained, and one press leads back', async ({ page }) => {
   await page.goto('/glossary/');
-  await page.getByRole('link', { name: 'memtable' }).click();
+  await page.getByRole('link', { name: 'memtable', exact: true }).click();
   await expect(page.locator('dfn#term-memtable')).toBeInViewport();
   await page.getByRole('button', { name: 'Back to where you were' }).click();
   await expect(page).toHaveURL(/\/glossary\/$/);
