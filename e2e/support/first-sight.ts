@@ -31,8 +31,10 @@ const measureFrames = (page: Page) =>
       const hasOneFrame = figure.parentElement!.dataset.frames === '1';
       // An article leaves a panel that its text does not use to All controls.
       const unused = '.enabled-events, .strategies, .gauges';
-      // So does a piece on a phone, if it has no room for the panel.
-      const isLeftOut = figure.matches('[data-docked] > .figure-place .teaching');
+      // So does a piece, if the panel has only menus or a phone has no room for it.
+      const isLeftOut = figure.matches(
+        '[data-docked] > .figure-place .teaching, .figure-place .teaching:not(:has(.state > .panel > :not(label)))',
+      );
       const state =
         isLeftOut || figure.matches(`.teaching:has(${unused}):not(:has(.gauges .next))`)
           ? []
