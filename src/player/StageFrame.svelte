@@ -119,6 +119,10 @@ onMount(async () => {
     fill, fill-opacity, stroke, stroke-width, stroke-dasharray, opacity, background-color,
     border-color;
 }
+/* A removed element, while `Motion` reads its styles. */
+:global([data-removed]) {
+  display: none !important;
+}
 .stage :global(.gone),
 .stage :global(.gone > svg),
 .stage :global(.gone > div) {

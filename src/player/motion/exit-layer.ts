@@ -14,36 +14,60 @@ export function measureStage(stage: HTMLElement): StageOrigin {
 }
 
 /** Properties that may depend on an element's ancestors, and would change in the exit layer. */
-const FROZEN_PROPERTIES = [
+const SHAPE_PROPERTIES = [
   'color',
-  'background-color',
   'fill',
   'stroke',
   'stroke-width',
   'stroke-dasharray',
   'opacity',
+  'font-size',
+];
+const TEXT_PROPERTIES = [
+  ...SHAPE_PROPERTIES,
+  'background-color',
   'text-anchor',
   'font-family',
-  'font-size',
   'font-weight',
   'line-height',
 ];
 
-/** Reattaches removed elements temporarily, and inlines their computed styles. */
-function freezeStyles(stage: HTMLElement, removed: readonly ElementSnapshot[]): void {
-  for (const { element, parent, matrix } of removed) {
+function listFrozenProperties(element: Element): readonly string[] {
+  // The children of a group get their own values, so it needs only what they do not inherit.
+  if (element instanceof SVGGElement) return ['opacity'];
+  return element instanceof SVGGeometryElement ? SHAPE_PROPERTIES : TEXT_PROPERTIES;
+}
+
+/** Declarations that keep the look of removed elements and their descendants. */
+type FrozenStyles = ReadonlyMap<HTMLElement | SVGElement, string>;
+
+const listStyled = (removed: readonly ElementSnapshot[]): readonly ElementSnapshot[] =>
+  removed.filter(({ element }) => !element.hasAttribute('data-self-styled'));
+
+/**
+ * Reattaches removed elements without displaying them, so that one layout serves both `readStyles`
+ * and the measurement of the new frame. `createExitLayer` takes them out again.
+ */
+export function reattach(stage: HTMLElement, removed: readonly ElementSnapshot[]): void {
+  for (const { element, parent, matrix } of listStyled(removed)) {
     const picture = matrix ? stage.querySelector('svg') : stage;
+    element.setAttribute('data-removed', '');
     (parent.isConnected ? parent : picture)?.append(element);
   }
-  const parts = removed.flatMap(({ element }) => [
+}
+
+/** Reads the computed styles of reattached elements. */
+export function readStyles(removed: readonly ElementSnapshot[]): FrozenStyles {
+  const parts = listStyled(removed).flatMap(({ element }) => [
     element,
     ...element.querySelectorAll<SVGElement>('*'),
   ]);
-  const styles = parts.map((part) => {
+  const read = (part: Element): string => {
     const style = getComputedStyle(part);
-    return FROZEN_PROPERTIES.map((name) => `${name}:${style.getPropertyValue(name)}`).join(';');
-  });
-  for (const [i, part] of parts.entries()) part.style.cssText += `;${styles[i]}`;
+    const names = listFrozenProperties(part);
+    return names.map((name) => `${name}:${style.getPropertyValue(name)}`).join(';');
+  };
+  return new Map(parts.map((part) => [part, read(part)]));
 }
 
 /** Appends a layer to the stage that shows removed elements at their former positions. */
@@ -51,11 +75,12 @@ export function createExitLayer(
   stage: HTMLElement,
   { left, top, pictureWidth }: StageOrigin,
   removed: readonly ElementSnapshot[],
+  styles: FrozenStyles,
 ): HTMLElement {
-  freezeStyles(
-    stage,
-    removed.filter(({ element }) => !element.hasAttribute('data-self-styled')),
-  );
+  for (const [part, style] of styles) {
+    part.removeAttribute('data-removed');
+    part.style.cssText += `;${style}`;
+  }
   const layer = document.createElement('div');
   layer.className = 'gone';
   layer.inert = true;

@@ -1,7 +1,13 @@
 import { STEP_END } from '#drawing/step-end.ts';
 import { FRAMES_PER_SECOND } from '../machine.ts';
 import { STEP_MS } from '../story.ts';
-import { createExitLayer, measureStage, type StageOrigin } from './exit-layer.ts';
+import {
+  createExitLayer,
+  measureStage,
+  readStyles,
+  reattach,
+  type StageOrigin,
+} from './exit-layer.ts';
 import type { Holds } from './hold.svelte.ts';
 import type { Interpolation } from './interpolation.svelte.ts';
 import type { Phase, Schedule } from './schedule.ts';
@@ -104,14 +110,18 @@ export class Motion {
       return;
     }
     this.#enableTransitions(before);
-    // The layer comes first, so that one layout serves both it and the new frame.
     const removed = [...before.values()].filter(
       (snapshot) => !snapshot.element.isConnected && isDrawn(snapshot),
     );
-    if (removed.length > 0) this.#exitLayer = createExitLayer(this.#stage, this.#origin!, removed);
+    reattach(this.#stage, removed);
+    // All reads come before the first write, so that they share one layout.
     const now = measureSharedElements(this.#stage.parentElement!);
     const plan = isReverse ? new StepPlan(now, before, true) : new StepPlan(before, now, false);
+    const styles = readStyles(removed);
     this.#swapCaption(plan);
+    this.#animatePseudoElements(plan);
+    if (removed.length > 0)
+      this.#exitLayer = createExitLayer(this.#stage, this.#origin!, removed, styles);
     this.#start(plan, this.#interpolation.checkRunning() || plan.hasTravel);
   }
 
@@ -154,18 +164,25 @@ export class Motion {
     }
   }
 
-  /** Starts all animations together, since a running one would make a measurement slow. */
+  #getTiming({ duration }: Schedule): KeyframeAnimationOptions {
+    return { duration, fill: 'both', direction: this.#playback.isReverse ? 'reverse' : 'normal' };
+  }
+
+  /** Call before any other change, because animating a pseudo-element updates the layout. */
+  #animatePseudoElements({ effects, schedule }: StepPlan): void {
+    for (const [target, frames] of effects) {
+      if (target instanceof Element) continue;
+      const { host, pseudoElement } = target;
+      this.#animations.push(host.animate(frames, { ...this.#getTiming(schedule), pseudoElement }));
+    }
+  }
+
+  /** Starts the other animations together, since a running one would make a measurement slow. */
   #start({ effects, schedule }: StepPlan, hasTravel: boolean): void {
     const { isReverse, isContinuous } = this.#playback;
     const { arrival, duration } = schedule;
     const speed = this.#playback.speed * (isContinuous ? (STEP_MS * FRAMES_PER_SECOND) / 1000 : 1);
-    const timing = { duration, fill: 'both', direction: isReverse ? 'reverse' : 'normal' } as const;
-    // Animating a pseudo-element forces a layout if other animations have started before it.
-    for (const [target, frames] of effects) {
-      if (target instanceof Element) continue;
-      const { host, pseudoElement } = target;
-      this.#animations.push(host.animate(frames, { ...timing, pseudoElement }));
-    }
+    const timing = this.#getTiming(schedule);
     for (const [target, frames] of effects)
       if (target instanceof Element) this.#animations.push(target.animate(frames, timing));
     const clock = this.#stage.animate(null, timing);

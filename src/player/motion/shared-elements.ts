@@ -23,7 +23,7 @@ export interface Shift {
 }
 
 const SHARED_ELEMENTS =
-  ':scope > :is(.stage, .caption, .side) [data-shared-id]:not(.stage > .gone *)';
+  ':scope > :is(.stage, .caption, .side) [data-shared-id]:not([data-removed], [data-removed] *)';
 
 /** A slide scales the whole figure, and a piece on a phone may scale its stage alone. */
 function getScale(figure: Element): number {
