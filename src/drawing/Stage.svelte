@@ -171,7 +171,7 @@ if (outlet) onDestroy(outlet.register(parts));
     height: var(--narrow-size) !important;
   }
 }
-:global(.figure):has(.low) {
+:global([data-view='slide'] .figure):has(.low) {
   --min-slide-width: 480px;
 }
 /* Lane names overflow to the left. */

@@ -27,6 +27,8 @@ export interface StageParts {
   readonly action?: Snippet | undefined;
   /** Buttons that replace the whole bar of a teaching figure, as while the reader plays a game. */
   readonly bar?: Snippet | undefined;
+  /** Whether a clock runs in the picture, so that even a narrow bar has Play. */
+  readonly hasClock?: boolean | undefined;
   /** Text that replaces the frame's caption, such as a hint. */
   readonly remark?: string | undefined;
 }

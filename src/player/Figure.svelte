@@ -164,6 +164,7 @@ $effect(() => {
       hasWhatIf={hasWhatIf && !figure.isTeaching}
       isTeaching={figure.isTeaching}
       isSimulator={Boolean(props.simulator)}
+      keepsPlay={outlet.parts.hasClock}
       range={views.range}
       onnext={figure.openNext}
     />
@@ -234,12 +235,8 @@ $effect(() => {
   order: 2;
 }
 @container (min-width: 900px) {
-  .figure:is(
-      .comparing,
-      .sharing:not(.comparing),
-      :not(:global([data-low])):has(> :global(.beside))
-    )
-    > :global(.stage) {
+  .figure:is(.comparing, .sharing:not(.comparing)) > :global(.stage),
+  .figure:not(:global([data-low])) > :global(.stage:has(~ .beside)) {
     grid-column: 1;
   }
   .figure:not(.comparing, :global([data-low])) > :global(.beside),

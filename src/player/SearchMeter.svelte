@@ -48,6 +48,7 @@ const bars = $derived.by(() => {
       </span>{/if}
   </p>
   <svg
+    class="chart"
     width={WIDTH}
     height={HEIGHT}
     role="img"
@@ -63,7 +64,7 @@ const bars = $derived.by(() => {
       <path d={progressPath} />
     {/if}
   </svg>
-  {#if result}<p class="soft">states by number of steps</p>{/if}
+  {#if result}<p class="chart soft">states by number of steps</p>{/if}
 </div>
 
 <style>

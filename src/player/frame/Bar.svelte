@@ -29,6 +29,8 @@ interface Props {
   /** Whether the bar has only Back, Step, the scrubber and one button. */
   isTeaching?: boolean;
   isSimulator?: boolean;
+  /** Whether Play stays in the bar of a narrow figure. */
+  keepsPlay?: boolean | undefined;
   /** Frames that the scrubber marks. */
   range?: FrameRange | null;
   /** Opens the follow-up scenario. */
@@ -41,6 +43,7 @@ const {
   hasWhatIf,
   isTeaching = false,
   isSimulator = false,
+  keepsPlay = false,
   range = null,
   onnext,
 }: Props = $props();
@@ -74,6 +77,7 @@ const longestLabel = $derived(
 <footer
   class="dark-band"
   class:can-step={canStep(player)}
+  class:keeps-play={keepsPlay && !isTeaching}
   class:offering={action ||
     isOfferingReturn ||
     ((next || nextPage || storyAction?.isMain) && isOffering)}

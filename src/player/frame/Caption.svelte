@@ -67,7 +67,7 @@ $effect(() => {
   class:refused={player.refusedAction}
   class:prompting={isPrompting}
 >
-  <div>
+  <div class="text">
     <!-- The visible caption changes after the motion; the live region does not wait for it. -->
     {#key text}<p class="words">{text}</p>{/key}
     {#if isPrompting}<p class="prompt">{prompt}</p>{/if}
@@ -82,7 +82,7 @@ $effect(() => {
       <p class="notice" role="alert">{player.refusedAction.reason}</p>
     {/if}
   </div>
-  {#each spacers as spacer (spacer)}<i data-text={spacer}></i>{/each}
+  {#each spacers as spacer (spacer)}<i class="spacer" data-text={spacer}></i>{/each}
   {#if player.last > 0}<span class="position">{`${player.index} of ${player.last}`}</span>{/if}
   {#if compared}
     <p class="compared-caption">{compared}</p>
@@ -146,6 +146,10 @@ $effect(() => {
 .caption p {
   margin: 0;
 }
+/* With a layer of its own from the start, fading the text in needs no further layout. */
+.words {
+  isolation: isolate;
+}
 /* The previous caption, which the motion of a step shows until its elements have arrived. */
 .caption:global([data-leaving])::after {
   position: absolute;
@@ -156,7 +160,7 @@ $effect(() => {
   pointer-events: none;
   content: attr(data-leaving) / '';
 }
-i::before {
+.spacer::before {
   content: attr(data-text);
   visibility: hidden;
   font-style: normal;
@@ -203,7 +207,7 @@ i::before {
   :global(.embed:not([data-view='slide'])) .caption > .position {
     display: block;
   }
-  :global(.article) i {
+  :global(.article) .spacer {
     display: none;
   }
   :global(.article) .caption {

@@ -32,7 +32,8 @@ const count = $derived(player.scenario.hidesLength ? player.index : `${player.in
 </script>
 
 <div class="scrubber">
-  <div class="track" style:--done="{getPercent(player.index)}%">
+  <div class="track">
+    <i class="rail" style:--done="{getPercent(player.index)}%"></i>
     {#each phases as { name, start }, i (name)}
       {@const next = phases[i + 1]}
       <span
@@ -82,8 +83,7 @@ const count = $derived(player.scenario.hidesLength ? player.index : `${player.in
   flex: 1;
   height: 44px;
 }
-.track::before {
-  content: '';
+.rail {
   position: absolute;
   inset: 12px 0 auto;
   height: 5px;
@@ -194,7 +194,7 @@ input::-moz-range-thumb {
   translate: 0 -8px;
 }
 @media (forced-colors: active) {
-  .track::before,
+  .rail,
   input {
     --accent: Highlight;
     --ink: CanvasText;

@@ -214,7 +214,7 @@ function startSearch(limit: number) {
     min-height: 0;
   }
 }
-:global(.figure):has(.own) {
+:global([data-view='slide'] .figure):has(.own) {
   --min-slide-width: 700px;
 }
 @container (min-width: 700px) {

@@ -239,7 +239,7 @@ const grid = $derived(createGridView(result.config, result.tiles, [], revealedCo
   --code: 13px / 19px;
 }
 /* A slide shows the transactions side by side. */
-:global(.figure):has(.yours) {
+:global([data-view='slide'] .figure):has(.yours) {
   --min-slide-width: 740px;
 }
 .texts {

@@ -346,7 +346,7 @@ symbol {
   }
 }
 /* A slide is laid out wide enough for a gap between the two columns of numbers. */
-:global(.figure):has(.lane) {
+:global([data-view='slide'] .figure):has(.lane) {
   --min-slide-width: 730px;
 }
 </style>

@@ -254,7 +254,7 @@ describePicture(() => ({
   display: none;
 }
 /* A slide's larger text does not fit the level column names. */
-:global(.figure):has(.column) {
+:global([data-view='slide'] .figure):has(.column) {
   --max-stage-width: 799px;
 }
 /* Room for the upright column names. A slide slants them. */

@@ -64,13 +64,13 @@ function onkeydown({ key, target, altKey, ctrlKey, metaKey }: KeyboardEvent): vo
 
 <div
   bind:this={root}
-  data-has-clock={network.hasTimers || undefined}
   {@attach (element) =>
     on(element.closest<HTMLElement>('.figure') ?? element, 'keydown', onkeydown)}
 >
   <NetworkPicture
     {selected}
     {press}
+    hasClock={network.hasTimers}
     remark={isRunning ? refusal : undefined}
     onselect={controller && select}
   >

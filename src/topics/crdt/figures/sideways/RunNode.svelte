@@ -218,7 +218,7 @@ b:empty {
 }
 /* The IDs are consecutive, so the first and the last are enough where all would overlap. */
 @container (width < 300px) {
-  .crowded .cell + .cell:has(+ .cell:not(.more)) b {
+  .crowded .cell + .cell:has(+ .cell:not(.more)) .id {
     visibility: hidden;
   }
 }

@@ -157,7 +157,7 @@ describePicture(() => ({
   font-size: 13.5px;
   font-weight: 700;
 }
-:global(.figure):has(.tall) {
+:global([data-view='slide'] .figure):has(.tall) {
   --min-slide-width: 800px;
 }
 .abridged {

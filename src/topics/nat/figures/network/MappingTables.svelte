@@ -250,7 +250,7 @@ button > span {
   --row: 18px;
   --head: 18px;
 
-  & button {
+  & .has-content {
     visibility: hidden;
   }
 }

@@ -65,11 +65,11 @@ const shown = $derived(signalWidth === 0 ? undefined : signalWidth > 50 ? 'wide'
   height: var(--wide-height);
   translate: -50% -50%;
 }
-:global(.figure):has(.network) {
+:global([data-view='slide'] .figure):has(.network) {
   --min-slide-width: 720px;
 }
 /* A picture of two paths fills a slide only in a narrower layout. */
-:global(.figure):has(.network.shallow) {
+:global([data-view='slide'] .figure):has(.network.shallow) {
   --min-slide-width: 640px;
 }
 @container (max-width: 559px) {

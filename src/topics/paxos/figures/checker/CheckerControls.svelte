@@ -153,7 +153,8 @@ function check(limit: { maxBytes?: number } = {}) {
 }
 /* In an article, a search takes the place of the quorums' summary. All controls has its chart. */
 :global(.figure.teaching:has([data-quorums]):has(.meter)) {
-  :global(:is(.side > .state, .meter > :not(:first-child))) {
+  :global(.side > .state),
+  :global(.meter > .chart) {
     display: none !important;
   }
 }

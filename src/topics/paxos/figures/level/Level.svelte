@@ -120,7 +120,9 @@ $effect(() => {
 :global(.figure:has(> .stage > [data-level]) > .caption) {
   grid-template-rows: minmax(2lh, auto);
 
-  :global(:is(i, .notice:not([role='alert']), div:has([role='alert'], .setting-note) > .words)) {
+  :global(
+    :is(.spacer, .notice:not([role='alert']), div:has([role='alert'], .setting-note) > .words)
+  ) {
     display: none;
   }
   @container (width < 700px) {

@@ -43,10 +43,13 @@ section {
   min-height: 0;
 
   &[data-hint],
-  &:not([data-hint]) ~ :global(*),
   .rule {
     display: none;
   }
+}
+/* The parent is tested first, or else every shape of a picture would search its siblings. */
+:global(:is(.teaching .answers > *):is(.log-feedback:not([data-hint]) ~ *)) {
+  display: none;
 }
 :global(.teaching .state .panel.panel):has(.log-feedback) {
   min-height: 118px;

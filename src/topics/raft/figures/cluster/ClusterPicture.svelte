@@ -224,7 +224,7 @@ describePicture(() => describeCluster(view, messages));
     display: block;
   }
 }
-:global(.figure):has(> :global(.stage) .cluster) {
+:global([data-view='slide'] .figure):has(> :global(.stage) .cluster) {
   --min-slide-width: 800px;
 }
 @container (width < 600px) {

@@ -159,11 +159,11 @@ function describeCopies(index: number): string {
   & .repeated {
     display: none;
   }
-  &:has(> :nth-child(4)) :global(.slots b) {
-    min-width: 1.05em;
+  &:has(> :nth-child(4)) {
+    --slot-width: 1.05em;
   }
-  &:has(> :nth-child(5)) :global(.slots b) {
-    min-width: 0.85em;
+  &:has(> :nth-child(5)) {
+    --slot-width: 0.85em;
   }
 }
 .extra {

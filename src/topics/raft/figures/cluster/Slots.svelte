@@ -51,7 +51,7 @@ i {
 b {
   display: grid;
   place-content: center;
-  min-width: 1.4em;
+  min-width: var(--slot-width, 1.4em);
   height: 1.4em;
   border: 1px dashed var(--edge);
   border-radius: 0.7em;

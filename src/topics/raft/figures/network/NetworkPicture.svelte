@@ -19,10 +19,20 @@ interface Props {
   press?: MessageAction['type'];
   /** Text that replaces the caption. */
   remark?: string | undefined;
+  /** Whether even a narrow bar has Play. */
+  hasClock?: boolean;
   controls?: Snippet<[ClusterView]>;
   settings?: Snippet;
 }
-const { selected, onselect, press = 'deliver', remark, controls, settings }: Props = $props();
+const {
+  selected,
+  onselect,
+  press = 'deliver',
+  remark,
+  hasClock,
+  controls,
+  settings,
+}: Props = $props();
 const stage = getStage<typeof networkEngine>();
 const { frame, frames, controller } = $derived(stage);
 
@@ -37,6 +47,7 @@ const hasPartitions = $derived(frames.some(({ action }) => action?.type === 'par
   messages={placeMessages(frame.index)}
   isLarge
   panelWidth={196}
+  {hasClock}
   {selected}
   {onselect}
   {controls}

@@ -1,0 +1,90 @@
+import { globSync, readFileSync } from 'node:fs';
+import { parseCss } from 'svelte/compiler';
+import { expect, test } from 'vitest';
+
+/**
+ * Chromium keeps one list of all subjects that follow a `:has()` in any rule of a page. When a step
+ * adds or removes a node, it restyles every element of the figure that is on this list. One subject
+ * such as `*` or `svg` therefore makes each step of each figure restyle its whole picture.
+ */
+
+const STYLE = /<style[^>]*>(.*?)<\/style>/gs;
+const GROUPS = ['is', 'where', 'global'];
+/** Types of which a picture has many elements. */
+const COMMON_TYPES = '* svg g rect circle line path text tspan div span b i button'.split(' ');
+
+const listArguments = (part) => part.args?.children ?? [];
+const getSubject = (selector) => selector.children.at(-1).selectors;
+
+/** Tests whether simple selectors contain a `:has()`, directly or through their parent rule. */
+function containsHas(parts, parents) {
+  const inSelector = (selector) =>
+    selector.children.some(({ selectors }) => containsHas(selectors, []));
+  return parts.some((part) =>
+    part.type === 'NestingSelector'
+      ? parents.flat().some(inSelector)
+      : (part.type === 'PseudoClassSelector' && part.name === 'has') ||
+        listArguments(part).some(inSelector),
+  );
+}
+
+/** Tests whether simple selectors require a class, an ID, an attribute or a rare type. */
+function isNarrow(parts, parents) {
+  const areNarrow = (selectors, outer) =>
+    selectors.length > 0 && selectors.every((selector) => isNarrow(getSubject(selector), outer));
+  return parts.some((part) => {
+    if (part.type === 'NestingSelector') return areNarrow(parents[0], parents.slice(1));
+    if (part.type === 'TypeSelector') return !COMMON_TYPES.includes(part.name);
+    if (part.type !== 'PseudoClassSelector') return /^(Class|Id|Attribute)/.test(part.type);
+    return GROUPS.includes(part.name) && areNarrow(listArguments(part), parents);
+  });
+}
+
+function followsHas(selector, parents) {
+  const ancestors = selector.children.slice(0, -1).flatMap(({ selectors }) => selectors);
+  const subject = getSubject(selector);
+  const extendsParent = subject.some(({ type }) => type === 'NestingSelector');
+  // A nested selector starts with `&` unless it has one elsewhere.
+  if (parents.length > 0 && !extendsParent) ancestors.push({ type: 'NestingSelector' });
+  const groups = subject.filter(({ name }) => GROUPS.includes(name)).flatMap(listArguments);
+  return containsHas(ancestors, parents) || groups.some((inner) => followsHas(inner, []));
+}
+
+/** Lists the selectors in which a subject that matches many elements follows a `:has()`. */
+function listBroadSelectors(css, nodes = parseCss(css).children, parents = []) {
+  return nodes.flatMap((node) => {
+    const inner = node.block?.children ?? [];
+    if (node.type !== 'Rule') return listBroadSelectors(css, inner, parents);
+    const selectors = node.prelude.children;
+    const broad = selectors.filter(
+      (selector) => followsHas(selector, parents) && !isNarrow(getSubject(selector), parents),
+    );
+    return [
+      ...broad.map(({ start, end }) => css.slice(start, end)),
+      ...listBroadSelectors(css, inner, [selectors, ...parents]),
+    ];
+  });
+}
+
+test.each([
+  ['.a:has(.b) > * {}', ['.a:has(.b) > *']],
+  ['.a:not(:has(.b)) svg {}', ['.a:not(:has(.b)) svg']],
+  ['.a:has(.b) { @media print { & > * {} } }', ['& > *']],
+  ['.a:has(.b) { .c { b {} } }', ['b']],
+  [':global(.a:has(.b) :is(.c, g)) {}', [':global(.a:has(.b) :is(.c, g))']],
+  ['.a:has(.b) :is(.c, [d]) { &::after {} }', []],
+  ['.a > * { &:has(.b) {} }', []],
+])('the broad selectors of %s are %j', (css, expected) => {
+  expect(listBroadSelectors(css)).toEqual(expected);
+});
+
+test('a subject that follows a :has() matches few elements of a picture', () => {
+  const found = globSync('src/**/*.{css,svelte,astro}').flatMap((path) => {
+    const text = readFileSync(path, 'utf8');
+    const sheets = path.endsWith('.css') ? [text] : [...text.matchAll(STYLE)].map(([, css]) => css);
+    return sheets
+      .filter((css) => css.includes(':has('))
+      .flatMap((css) => listBroadSelectors(css).map((selector) => `${path}: ${selector}`));
+  });
+  expect(found).toEqual([]);
+});
