@@ -44,6 +44,19 @@ async function trimFirstLegend(): Promise<void> {
   legend?.trimPrerenderedLegend(figure);
 }
 
+/**
+ * Activates the links that `optimize-html.ts` has listed. Together they would block a slow phone for
+ * 300 ms, so each gets a task, unless a reader is already waiting for the figure.
+ */
+async function prefetchFirstFigure(): Promise<void> {
+  const links = document.querySelector<HTMLTemplateElement>('template#later')?.content.children;
+  for (const link of [...(links ?? [])]) {
+    // In the body, a link would restyle the figure that follows it.
+    document.head.append(link);
+    await Promise.race([readerPresent, new Promise((resume) => setTimeout(resume))]);
+  }
+}
+
 // Beside the text, all figures but the current one are outside the viewport.
 const observer = new IntersectionObserver(
   (entries) => {
@@ -65,8 +78,5 @@ prefetchAllowed.then(trimFirstLegend);
 document.addEventListener('click', onClick);
 onRequest(startForRequest);
 onFrameChange(markSentences);
-const deferredPreloads = document.querySelector<HTMLTemplateElement>('template#later');
-// Dozens of requests at once would compete with the layout for the processor.
-Promise.race([readerPresent, figuresLaidOut]).then(() =>
-  deferredPreloads?.replaceWith(deferredPreloads.content),
-);
+// The requests would compete with the layout for the processor.
+Promise.race([readerPresent, figuresLaidOut]).then(prefetchFirstFigure);
