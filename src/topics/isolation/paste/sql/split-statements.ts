@@ -1,5 +1,6 @@
 import { ELSE, parseComment } from './comments.ts';
 import { type ParameterValues, stripDecorations } from './strip.ts';
+import { CTE_START, countOpenParentheses, OPEN_END } from './syntax.ts';
 
 /** Text of one statement, with the context found around it. */
 export interface StatementSource {
@@ -17,19 +18,19 @@ export interface StatementSource {
   readonly output: readonly string[];
 }
 
-const STATEMENT_START =
-  /^\s*(select|insert|replace|update|delete|with(?=\s*$|\s+(?:recursive\s+)?\S+\s*(?:$|\(|as\b))|begin|start\s+transaction|commit|rollback|abort|end|savepoint|release|set|lock|alter|create|call|truncate|raise|throw|signal|execute|merge\s+into|copy|drop|perform|explain|prepare|declare|fetch\s+(?:next|from|all)|handler|refresh|notify|listen|load\s+data|vacuum)\b/i;
+const STATEMENT_START = new RegExp(
+  `^\\s*(select|insert|replace|update|delete|${CTE_START}|begin|start\\s+transaction|commit|rollback|abort|end|savepoint|release|set|lock|alter|create|call|truncate|raise|throw|signal|execute|merge\\s+into|copy|drop|perform|explain|prepare|declare|fetch\\s+(?:next|from|all)|handler|refresh|notify|listen|load\\s+data|vacuum)\\b`,
+  'i',
+);
+const CTE = new RegExp(`^\\s*${CTE_START}`, 'i');
 const CLAUSE_START =
   /^\s*(from|where|and|or|set|values?|order|group|having|limit|offset|returning|on|for|left|right|inner|join|union|into|as|when|then|else|end|do|using|[(),+*/|=<>-])/i;
-/** Ending at which a statement is incomplete. */
-const OPEN_END =
-  /(?:[(,=<>+*/|-]|\b(?:select|from|where|and|or|set|into|values|in|exists|any|by|on|then|else|when|as|for|key|do|between|not|like))\s*$/i;
 const ASSIGNMENT =
   /^\s*(?:(?:let|const|var|my|int|long|auto)\s+)?[$@]?([\w.]+)\s*(?::=|=)\s*\(?\s*(select\b[\s\S]*)$/i;
 const INTO = /^(\s*select\s+)(.+?)\s+into\s+(?:strict\s+)?(\w+)\s+(from\b[\s\S]*)$/i;
 const BRANCH =
   /^\s*(?:\}?\s*else\s*)?(?:els)?if\b\s*(.+?)\s*(?:\bthen\b|:\s*$|:(?=\s)|\{)\s*(.*)$/i;
-const ELSE_BRANCH = /^\s*\}?\s*else\s*[:{]?\s*$/i;
+const ELSE_BRANCH = /^\s*\}?\s*else\s*(?:\{\s*|:\s*(.*))?$/i;
 const TOKEN =
   /'(?:[^'\\]|''|\\.)*'|"[^"]*"|`[^`]*`|--.*$|\/\*.*?\*\/|(?:(?<=\s)|^)#.*$|;|[^'"`;#/\s-]+|\s+|./g;
 /** Output of loggers and consoles between statements, which can be ignored. */
@@ -50,10 +51,6 @@ const TRANSACTION_END = /^\s*(?:commit|rollback|abort|end)\b/i;
 const STATEMENT =
   /^\s*(?:select\s.*(?:\sfrom\s|\()|update\s+\S+\s+(?:\w+\s+)?set\s|insert\s+(?:ignore\s+)?into\s|delete\s+from\s|--\s*if\b|(?:begin|start|commit|rollback|set|alter)\b.*;\s*$)/i;
 const COMMENT = /^(?:--|\/\*|#(?!\d*>))/;
-
-const countOpenParentheses = (sql: string): number =>
-  (sql.replace(/'[^']*'/g, '').match(/\(/g)?.length ?? 0) -
-  (sql.replace(/'[^']*'/g, '').match(/\)/g)?.length ?? 0);
 
 /** Whether the line `next` continues `sql`. */
 function continuesStatement(sql: string, next: string): boolean {
@@ -178,11 +175,14 @@ class StatementCollector {
 
   addText(text: string, line: number): void {
     const branch = BRANCH.exec(text);
+    const elseBranch = ELSE_BRANCH.exec(text);
     if (branch && !this.isContinuation(text)) {
       this.setCondition(branch[1]!, line);
       if (branch[2]?.trim()) this.addText(branch[2], line);
-    } else if (!this.#open && ELSE_BRANCH.test(text)) this.setCondition(ELSE, line);
-    else if (/^\s*(end\s+if|\}|fi)\s*$/i.test(text)) this.close();
+    } else if (!this.#open && elseBranch) {
+      this.setCondition(ELSE, line);
+      if (elseBranch[1]) this.addText(elseBranch[1], line);
+    } else if (/^\s*(end\s+if|\}|fi)\s*$/i.test(text)) this.close();
     else if (this.isContinuation(text)) {
       this.#open!.sql += `\n${text}`;
       this.#open!.endLine = line;
@@ -261,7 +261,8 @@ export function splitStatements(pasted: string): SplitText {
     isConsole ||= isPrompt;
     // Server logs and statements without a prompt may be mixed into a console transcript.
     if (isConsole && !isPrompt && prefix === null && values === null) {
-      isUnprompted = STATEMENT.test(text) || (isUnprompted && collector.isContinuation(text));
+      isUnprompted =
+        STATEMENT.test(text) || CTE.test(text) || (isUnprompted && collector.isContinuation(text));
       if (!isUnprompted) {
         if (REMARK.test(text) && !CONSOLE_OUTPUT.test(text)) collector.unclearLines.push(number);
         collector.addOutput(text);

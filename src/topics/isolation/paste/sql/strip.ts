@@ -1,4 +1,5 @@
 import { cleanText } from '#paste/text.ts';
+import { findLogPrefix, type OpenQuery, trackOpenQuery } from './log-prefix.ts';
 
 /** Line of a pasted text without prompt, log prefix and parameter list. */
 export interface StrippedLine {
@@ -13,15 +14,11 @@ export interface StrippedLine {
 
 export type ParameterValues = readonly string[] | Readonly<Record<string, string>>;
 
-/** Words that begin a statement. */
-const KEYWORDS =
-  'select|insert|replace|update|delete|with\\s+\\w+\\s*(?:\\(|as\\b)|begin|start transaction|commit|rollback|abort|end|savepoint|release|set|lock|alter|create|call|truncate';
-const SQL = new RegExp(`(?<![\\w."])(?:${KEYWORDS})\\b`, 'gi');
 /** `shop=*#`, `mysql>`, `MariaDB [shop]>`, `root 10:41:07 [print]>`. */
 const PROMPT = /^\s*(?:[\w.-]+[=-][*!?]?[#>]|(?:mysql|sqlite)>|[^'"();]{0,60}\[[\w()]*\]>)\s*/i;
 const CONTINUATION_PROMPT = /^\s*(?:->|\.\.\.>|[\w.-]+[-'"(][*!?]?[#>])\s?/;
-/** End of a log prefix: a token that does not precede a keyword in SQL. */
-const LOG_PREFIX_END = /(?:[:>)\]]|\s-|\bquery|\t)\s*$/i;
+/** `data->'key'` and `data->>'key'`, which resemble a prompt of psql. */
+const JSON_ACCESS = /^\s*[\w.]*->(?:>|\s*'[^']*'\s*(?:[-=<>:]|is\b))/i;
 
 const toSqlLiteral = (text: string): string => {
   const plain = text.trim().replace(
@@ -148,45 +145,35 @@ const mostLinesMatch = (lines: readonly { readonly text: string }[], pattern: Re
 const isPatch = (lines: readonly { readonly text: string }[]): boolean =>
   mostLinesMatch(lines, /^[+-]/) && lines.some(({ text }) => /^\+\s*\w/.test(text));
 
+/** Removes the prompt or log prefix and the parameter list of one line. */
+function stripLine(content: string, query: OpenQuery | null): Omit<StrippedLine, 'number'> {
+  if (/^\s*(--|#|\/\*)/.test(content))
+    return { text: content, prefix: null, isPrompt: false, values: null };
+  const { rest, values } = extractParameters(content);
+  if (JSON_ACCESS.test(rest)) return { text: rest, prefix: null, isPrompt: false, values };
+  const [prompt] = PROMPT.exec(rest) ?? [];
+  if (prompt) return { text: rest.slice(prompt.length), prefix: prompt, isPrompt: true, values };
+  if (CONTINUATION_PROMPT.test(rest))
+    return { text: rest.replace(CONTINUATION_PROMPT, ''), prefix: null, isPrompt: true, values };
+  const prefix = findLogPrefix(rest, query);
+  return { text: rest.slice(prefix?.length ?? 0), prefix, isPrompt: false, values };
+}
+
 /** Removes HTML, diff markers, line numbers, prompts and log prefixes from pasted SQL. */
 export function stripDecorations(pasted: string): readonly StrippedLine[] {
   const code = extractCodeFences(withoutHtml(pasted)).split('\n').map(extractInlineCode);
   const { lines } = cleanText(code.join('\n'));
   const patch = isPatch(lines);
   const numbered = mostLinesMatch(lines, /^\s*\d+[:.)]?\s+\S/);
+  let query: OpenQuery | null = null;
   return lines.map(({ number, text }): StrippedLine => {
     const content = patch
       ? text.replace(/^[+-]/, '')
       : numbered
         ? text.replace(/^\s*\d+[:.)]?\s+/, '')
         : text;
-    if (/^\s*(--|#|\/\*)/.test(content))
-      return { number, text: content, prefix: null, isPrompt: false, values: null };
-    const { rest, values } = extractParameters(content);
-    const prompt = PROMPT.exec(rest);
-    if (prompt) {
-      const text = rest.slice(prompt[0].length);
-      return { number, text, prefix: prompt[0], isPrompt: true, values };
-    }
-    if (CONTINUATION_PROMPT.test(rest)) {
-      return {
-        number,
-        text: rest.replace(CONTINUATION_PROMPT, ''),
-        prefix: null,
-        isPrompt: true,
-        values,
-      };
-    }
-    const from = [...rest.matchAll(SQL)]
-      .map(({ index }) => index)
-      .find((at) => rest.slice(0, at).trim() !== '' && LOG_PREFIX_END.test(rest.slice(0, at)));
-    const isPlain = from === undefined || /^\s*(?:select|insert|update|delete)\b/i.test(rest);
-    return {
-      number,
-      text: isPlain ? rest : rest.slice(from),
-      prefix: isPlain ? null : rest.slice(0, from),
-      isPrompt: false,
-      values,
-    };
+    const line = stripLine(content, query);
+    query = trackOpenQuery(line.prefix === null ? query : null, line.text);
+    return { number, ...line };
   });
 }
