@@ -5,7 +5,7 @@ import {
   createComponent,
   createDiv,
   createElement,
-  getAttribute,
+  getBoolean,
   getPlace,
   listBlocks,
   setProperties,
@@ -28,7 +28,7 @@ function arrangeSecond([tag, ...rest]: readonly TreeNode[]): TreeNode[] {
   const text = [...listBlocks(tag.children ?? []), ...rest];
   const heading = text[0] && isHeading(text[0]) ? text.shift() : undefined;
   const section = dockFigure({ ...tag, children: [] }, 'second', text);
-  const isFolded = getAttribute(tag, 'isFolded') !== undefined;
+  const isFolded = getBoolean(tag, 'isFolded') ?? false;
   const start = heading && !isFolded ? heading : createDiv({});
   setProperties(start, { 'data-introduces': 'second' });
   if (!isFolded) return [start, ...section];

@@ -4,6 +4,7 @@ import {
   createComponent,
   createDiv,
   getAttribute,
+  getBoolean,
   isPointer,
   listBlocks,
   listNodes,
@@ -44,8 +45,8 @@ function findStart(blocks: readonly TreeNode[], { figure }: Scene, previous: Sce
 function createBadges(figure: TreeNode): TreeNode[] {
   const names = ['topic', 'figure', 'scenario', 'place'];
   const attributes = figure.attributes!.filter(({ name }) => names.includes(name!));
-  const isDeclined = getAttribute(figure, 'hasProofBadge') !== undefined;
-  return isDeclined ? [] : [createComponent('FigureProof', attributes)];
+  const hasBadge = getBoolean(figure, 'hasProofBadge') ?? true;
+  return hasBadge ? [createComponent('FigureProof', attributes)] : [];
 }
 
 /**

@@ -1,5 +1,6 @@
 import { checkName, SourceError } from '#site/content/source-error.ts';
 import {
+  getBoolean,
   getPlace,
   listDeclaredWords,
   listNodes,
@@ -52,6 +53,18 @@ function checkAttributes(node: TreeNode, valid: readonly string[]): void {
   }
 }
 
+const BOOLEANS = ['still', 'hidesSolution', 'hasProofBadge', 'keepsControls', 'isFolded'];
+
+/** Turns `"false"` into `{false}`, because a component would take the string for true. */
+function unquoteBooleans(node: TreeNode): void {
+  node.attributes = (node.attributes ?? []).map((attribute) => {
+    const { name = '', value } = attribute;
+    if (!BOOLEANS.includes(name) || typeof value !== 'string') return attribute;
+    const source = String(getBoolean(node, name));
+    return { ...attribute, value: { type: 'mdxJsxAttributeValueExpression', value: source } };
+  });
+}
+
 /** Checks the names of components and attributes. Components and links get their place, for errors. */
 export function placeComponents(root: TreeNode, file: string, components: Components): void {
   const imported = listDeclaredWords(root);
@@ -63,6 +76,7 @@ export function placeComponents(root: TreeNode, file: string, components: Compon
     if (imported.includes(name) && !(name in components)) continue;
     checkName(node.place, 'component', name, Object.keys(components));
     checkAttributes(node, components[name]!);
+    unquoteBooleans(node);
     setDefaults(node, { place: node.place });
   }
 }

@@ -98,6 +98,46 @@ test('an article needs neither a figure nor a heading', async () => {
   expect((await compile(STORE)).map(({ name }) => name)).toContain('PresentBar');
 });
 
+test.each([
+  ['', true],
+  ['hasProofBadge', true],
+  ['hasProofBadge={true}', true],
+  ['hasProofBadge="true"', true],
+  ['hasProofBadge={ false }', false],
+  ['hasProofBadge="false"', false],
+])('<Figure %s /> has a proof badge: %s', async (attribute, hasBadge) => {
+  const nodes = await compile(`<Figure topic="lsm" scenario="store" ${attribute} />`);
+  expect(nodes.some(({ name }) => name === 'FigureProof')).toBe(hasBadge);
+});
+
+test.each([
+  ['', false],
+  ['isFolded', true],
+  ['isFolded={true}', true],
+  ['isFolded={false}', false],
+])('<SecondFigure %s> is folded: %s', async (attribute, isFolded) => {
+  const body = `<Figure />\n\n<SecondFigure ${attribute}>\n\n## More\n\n</SecondFigure>`;
+  const nodes = await compile(body, 'src/pieces/transactions/saga/page.mdx');
+  expect(nodes.some(({ tagName }) => tagName === 'details')).toBe(isFolded);
+});
+
+test.each([
+  ['still', 'content/notes.mdx'],
+  ['hidesSolution', 'content/notes.mdx'],
+  ['keepsControls', 'src/pieces/transactions/saga/page.mdx'],
+])('the component receives %s as a boolean', async (name, file) => {
+  for (const value of ['{false}', '"false"']) {
+    const nodes = await compile(`<Figure ${name}=${value} />`, file);
+    const { attributes } = nodes.find((node) => node.name === 'Figure')!;
+    expect(attributes![0]).toMatchObject({ name, value: { value: 'false' } });
+  }
+  await expect(compile(`<Figure ${name}="no" />`, file)).rejects.toThrow(/no.*\{true\}.*\{false\}/);
+});
+
+test('an attribute that decides the structure cannot be computed', async () => {
+  await expect(compile('<Figure hasProofBadge={1 > 2} />')).rejects.toThrow(/1 > 2.*\{false\}/);
+});
+
 test('a pointer in a piece means the first scenario of its figure', async () => {
   const file = 'src/pieces/transactions/saga/page.mdx';
   const [target] = await listTargets(

@@ -1,4 +1,4 @@
-import type { Place } from '#site/content/source-error.ts';
+import { type Place, SourceError } from '#site/content/source-error.ts';
 
 /** Node of an article's syntax tree (hast), with the fields that the build reads. */
 export interface TreeNode {
@@ -38,6 +38,27 @@ export const getText = (node: TreeNode): string =>
 /** Returns the value of a component's attribute. */
 export const getAttribute = (node: TreeNode, name: string): string | undefined =>
   node.attributes?.find((attribute) => attribute.name === name)?.value as string | undefined;
+
+/** Value of an attribute that is written in braces. */
+interface AttributeExpression {
+  readonly value: string;
+}
+
+/**
+ * Returns the value of a boolean attribute, which is true if only its name is written. Throws for
+ * any value but `true` and `false`, in braces or in quotes.
+ */
+export function getBoolean(node: TreeNode, name: string): boolean | undefined {
+  const attribute = node.attributes?.find((each) => each.name === name);
+  if (!attribute) return undefined;
+  const value = (attribute.value ?? 'true') as string | AttributeExpression;
+  const text = typeof value === 'string' ? value : value.value.trim();
+  if (text === 'true' || text === 'false') return text === 'true';
+  throw new SourceError(
+    getPlace(node),
+    `“${text}” is not a valid value of ${name}. Write ${name}={true} or ${name}={false}.`,
+  );
+}
 
 /** Adds the attributes that a component does not have yet. */
 export function setDefaults(node: TreeNode, values: Record<string, string | undefined>): void {
