@@ -45,6 +45,9 @@ const OTHER_LOG_LINE = /^(?!.*:(?:invoke|ok|fail|info)\b).{0,40}\b(?:INFO|WARN|D
 export const splitShortCalls = (text: string): readonly string[] =>
   text.split(/[\s,;"]+/).filter(Boolean);
 
+/** Removes a trailing `#` comment. A semicolon starts none there, because it separates calls. */
+const withoutComment = (text: string): string => text.replace(/\s#.*/, '');
+
 /** Annotates lines. Of several annotations of one line, an unknown one stays. */
 function annotate(
   { annotations }: ParsedText,
@@ -129,9 +132,11 @@ function* pairOperations(
 /** Reads a line that has no Jepsen operation. */
 function parsePlainLine(parsed: ParsedText, line: Line): void {
   const note = annotate.bind(null, parsed, [line.number]);
-  const calls = splitShortCalls(line.text).map(parseCall);
-  const [, initial] = /^\s*initial:\s*(\S+|".*")$/i.exec(line.text) ?? [];
-  const orderBy = ORDER_FIELDS.find((field) => line.text.trim() === `order by: ${field}`);
+  const calls = splitShortCalls(withoutComment(line.text)).map(parseCall);
+  const [, initial] = /^\s*initial:\s*(\S+|".*?")(?:\s+#.*)?$/i.exec(line.text) ?? [];
+  const orderBy = ORDER_FIELDS.find(
+    (field) => withoutComment(line.text).trim() === `order by: ${field}`,
+  );
   if (orderBy) {
     parsed.orderBy = orderBy;
     note('read', `operations are ordered by ${orderBy}`);
@@ -147,6 +152,17 @@ function parsePlainLine(parsed: ParsedText, line: Line): void {
   } else if (/^\s*[;#]|^[^\d:]*:$|^[\s,"]*$/.test(line.text)) note('idle', 'a comment');
   else if (OTHER_LOG_LINE.test(line.text)) note('idle', 'another line of the log');
   else parsed.annotations.set(line.number, annotateOtherLine(line));
+}
+
+/** Matches an operation of Jepsen's log, unless a comment quotes it. */
+function matchLogOperation(text: string): RegExpExecArray | null {
+  if (/^\s*[;#]/.test(text)) return null;
+  const code = withoutComment(text);
+  // The prefix of a log line can have a `#` too, as in “worker #3”.
+  const isShortForm =
+    code !== text &&
+    (/^\s*(?:initial|order by):/i.test(code) || splitShortCalls(code).every(parseCall));
+  return isShortForm ? null : LOG_OPERATION.exec(text);
 }
 
 /** Parses the short form, lines of Jepsen's log, and its maps in EDN, also across lines. */
@@ -168,7 +184,7 @@ export function* parseText(lines: readonly Line[]): SlicedTask<void, ParsedText>
     yield;
     if (line.text === '') continue;
     const isEdn = stack.length > 0 || EDN_START.test(line.text);
-    const match = isEdn || /^\s*[;#]/.test(line.text) ? null : LOG_OPERATION.exec(line.text);
+    const match = isEdn ? null : matchLogOperation(line.text);
     if (!isEdn && !match) {
       parsePlainLine(parsed, line);
       continue;

@@ -25,6 +25,11 @@ test.each([
   ['a write without an answer that counts', '0-:w1 2-3:r0 4-5:r1', true],
   ['a write without an answer that is seen and unseen', '0-?:w1 2-3:r1 4-5:r0', false],
   ['two swaps from one value', '0-3:c0>1 1-2:c0>2', false],
+  ['a comment after operations', '0-9:w1 2-3:r1 # c', true],
+  ['a comment that quotes operations', '0-9:w1 2-3:r1 # 5-6:r0, or 1 :ok :read 0', true],
+  ['a comment after the initial value', 'initial: 7 # c\n0-1:r7', true],
+  ['a comment after the order', 'order by: :time # c\n0-1:r0', true],
+  ['operations after a semicolon', '0-9:w1 2-3:r1 ; 5-6:r0 # c', false],
   ['a stated initial value', 'initial: 7\n0-1:r7', true],
   [
     'a log',
@@ -68,6 +73,7 @@ test.each([
 
 test.each([
   ['a mistyped call', '0-1:w1\n2-3;w2\n4-5:r2', 'line 2'],
+  ['a mistyped call before a comment', '0-1:w1\n2-3:x2 # c', 'line 2'],
   ['a call that ends before it begins', '3-1:w1', 'line 1'],
   ['prose', '0-1:w1\nthen Ben wrote two\n4-5:r2', 'line 2'],
   ['an operation on a set', `${STALE}\n${toLog('3 invoke add 1')}`, 'line 7'],
