@@ -100,3 +100,17 @@ test.each([
 ])('%j is a prefix, also after a statement without a semicolon', (prefix) => {
   expect(listSql(`${prefix}${READ}\n${prefix}${WRITE}`)).toEqual([READ, WRITE]);
 });
+
+test.each([
+  ['shop=#', 'shop-#'],
+  ['shop=*#', 'shop-*#'],
+  ['shop=>', 'shop->'],
+  ['order-db=*>', 'order-db-*>'],
+  ['mysql>', '    ->'],
+])('after the prompt %j, the prompt %j continues the statement', (first, further) => {
+  const text = `${first} UPDATE a\n${further} SET n = 6\n${further} WHERE id = 1;\n${first} ${READ};`;
+  expect(listSql(text).map((sql) => sql.replaceAll(/\s+/g, ' '))).toEqual([
+    'UPDATE a SET n = 6 WHERE id = 1',
+    READ,
+  ]);
+});

@@ -15,7 +15,8 @@ export interface StrippedLine {
 export type ParameterValues = readonly string[] | Readonly<Record<string, string>>;
 
 /** `shop=*#`, `mysql>`, `MariaDB [shop]>`, `root 10:41:07 [print]>`. */
-const PROMPT = /^\s*(?:[\w.-]+[=-][*!?]?[#>]|(?:mysql|sqlite)>|[^'"();]{0,60}\[[\w()]*\]>)\s*/i;
+const PROMPT = /^\s*(?:[\w.-]+=[*!?]?[#>]|(?:mysql|sqlite)>|[^'"();]{0,60}\[[\w()]*\]>)\s*/i;
+/** `shop-*#`, `shop(#`, `->`. */
 const CONTINUATION_PROMPT = /^\s*(?:->|\.\.\.>|[\w.-]+[-'"(][*!?]?[#>])\s?/;
 /** `data->'key'` and `data->>'key'`, which resemble a prompt of psql. */
 const JSON_ACCESS = /^\s*[\w.]*->(?:>|\s*'[^']*'\s*(?:[-=<>:]|is\b))/i;
