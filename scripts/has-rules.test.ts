@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from 'node:fs';
-import { parseCss } from 'svelte/compiler';
+import { type AST, parseCss } from 'svelte/compiler';
 import { expect, test } from 'vitest';
 
 /**
@@ -13,46 +13,57 @@ const GROUPS = ['is', 'where', 'global'];
 /** Types of which a picture has many elements. */
 const COMMON_TYPES = '* svg g rect circle line path text tspan div span b i button'.split(' ');
 
-const listArguments = (part) => part.args?.children ?? [];
-const getSubject = (selector) => selector.children.at(-1).selectors;
+type Selector = AST.CSS.ComplexSelector;
+type Part = AST.CSS.SimpleSelector;
+/** Selectors of the rules around a nested one, from the inside out. */
+type Parents = readonly (readonly Selector[])[];
+
+const isPseudoClass = (part: Part, names: readonly string[]) =>
+  part.type === 'PseudoClassSelector' && names.includes(part.name);
+const listArguments = (part: Part) => ('args' in part && part.args?.children) || [];
+const getSubject = (selector: Selector) => selector.children.at(-1)!.selectors;
 
 /** Tests whether simple selectors contain a `:has()`, directly or through their parent rule. */
-function containsHas(parts, parents) {
-  const inSelector = (selector) =>
+function containsHas(parts: readonly Part[], parents: Parents): boolean {
+  const inSelector = (selector: Selector) =>
     selector.children.some(({ selectors }) => containsHas(selectors, []));
   return parts.some((part) =>
     part.type === 'NestingSelector'
       ? parents.flat().some(inSelector)
-      : (part.type === 'PseudoClassSelector' && part.name === 'has') ||
-        listArguments(part).some(inSelector),
+      : isPseudoClass(part, ['has']) || listArguments(part).some(inSelector),
   );
 }
 
 /** Tests whether simple selectors require a class, an ID, an attribute or a rare type. */
-function isNarrow(parts, parents) {
-  const areNarrow = (selectors, outer) =>
+function isNarrow(parts: readonly Part[], parents: Parents): boolean {
+  const areNarrow = (selectors: readonly Selector[], outer: Parents) =>
     selectors.length > 0 && selectors.every((selector) => isNarrow(getSubject(selector), outer));
   return parts.some((part) => {
-    if (part.type === 'NestingSelector') return areNarrow(parents[0], parents.slice(1));
+    if (part.type === 'NestingSelector') return areNarrow(parents[0]!, parents.slice(1));
     if (part.type === 'TypeSelector') return !COMMON_TYPES.includes(part.name);
     if (part.type !== 'PseudoClassSelector') return /^(Class|Id|Attribute)/.test(part.type);
     return GROUPS.includes(part.name) && areNarrow(listArguments(part), parents);
   });
 }
 
-function followsHas(selector, parents) {
+function followsHas(selector: Selector, parents: Parents): boolean {
   const ancestors = selector.children.slice(0, -1).flatMap(({ selectors }) => selectors);
   const subject = getSubject(selector);
   const extendsParent = subject.some(({ type }) => type === 'NestingSelector');
   // A nested selector starts with `&` unless it has one elsewhere.
-  if (parents.length > 0 && !extendsParent) ancestors.push({ type: 'NestingSelector' });
-  const groups = subject.filter(({ name }) => GROUPS.includes(name)).flatMap(listArguments);
+  if (!extendsParent) ancestors.push({ type: 'NestingSelector', name: '&', start: 0, end: 0 });
+  const groups = subject.filter((part) => isPseudoClass(part, GROUPS)).flatMap(listArguments);
   return containsHas(ancestors, parents) || groups.some((inner) => followsHas(inner, []));
 }
 
 /** Lists the selectors in which a subject that matches many elements follows a `:has()`. */
-function listBroadSelectors(css, nodes = parseCss(css).children, parents = []) {
+function listBroadSelectors(
+  css: string,
+  nodes: AST.CSS.Block['children'] = parseCss(css).children,
+  parents: Parents = [],
+): readonly string[] {
   return nodes.flatMap((node) => {
+    if (node.type === 'Declaration') return [];
     const inner = node.block?.children ?? [];
     if (node.type !== 'Rule') return listBroadSelectors(css, inner, parents);
     const selectors = node.prelude.children;
@@ -81,7 +92,9 @@ test.each([
 test('a subject that follows a :has() matches few elements of a picture', () => {
   const found = globSync('src/**/*.{css,svelte,astro}').flatMap((path) => {
     const text = readFileSync(path, 'utf8');
-    const sheets = path.endsWith('.css') ? [text] : [...text.matchAll(STYLE)].map(([, css]) => css);
+    const sheets = path.endsWith('.css')
+      ? [text]
+      : [...text.matchAll(STYLE)].map(([, css]) => css!);
     return sheets
       .filter((css) => css.includes(':has('))
       .flatMap((css) => listBroadSelectors(css).map((selector) => `${path}: ${selector}`));

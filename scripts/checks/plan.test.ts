@@ -47,6 +47,13 @@ test('npm test passes its arguments to Vitest', () => {
   ]);
 });
 
+test.each(['all', 'changed'])('test:%s has the checks that npm test defers', (command) => {
+  for (const deferred of ['prettier', 'knip', '--project=slow']) {
+    expect(listCommands('quick').join('\n')).not.toContain(deferred);
+    expect(listCommands(command).join('\n')).toContain(deferred);
+  }
+});
+
 test('test:all has the steps of npm test, the slow unit tests and every browser test', () => {
   const commands = listCommands('all');
   expect(commands).toEqual(expect.arrayContaining([...listCommands('quick'), ALL_BROWSER_TESTS]));

@@ -117,7 +117,8 @@ export function planRun(
   if (command === 'quick' && !(TOPICS || GROUP || THOROUGH))
     return {
       steps: QUICK_STEPS,
-      description: 'Browser tests and slow unit tests run in npm run test:changed and test:all.',
+      description:
+        'Browser tests, slow unit tests, Prettier and Knip run in npm run test:changed and test:all.',
     };
   // Earlier releases ran browser tests in `npm test`, and took `GROUP` to add topics to `TOPICS`.
   if ((command === 'quick' || command === 'all') && args.length === 0)

@@ -44,15 +44,18 @@ const TYPE_CHECKS: readonly Step[] = [
     afterContent,
   ),
 ];
-const OTHER_CHECKS: readonly Step[] = [
+const LINT_CHECKS: readonly Step[] = [
   createCheck('lint and format', 'biome ci .'),
-  createCheck(
-    'format of Svelte and Astro files',
-    'prettier --check --cache --cache-location .cache/prettier src',
-  ),
   createCheck(
     'import rules',
     'node scripts/checks/import-rules.ts src scripts e2e compat --config',
+  ),
+];
+/** Checks that find no wrong behaviour, so that `npm test` leaves them to the longer commands. */
+const TIDINESS_CHECKS: readonly Step[] = [
+  createCheck(
+    'format of Svelte and Astro files',
+    'prettier --check --cache --cache-location .cache/prettier src',
   ),
   createCheck('unused code', 'knip --no-progress', afterContent),
   createCheck(
@@ -61,6 +64,7 @@ const OTHER_CHECKS: readonly Step[] = [
     afterContent,
   ),
 ];
+const OTHER_CHECKS: readonly Step[] = [...LINT_CHECKS, ...TIDINESS_CHECKS];
 const unitTests = createUnitTests('unit tests', ['--project=!slow']);
 
 /** A build rewrites the types of the content, which the type checks read. */
@@ -99,10 +103,15 @@ const appendAlone = (steps: readonly Step[], last: Step): readonly Step[] => [
 ];
 
 /** Steps of `npm test`. */
-export const QUICK_STEPS: readonly Step[] = [...TYPE_CHECKS, ...OTHER_CHECKS, unitTests];
+export const QUICK_STEPS: readonly Step[] = [...TYPE_CHECKS, ...LINT_CHECKS, unitTests];
 
 /** Steps of a run that reaches no browser test. */
-export const BROWSERLESS_STEPS: readonly Step[] = [...QUICK_STEPS, build, slowUnitTests];
+export const BROWSERLESS_STEPS: readonly Step[] = [
+  ...QUICK_STEPS,
+  ...TIDINESS_CHECKS,
+  build,
+  slowUnitTests,
+];
 
 /** Tests of the changed topics and pieces, which run with all their cases. */
 export interface ThoroughTests {
