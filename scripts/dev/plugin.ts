@@ -73,7 +73,9 @@ const createPlugin = (base: string): Plugin => ({
 export const devServer = (): AstroIntegration => ({
   name: 'dev-server',
   hooks: {
-    'astro:config:setup': ({ command, config, updateConfig }) => {
+    'astro:config:setup': ({ command, config, updateConfig, addMiddleware }) => {
+      if (command === 'dev')
+        addMiddleware({ entrypoint: new URL('middleware.ts', import.meta.url), order: 'pre' });
       // A build would otherwise replace the bundled libraries that a running server still serves.
       if (command !== 'dev') updateConfig({ vite: { cacheDir: 'node_modules/.vite-build' } });
       // Only Astro knows the base. It removes it from a request before Vite sees the request.
