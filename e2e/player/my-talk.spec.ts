@@ -86,7 +86,11 @@ test('a talk from two topics runs from one file, and markup in it stays text', a
   await expect(shown).toHaveAttribute('data-frame', String(first), LOAD_TIMEOUT);
 
   await test.step('the speaker takes a what-if, and returns', async () => {
-    await laptop.keyboard.press('w');
+    // The clicker is pressed before the figure can have loaded, which must not close it.
+    await laptop.evaluate(() => {
+      for (const key of ['w', 'PageDown', 'PageDown'])
+        document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+    });
     const tried = locateFigure(laptop, '[title="The figure with its controls"]');
     await tried.getByRole('button', { name: 'What if…' }).click(LOAD_TIMEOUT);
     await tried.locator('.choices button').first().click();

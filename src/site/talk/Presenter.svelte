@@ -27,6 +27,7 @@ const count = $derived(
   `${position.slide + 1} of ${slides.length}${stops.length > 1 ? `, stop ${position.stop + 1} of ${stops.length}` : ''}`,
 );
 let isTrying = $state(false);
+let isWhatIfReady = false;
 let areNotesBlocked = $state(false);
 let main: HTMLElement;
 let menu: HTMLElement;
@@ -39,10 +40,15 @@ function goTo(next: number): void {
   if (document.activeElement instanceof HTMLIFrameElement) main.focus();
   history.replaceState(null, '', formatHash(position));
 }
-/** A step past the end of a what-if returns to its slide. */
-const step = (by: number): void => goTo(isTrying ? index : index + by);
+
+/** A step past the end of a what-if returns to its slide. One that comes while it loads is ignored. */
+function step(by: number): void {
+  if (!isTrying) goTo(index + by);
+  else if (isWhatIfReady) goTo(index);
+}
 
 function toggleWhatIf(): void {
+  isWhatIfReady = false;
   if (isTrying) goTo(index);
   else isTrying = slide.figure !== undefined;
 }
@@ -149,7 +155,12 @@ $effect(() => {
 </nav>
 <main bind:this={main} tabindex="-1">
   <div inert={isTrying}><SlideView {slides} {position} {onkey} /></div>
-  {#if isTrying && slide.figure}<WhatIfView figure={slide.figure} {frame} {onkey} />{/if}
+  {#if isTrying && slide.figure}<WhatIfView
+      figure={slide.figure}
+      {frame}
+      {onkey}
+      onready={() => (isWhatIfReady = true)}
+    />{/if}
 </main>
 
 <style>

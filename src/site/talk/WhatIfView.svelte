@@ -7,8 +7,10 @@ interface Props {
   figure: SlideFigure;
   frame: string;
   onkey: (key: string) => void;
+  /** Called when the figure runs, and takes the keys. */
+  onready: () => void;
 }
-const { figure, frame, onkey }: Props = $props();
+const { figure, frame, onkey, onready }: Props = $props();
 
 /** A larger screen enlarges a figure of this size, so that an audience can read it. */
 const LAYOUT_PX = { width: 1100, height: 640 };
@@ -18,6 +20,7 @@ const scale = $derived(Math.max(1, Math.min(width / LAYOUT_PX.width, height / LA
 
 /** The clicker now steps this figure, and Escape leaves it unless that closes one of its menus. */
 function connect({ contentWindow }: HTMLIFrameElement): void {
+  onready();
   contentWindow!.focus();
   contentWindow!.addEventListener('keydown', ({ key, defaultPrevented }) => {
     if (key === 'Escape' && !defaultPrevented) onkey(key);
