@@ -95,9 +95,11 @@ function describeMerge(state: SimState, event: Event<'merged'>): string {
     ...(event.tombstones > 0 ? [formatUngroupedCount(event.tombstones, 'tombstone')] : []),
   ];
   const result = dropped.length === 0 ? 'keeps them all' : `drops ${joinWithAnd(dropped)}`;
-  if (state.manual?.command === 'random-writes')
-    return `Random writes run in batches, so compaction merges ${event.entries} entries in one step, and ${result}.`;
-  return `Compaction merges the next ${event.entries} entries in key order, and ${result}.`;
+  if (state.manual?.command !== 'random-writes')
+    return `Compaction merges the next ${event.entries} entries in key order, and ${result}.`;
+  const isContinued = getCompactionJob(state)!.readEntries > event.entries;
+  const batch = isContinued ? 'more entries' : 'entries in one step';
+  return `Random writes run in batches, so compaction merges ${event.entries} ${batch}, and ${result}.`;
 }
 
 function describeEntryOutcome(

@@ -11,6 +11,16 @@ import { parseCommand, planPlayback } from './commands.ts';
 import { getCosts } from './costs.ts';
 import { BUTTONS, getScenario, Session } from './testing/session.ts';
 
+test('the caption of a batch says that its merge continues one that has dropped a tombstone', () => {
+  const session = new Session(simulator.presets[0]!, {});
+  for (const kind of ['put', 'delete', 'random-writes'] as const) session.press(kind, 'a', '1');
+  const { state, events } = session.frames.find((frame) =>
+    frame.events.some((event) => event.kind === 'merged' && event.entries > 1),
+  )!;
+  expect(state.job).toMatchObject({ totalEntries: 8, dropped: { tombstones: 1 } });
+  expect(simEngine.caption(state, events)).toMatch(/\b7 more\b/);
+});
+
 describe.each(simulator.presets)('random presses in %s', (id) => {
   test.each(['leveled', 'tiered'] as const)('%s', async (strategy) => {
     const draw = createDraw(61 + id.length + strategy.length);
