@@ -1,5 +1,5 @@
 /**
- * Prints the names that `<Figure>` and `<Point>` take.
+ * Prints the names that `<Figure>`, `<Point>` and `<Predict>` take.
  *
  *     npm run scenarios [topic or piece] [scenario]
  */
@@ -27,10 +27,15 @@ function listOwners(): string[] {
   ];
 }
 
+const formatTitle = ({ title, questions }: AnyScenario): string =>
+  questions ? `${title} (has a question for <Predict>)` : title;
+
 function listScenarios(topic: Topic): string[] {
   return [
-    ...topic.scenarios.map((scenario) => `${formatTag(topic, scenario)}\n  ${scenario.title}`),
-    `\nFor the frame labels of one: npm run scenarios ${topic.id} ${topic.scenarios[0]!.id}`,
+    ...topic.scenarios.map(
+      (scenario) => `${formatTag(topic, scenario)}\n  ${formatTitle(scenario)}`,
+    ),
+    `\nFor the frame labels and questions of one: npm run scenarios ${topic.id} ${topic.scenarios[0]!.id}`,
   ];
 }
 

@@ -165,11 +165,17 @@ test('the tags that `npm run scenarios` prints can be pasted into an article', a
   );
 });
 
+test('`npm run scenarios` marks the scenarios that have a question', async () => {
+  const lines = await describeScenarios('nat');
+  expect(lines.find((line) => line.includes('"hard-and-easy"'))).toContain('<Predict>');
+  expect(lines.find((line) => line.includes('"two-cones"'))).not.toContain('<Predict>');
+});
+
 test.each([
   ['<Figure topic="lms" scenario="x" />', /lms.*lsm, paxos/],
   ['<Figure topic="saga" scenario="saga" />', /topic="pieces"/],
   ['<Figure topic="lsm" />', /missing.*store/],
-  ['<Figure topic="lsm" scenario="stor" />', /stor”.*store/],
+  ['<Figure topic="lsm" scenario="stor" />', /stor”.*mean “store”.*reads/],
   ['<Figure topic="pieces" scenario="two-phase" />', /two-phase-commit-done/],
   ['<Figure topic="lsm" scenario="store" figure="Board" />', /Board.*Store/],
   ['<Figure topic="lsm" scenario="store" from="ful" />', /ful”.*full/],

@@ -1,3 +1,5 @@
+import { getEditDistance } from '../search/terms.ts';
+
 /** Place in an author's file, such as `content/raft.mdx:12`. */
 export type Place = string;
 
@@ -24,6 +26,15 @@ export class SourceError extends Error {
   }
 }
 
+/** Edit distance up to which a wrong name is taken for a typo. */
+const MAX_TYPO_DISTANCE = 2;
+
+function suggestName(name: string, valid: readonly string[]): string {
+  const distances = valid.map((each) => getEditDistance(name, each));
+  const least = Math.min(...distances);
+  return least <= MAX_TYPO_DISTANCE ? ` Did you mean “${valid[distances.indexOf(least)]}”?` : '';
+}
+
 /** Throws unless `name` is valid. `kind` says what it names, as in “scenario of lsm”. */
 export function checkName(
   place: Place,
@@ -33,7 +44,9 @@ export function checkName(
 ): void {
   if (name !== undefined && valid.includes(name)) return;
   const problem =
-    name === undefined ? `The ${kind} is missing.` : `“${name}” is not a valid ${kind}.`;
+    name === undefined
+      ? `The ${kind} is missing.`
+      : `“${name}” is not a valid ${kind}.${suggestName(name, valid)}`;
   const choices = valid.length > 0 ? `Use one of: ${valid.join(', ')}.` : 'There are none.';
   throw new SourceError(place, `${problem} ${choices}`);
 }
