@@ -26,7 +26,7 @@ async function layOutEach(): Promise<void> {
 
 /**
  * Resolves when all figures have their true heights. Those below the first screen are laid out part
- * by part, after the first paint, since all at once they would block a slow phone for over a second.
+ * by part, after the first paint, since all at once they would be one long task on a slow phone.
  * `Article.astro` sets `data-deferred`. A click or a key ends it, because it may jump to an anchor.
  */
 export const figuresLaidOut = prefetchAllowed.then(layOutEach).then(finish);

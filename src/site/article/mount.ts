@@ -45,8 +45,8 @@ async function trimFirstLegend(): Promise<void> {
 }
 
 /**
- * Activates the links that `optimize-html.ts` has listed. Together they would block a slow phone for
- * 300 ms, so each gets a task, unless a reader is already waiting for the figure.
+ * Activates the links that `optimize-html.ts` has listed. Together they would be one long task on a
+ * slow phone, so each gets a task, unless a reader is already waiting for the figure.
  */
 async function prefetchFirstFigure(): Promise<void> {
   const links = document.querySelector<HTMLTemplateElement>('template#later')?.content.children;
