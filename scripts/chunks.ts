@@ -102,12 +102,14 @@ const isIn = (id: string, group: keyof typeof MODULES): boolean =>
 export const getTopicChunk = (id: string): string | null =>
   isIn(id, 'laterEngines') ? null : (/\/src\/topics\/([\w-]+)\/engine\//.exec(id)?.[1] ?? null);
 
-/** Only links and files need compression, so a figure starts without it. */
-const isSharedLibrary = (id: string): boolean => /\/node_modules\/(?!fflate\/)/.test(id);
+/** Libraries that every figure needs. They are listed by name, so that a new one does not add to every page. */
+const SHARED_LIBRARY = /\/node_modules\/(svelte|clsx|esm-env|xstate|pure-rand)\//;
+const SCALE_LIBRARY = /\/node_modules\/(d3-[\w-]+|internmap)\//;
 
 export const CHUNK_GROUPS: CodeSplittingGroup[] = [
   { name: 'page', test: (id) => id.includes('preload-helper') || isIn(id, 'page'), priority: 3 },
-  { name: 'libraries', test: isSharedLibrary, minShareCount: 10, priority: 2 },
+  { name: 'libraries', test: SHARED_LIBRARY, minShareCount: 10, priority: 2 },
+  { name: 'scales', test: SCALE_LIBRARY, minShareCount: 10, priority: 2 },
   { name: 'rules', test: (id) => isIn(id, 'rules'), priority: 2 },
   {
     name: 'figures',

@@ -28,8 +28,12 @@ function expectSmaller(text: string, limit: number, path: string): void {
   );
 }
 
+/** Joins scripts by name, since the order of requests varies and would change the compressed size. */
 const readScripts = (paths: Iterable<string>): string =>
-  Array.from(paths, (path) => readFileSync(getBuiltFile(path), 'utf8')).join('\n');
+  [...paths]
+    .sort()
+    .map((path) => readFileSync(getBuiltFile(path), 'utf8'))
+    .join('\n');
 
 /** Opens a page, and returns its HTML and the source of all scripts that it loads. */
 async function loadPage(page: Page, path: string): Promise<{ html: string; scripts: string }> {
