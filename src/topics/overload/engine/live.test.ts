@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { MITIGATION_IDS, type MitigationId } from './controls.ts';
+import { MAX_KEPT_TRACES } from './lazy-trace.ts';
 import { type LiveAction, type LiveState, liveEngine } from './live.ts';
 import { describeServer } from './live-captions.ts';
 import { getContents } from './measure.ts';
@@ -64,4 +65,18 @@ test('clients retry again if the breaker is disabled while it is open', () => {
   const { trace } = play(STORM, toggle(10_000, 'breaker'), toggle(12_000, 'breaker'));
   expect(getSample(trace, 12_000).blocked).toBeGreaterThan(0);
   expect(getSample(trace, 30_000)).toMatchObject({ blocked: 0, retries: 3 * 28 });
+});
+
+test('a run with many changes frees the requests of old ones, and computes the same ones again', () => {
+  const first = play(STORM);
+  const { attempts } = first.trace;
+  expect(first.trace.attempts === attempts).toBe(true);
+  let state = first;
+  for (let change = 0; change < MAX_KEPT_TRACES; change++) {
+    state = liveEngine.step(state, { type: 'switch', mitigation: 'lifo' }).state;
+    getSeries(state.trace);
+  }
+  expect(first.trace.attempts === attempts).toBe(false);
+  const listTimes = (all: typeof attempts) => all.map(({ sentAt, leftAt }) => [sentAt, leftAt]);
+  expect(listTimes(first.trace.attempts)).toEqual(listTimes(attempts));
 });

@@ -11,12 +11,12 @@ import {
   STALL_RANGE,
   toSwitchChange,
 } from './controls.ts';
+import { createLazyTrace } from './lazy-trace.ts';
 import { describeServer } from './live-captions.ts';
 import { getPolicyAt, isRestarting, isStalled } from './measure.ts';
 import { formatSeconds, SMALL_SERVER } from './presets.ts';
 import { SAMPLE_MS } from './series.ts';
 import { type Intervention, type Settings, withStop } from './settings.ts';
-import { simulate } from './simulation.ts';
 import type { Trace } from './trace.ts';
 
 /**
@@ -59,7 +59,7 @@ const RESTART_MS = 1000;
 /** Simulates slightly beyond the last whole second, so that it has a complete sample. */
 function run(settings: Settings, seed: number): Trace {
   const until = Math.floor(settings.until) + CHANGE_DELAY_MS;
-  return simulate({ ...settings, until, end: until }, seed);
+  return createLazyTrace({ ...settings, until, end: until }, seed);
 }
 
 const hasTick = ({ now, trace }: LiveState): boolean => now + SAMPLE_MS < trace.settings.until;

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { formatCount } from '#core/format.ts';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
@@ -27,6 +28,10 @@ const chart = $derived({
   now,
   until: Math.max(MIN_AXIS_MS, now),
 });
+
+/** A longer list would push the caption out of the window. Stepping back shows the earlier changes. */
+const MAX_LISTED_CHANGES = 10;
+const unlisted = $derived(Math.max(0, state.marks.length - MAX_LISTED_CHANGES));
 </script>
 
 <div class="service">
@@ -63,7 +68,10 @@ const chart = $derived({
   </Stage>
   {#if state.marks.length > 1}
     <ol aria-label="Changes, as numbered in the chart">
-      {#each state.marks as { label }, i (i)}<li><b>{i + 1}</b> {label}</li>{/each}
+      {#if unlisted > 0}<li>{formatCount(unlisted, 'earlier change')}</li>{/if}
+      {#each state.marks.slice(unlisted) as { label }, i (unlisted + i)}
+        <li><b>{unlisted + i + 1}</b> {label}</li>
+      {/each}
     </ol>
   {/if}
   <!-- Controls fill the column beside the larger picture, which leaves no room there. -->

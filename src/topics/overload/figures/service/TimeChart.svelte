@@ -13,6 +13,7 @@ import {
   numberMarks,
   roundUp,
   spreadLabels,
+  toMarkPath,
   toPoints,
 } from './chart-view.ts';
 
@@ -165,16 +166,13 @@ const nowX = $derived(toPercent(Math.max(0, toFraction(now))));
     {:else}
       <line class="capacity danger" x2={nowX} y1={toY(queueLimit)} y2={toY(queueLimit)} />
     {/if}
-    {#each shownMarks as { at }, i (i)}
-      {@const x = toPercent(toFraction(at))}
-      <line class="mark" x1={x} x2={x} y2={plotHeight} />
-    {/each}
     <svg
       height={plotHeight}
       viewBox="0 {-max} {(until - CHART_START_MS) / SAMPLE_MS} {max}"
       preserveAspectRatio="none"
       overflow="visible"
     >
+      {#if lastMark}<path class="mark" d={toMarkPath(shownMarks, max)} />{/if}
       {#each LINES[kind] as [key] (key)}
         {@const points = toPoints(samples, key)}
         {#if key === 'goodput' || key === 'queued'}
@@ -284,6 +282,7 @@ line.danger {
   stroke: var(--accent);
   stroke-width: 2;
   stroke-dasharray: 2 3;
+  vector-effect: non-scaling-stroke;
 }
 .now {
   stroke: var(--edge);

@@ -33,6 +33,12 @@ export function toPoints(samples: readonly Sample[], key: keyof Sample): string 
     .join(' ');
 }
 
+/** Returns a path with one vertical line for each time that has changes, in the units of `toPoints`. */
+export function toMarkPath(marks: readonly { readonly at: number }[], max: number): string {
+  const times = new Set(marks.map(({ at }) => at));
+  return Array.from(times, (at) => `M${(at - CHART_START_MS) / SAMPLE_MS} ${-max}V0`).join('');
+}
+
 /** Numbers changes from 1. Those within `minGapMs` of a numbered one share its label, as in “2–4”. */
 export function numberMarks(
   marks: readonly { readonly at: number }[],
