@@ -71,10 +71,24 @@ const measureFrames = (page: Page) =>
     }),
   );
 
+/** Lays out the pictures that are far from the window, which must not change any picture's size. */
+async function layOutAllPictures(page: Page): Promise<void> {
+  const [deferred, laidOut] = await page.$$eval('.figure .sheet', (sheets) => {
+    const measure = () =>
+      sheets.map(({ clientWidth, clientHeight }) => [clientWidth, clientHeight]);
+    const before = measure();
+    for (const mount of document.querySelectorAll('[data-mount]'))
+      mount.setAttribute('data-started', '');
+    return [before, measure()];
+  });
+  expect.soft(laidOut, 'sizes of the pictures').toEqual(deferred);
+}
+
 /** Expects every figure of the page to show its controls, labels and state on each screen. */
 export async function expectWholeAtFirstSight(page: Page): Promise<void> {
   await page.waitForSelector('html:not([data-deferred])');
   await page.evaluate(() => document.fonts.ready);
+  await layOutAllPictures(page);
   // Every figure is measured as if it were current, with caption and bar in their own places.
   const style = await page.addStyleTag({ content: AS_IF_IN_VIEW });
   for (const { viewport, maxHeight, maxTeachingHeight } of SCREENS) {

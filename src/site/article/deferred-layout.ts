@@ -1,32 +1,24 @@
-import { prefetchAllowed, readerPresent } from './reader-presence.ts';
+import { prefetchAllowed } from './reader-presence.ts';
 
-/** Figures and their large parts, for which `narrative.css` defers the layout. */
-const PARTS = '.figure-mount > .figure, .figure-mount > .figure > .stage, .side > .state';
+/** Parts of an article for which `narrative.css` defers the layout. */
+const PARTS = '.dock, .figure-mount > .figure, .narrative ~ :is(.ending, .table, .sources)';
 
 const { dataset } = document.documentElement;
 const finish = (): boolean => delete dataset.deferred;
 
-let isReaderWaiting = false;
-readerPresent.then(() => {
-  isReaderWaiting = true;
-});
-
 async function layOutEach(): Promise<void> {
-  const parts = [...document.querySelectorAll(PARTS)];
-  for (const [i, part] of parts.entries()) {
+  for (const part of document.querySelectorAll(PARTS)) {
     if (dataset.deferred === undefined) return;
     part.setAttribute('data-laid-out', '');
-    // The figures start only after the last part, so a waiting reader gets them in fewer frames.
-    if (isReaderWaiting && parts[i + 1]?.matches(':not(.figure)')) continue;
-    // Measuring lays the part out in this task, and leaves only the painting to the next.
+    // Measuring lays the part out in this task, and leaves only the painting to a later one.
     part.getBoundingClientRect();
-    await new Promise((painted) => requestAnimationFrame(() => setTimeout(painted)));
+    await new Promise((resume) => setTimeout(resume));
   }
 }
 
 /**
- * Resolves when all figures have their true heights. Those below the first screen are laid out part
- * by part, after the first paint, since all at once they would be one long task on a slow phone.
+ * Resolves when all figures and their text have their true heights. Those below the first screen are
+ * laid out one at a time, after the first paint, since together they would block a slow phone.
  * `Article.astro` sets `data-deferred`. A click or a key ends it, because it may jump to an anchor.
  */
 export const figuresLaidOut = prefetchAllowed.then(layOutEach).then(finish);

@@ -30,6 +30,8 @@ export const parseMount = (element: HTMLElement): MountData => JSON.parse(elemen
 /** Fetches a figure's modules in parallel, and hydrates it. */
 async function start(element: HTMLElement): Promise<FigureState> {
   const mount = parseMount(element);
+  // The browser now lays out the picture, which `Stage.svelte` has deferred.
+  element.dataset.started = '';
   await (await import('./libraries.ts')).whenLoaded();
   const [{ startFigure }, resolved] = await Promise.all([
     import('./start-figure.ts'),

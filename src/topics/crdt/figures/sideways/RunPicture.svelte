@@ -246,6 +246,7 @@ describePicture(() => describePanels(panels));
   --picture-height: auto;
   height: auto;
   min-height: var(--height);
+  content-visibility: visible;
 }
 .grows .tree-panel {
   container-type: inline-size;
