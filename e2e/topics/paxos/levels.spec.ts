@@ -52,6 +52,18 @@ async function play(figure: FigureView, names: readonly string[]): Promise<void>
   for (const name of names) await pressControl(figure, name);
 }
 
+test('on a phone, the first move leaves the board, the caption and the bar in view', async ({
+  page,
+}) => {
+  await page.setViewportSize(PHONE);
+  await openArticle(page, ARTICLE);
+  const figure = new FigureView(page, 'opening');
+  await figure.waitUntilReady();
+  await pressControl(figure, 'start-ballot');
+  for (const part of ['.paxos-board', '> .caption', '> footer'])
+    await expect(figure.root.locator(part), part).toBeInViewport({ ratio: 0.98 });
+});
+
 describeScreens([PHONE, LAPTOP], (viewport) => {
   test(`levels are won at par at ${viewport.width} px, and stored`, async ({ page }) => {
     await page.setViewportSize(viewport);

@@ -5,7 +5,7 @@ const PHONE_WIDTH_PX = 600;
 
 const getOrder = (part: Element): number => Number(getComputedStyle(part).order);
 
-/** Scrolls the picture out from under the caption, but never the picture's top out of view. */
+/** Scrolls until the picture, caption and bar are all visible, but never the picture's top out of view. */
 function uncoverPicture(root: HTMLElement, includesState: boolean): void {
   const caption = root.querySelector(':scope > .caption')!;
   const stage = root.querySelector(':scope > .stage')!;
@@ -14,7 +14,10 @@ function uncoverPicture(root: HTMLElement, includesState: boolean): void {
   );
   const bottom = Math.max(...[stage, ...state].map((part) => part.getBoundingClientRect().bottom));
   const overlap = bottom - caption.getBoundingClientRect().top;
-  const top = Math.min(overlap, stage.getBoundingClientRect().top);
+  // A docked figure with the reader's run can scroll, so its bar does not stick to the window.
+  const bar = root.querySelector(':scope.own-run.teaching > footer');
+  const overhang = bar ? bar.getBoundingClientRect().bottom - innerHeight : 0;
+  const top = Math.min(Math.max(overlap, overhang), stage.getBoundingClientRect().top);
   if (top >= 1) (root.matches('.expanded') ? root : window).scrollBy({ top, behavior: 'instant' });
 }
 
