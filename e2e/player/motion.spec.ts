@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { installMotionProbe, listAnimatedElements } from '../support/motion-probe.ts';
+import { loadRunAt } from '../support/runs.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 import { checkStepOrder } from '../support/step-order.ts';
 import { tagPage } from '../support/tags.ts';
@@ -79,6 +80,30 @@ for (const example of new Set([...EXAMPLES, ...Object.keys(RECEIVERS)])) {
     SAMPLE.includes(example),
   );
 }
+
+test('a packet’s card is rewritten or rejected only on arrival', { tag: '@nat' }, async ({
+  page,
+}) => {
+  const { path, labels } = await loadRunAt('/embed/nat/two-cones/');
+  await FigureView.open(page, path);
+  await page.evaluate(installMotionProbe);
+  const marks = await page.evaluate(async (frame) => {
+    const { goTo, pressAndPause, seek } = window.motionProbe;
+    const count = () =>
+      ['.strike', 'text.wrong'].map(
+        (mark) => document.querySelectorAll(`.picture .is-wide-only .card ${mark}`).length,
+      );
+    await goTo(frame - 1);
+    await seek(Number.POSITIVE_INFINITY);
+    await pressAndPause('ArrowRight');
+    await seek(200);
+    const travelling = count();
+    await seek(Number.POSITIVE_INFINITY);
+    return { travelling, arrived: count() };
+  }, labels.dies!);
+  // A's NAT has rewritten the source, which B's NAT then rejects.
+  expect(marks).toEqual({ travelling: [1, 0], arrived: [0, 1] });
+});
 
 for (const example of EXAMPLES) {
   describeThorough(

@@ -1,10 +1,15 @@
 <script lang="ts">
 import { toPercent } from '#drawing/percent.ts';
+import { hold } from '#player/motion/hold.svelte.ts';
 import { CARD, measureAddress } from './card.ts';
 import { type Card, type Orientation, WIDTHS } from './scene.ts';
 
-/** Header of the current packet. A field is rewritten once the card has passed the wall. */
-const { card, orientation }: { card: Card; orientation: Orientation } = $props();
+/** Header of the current packet. A field is rewritten or marked once the packet has arrived. */
+const { card: next, orientation }: { card: Card; orientation: Orientation } = $props();
+
+const getHeld = hold(() => next);
+/** The place is not held, because the step's motion measures it. */
+const card = $derived({ ...getHeld(), x: next.x, y: next.y, isAbove: next.isAbove });
 
 const share = $derived(card.x / WIDTHS[orientation]);
 const left = $derived(-share * card.width);
@@ -78,9 +83,7 @@ const getY = (line: number, drop = 0.98): string =>
         {card.payload.address}
       </text>
     {/if}
-  </g>
-  {#each rewrites as { value, rewritten = '', line } (`${line} ${rewritten}`)}
-    <g class="card" data-shared-id="{orientation} {card.id} {rewritten}">
+    {#each rewrites as { value, rewritten = '', line } (line)}
       <rect
         class="strike"
         x={getX(CARD.name)}
@@ -90,8 +93,8 @@ const getY = (line: number, drop = 0.98): string =>
       />
       {@render highlight(line + 1, rewritten, 'marked')}
       <text class="value marked" x={getX(CARD.name)} y={getY(line + 1)}>{rewritten}</text>
-    </g>
-  {/each}
+    {/each}
+  </g>
 </svg>
 
 <style>
