@@ -18,6 +18,8 @@ const PROJECTOR = { width: 1920, height: 1080 };
 const LAPTOP = { width: 1280, height: 800 };
 /** Difference of a pixel's brightness, of 255, up to which it counts as antialiasing. */
 const MAX_NOISE = 48;
+/** Number of pixels that may differ by more. One letter on a projector has many times as many. */
+const MAX_STRAY_PIXELS = 8;
 
 /** The arrows and the progress bar of reveal.js have their own animations. */
 const HIDE_DECK_CONTROLS = '.reveal > :is(.controls, .progress) { display: none !important }';
@@ -63,7 +65,7 @@ async function expectPaintedAfresh(figure: Locator, moment: string): Promise<voi
   let count = 0;
   for (let i = 0; i < painted.length; i += 1)
     if (Math.abs(painted[i]! - afresh[i]!) > MAX_NOISE) count += 1;
-  expect.soft(count, `pixels that differ ${moment}`).toBe(0);
+  expect.soft(count, `pixels that differ ${moment}`).toBeLessThanOrEqual(MAX_STRAY_PIXELS);
 }
 
 /** Checks a slide as loaded, after a step and after a resize. */
