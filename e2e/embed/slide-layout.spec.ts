@@ -98,6 +98,8 @@ const EXTREMES = new Set([
   'crdt/forced-tear',
   'crdt/merge-yata',
   'crdt/shortest-drop-children',
+  'flp/lasso',
+  'flp/lens-rounds',
   'flp/own-paxos',
   'isolation/dirty-read',
   'isolation/lost-addition',
@@ -107,9 +109,12 @@ const EXTREMES = new Set([
   'nat/and-back',
   'nat/ice-lost-nomination',
   'nat/learned',
+  'nat/same-carrier-mapped',
+  'nat/tcp',
   'nat/turn',
   'paxos/ballot-reused',
   'paxos/by-letter',
+  'pieces/fencing-tokens-on-reads',
 ]);
 
 /** Expects legible words on a full slide and below a title. Leaves the key frame open. */

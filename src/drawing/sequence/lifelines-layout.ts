@@ -1,5 +1,6 @@
 import { toPercent } from '../percent.ts';
-import type { Lifelines } from './lifelines.ts';
+import { measureText } from '../text-width.ts';
+import type { Lifelines, SequenceNote } from './lifelines.ts';
 import type { Position, Scene } from './scene.ts';
 
 /** Maps a lane and a time to a position. A fractional lane lies between two lifelines. */
@@ -11,6 +12,9 @@ const ACROSS = { left: 0.22, top: 64, bottom: 22 };
 const DOWN = { left: 0.26, right: 0.9, top: 54, bottom: 2 };
 /** Share of the time axis from which a phase has room for its detail. */
 const MIN_DETAILED_PHASE = 0.27;
+/** Font size of a note, and the length of the time axis on a slide, in CSS pixels. */
+const NOTE_SIZE = 14;
+const SLIDE_AXIS_LENGTH = 540;
 
 const lerp = (from: number, to: number, share: number): number => from + (to - from) * share;
 const shift = ({ x, y }: Position, dy: number): Position => ({ x, y: y + dy });
@@ -147,18 +151,37 @@ function layOutMessages({ messages, now }: Lifelines, locate: Locate): Scene {
   });
 }
 
+/** Finds the notes that go on a second line, because they would run into the one before them. */
+function findRaisedNotes(
+  notes: readonly SequenceNote[],
+  duration: number,
+): ReadonlySet<SequenceNote> {
+  const raised = new Set<SequenceNote>();
+  const lineEnds = new Map<number, number>();
+  for (const note of notes.toSorted((a, b) => a.at - b.at)) {
+    const centre = (note.at / duration) * SLIDE_AXIS_LENGTH;
+    const reach = measureText(note.text, NOTE_SIZE, { isMono: !note.isFailure }) / 2;
+    if (centre - reach < (lineEnds.get(note.lane) ?? Number.NEGATIVE_INFINITY)) raised.add(note);
+    else lineEnds.set(note.lane, centre + reach);
+  }
+  return raised;
+}
+
 function layOutNotes(
   { lanes, notes = [], duration, now }: Lifelines,
   locate: Locate,
   isDown: boolean,
 ): Scene {
   const failure = { kind: 'note', colour: 'danger-ink' } as const;
-  const texts = notes.map(({ lane, at, text, isFailure }, i): Scene[number] => {
+  const raised = findRaisedNotes(notes, duration);
+  const texts = notes.map((note, i): Scene[number] => {
+    const { lane, at, text, isFailure } = note;
+    const lift = raised.has(note) ? NOTE_SIZE : 0;
     // A text at either end of the time axis has to stay inside the picture.
     const anchor = at < 0.05 * duration ? 'start' : at > 0.95 * duration ? 'end' : 'middle';
     const place = isDown
       ? ({ ...shift(locate(lane, at), anchor === 'end' ? -3 : 5), dx: -8, anchor: 'end' } as const)
-      : ({ ...shift(locate(lane, at), -11), anchor } as const);
+      : ({ ...shift(locate(lane, at), -11 - lift), anchor } as const);
     const look = isFailure
       ? failure
       : ({ kind: 'code', colour: at > now ? 'soft' : undefined } as const);

@@ -196,7 +196,7 @@ textarea::placeholder {
 /* On a slide the marked choice is the verdict, and the space goes to the picture. */
 :global([data-view='slide']) .ask {
   padding: 2px 16px 4px;
-  font-size: 16px;
+  font-size: max(16px, var(--min-font, 0px));
   line-height: 1.25;
   &:not([hidden]) {
     display: flex;

@@ -28,7 +28,7 @@ const getOrigin = ({ from, round }: MessageView) =>
   {#each shown as message (message.id)}
     <button
       type="button"
-      class="message has-content"
+      class="message has-content keeps-shape"
       class:large={isLarge}
       class:dense={countsLate}
       class:new={message.isNew}
@@ -96,7 +96,7 @@ const getOrigin = ({ from, round }: MessageView) =>
     border-style: dashed;
   }
 }
-/* Without scripts and in print, only the text of a message remains. */
+/* Without scripts and in print, a message is not a button. */
 :global(html:not([data-js])) button {
   visibility: hidden;
 }

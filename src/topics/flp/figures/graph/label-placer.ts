@@ -6,6 +6,12 @@ import { type Layout, type Point, TYPICAL_SIZES } from '../point.ts';
 const FONT_SIZE = 12;
 const LABEL_HEIGHT = 20;
 const NODE_SIZE = 18;
+const MARKER_SIZE = 30;
+/** Centre of a region's heading, relative to the region's corner, and its width in CSS pixels. */
+const HEADINGS = {
+  wide: { centre: { x: 0.17, y: 0.04 }, width: 240 },
+  narrow: { centre: { x: 0.1, y: 0.04 }, width: 80 },
+} as const;
 /** Candidate places: fractions of the edge, and vertical offsets in CSS pixels. */
 const FRACTIONS = [0.5, 0.6, 0.4, 0.7, 0.85, 1];
 const OFFSETS = [0, 14, -14, 22, -22, 32, -32];
@@ -15,13 +21,18 @@ export class LabelPlacer {
   readonly #size: (typeof TYPICAL_SIZES)[Layout];
   readonly #taken: Box[] = [];
 
-  constructor(layout: Layout, nodes: readonly Point[]) {
+  /** `regions` are the top left corners of the regions, which have their headings there. */
+  constructor(layout: Layout, nodes: readonly Point[], current: Point, regions: readonly Point[]) {
     this.#size = TYPICAL_SIZES[layout];
-    for (const node of nodes) this.reserve(node, NODE_SIZE, NODE_SIZE);
+    for (const node of nodes) this.#reserve(node, NODE_SIZE, NODE_SIZE);
+    this.#reserve(current, MARKER_SIZE, MARKER_SIZE);
+    const { centre, width } = HEADINGS[layout];
+    for (const { x, y } of regions)
+      this.#reserve({ x: x + centre.x, y: y + centre.y }, width, LABEL_HEIGHT);
   }
 
   /** Keeps a box free, given by its centre and its size in CSS pixels. */
-  reserve({ x, y }: Point, width: number, height: number): void {
+  #reserve({ x, y }: Point, width: number, height: number): void {
     this.#taken.push({ x: x * this.#size.width, y: y * this.#size.height, width, height });
   }
 

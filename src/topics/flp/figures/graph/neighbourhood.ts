@@ -14,6 +14,7 @@ import {
   type GraphView,
   type Region,
 } from './graph-view.ts';
+import { LabelPlacer } from './label-placer.ts';
 
 const LANE_ORDER = ['zero', 'bivalent', 'one', 'conflicted', 'blocked', 'open', null] as const;
 /** Number of earlier configurations, and of successors, that are drawn at most. */
@@ -26,8 +27,8 @@ const SUCCESSOR_X = 0.665;
 const LABEL_X = { wide: 0.81, narrow: 0.84 } as const;
 /** Fraction of the height between two lanes. */
 const LANE_GAP = 0.012;
-/** Fraction of the height between a horizontal edge and its label. */
-const NOTE_OFFSET = 0.055;
+/** Fraction of the height between a horizontal edge and its label. The last has to clear the marker. */
+const NOTE_OFFSETS = { earlier: 0.055, last: 0.11 } as const;
 
 /**
  * Draws the last configurations of a run and the successors of the current one, in one lane for each
@@ -62,7 +63,9 @@ export function createNeighbourhood(run: readonly FlpFrame[], analysis: Analysis
     ...each,
     node: place(`frame ${each.frame.index}`, i, each.valency),
   }));
-  const current = path.at(-1)!.node;
+  const visited = path.map(({ node }) => node);
+  const current = visited.at(-1)!;
+  const placer = new LabelPlacer('wide', visited, current, regions);
   const next = options.map((option) => {
     const { id, name, tag, valency, action } = option;
     const isAmbiguous = options.some((other) => other !== option && other.name === name);
@@ -83,19 +86,22 @@ export function createNeighbourhood(run: readonly FlpFrame[], analysis: Analysis
   return {
     title: `This run, among ${formatInteger(analysis.graph.keys.length)} configurations`,
     regions,
-    nodes: [
-      ...path.map(({ node }) => node),
-      ...next.map(({ id, to, valency }) => ({ id, ...to, valency })),
-    ],
+    nodes: [...visited, ...next.map(({ id, to, valency }) => ({ id, ...to, valency }))],
     edges: pairs(path, (a, b): GraphEdge => ({ from: a.node, to: b.node, kind: 'run' })),
     current,
     next,
-    notes: pairs(path, ({ node: from }, { frame: { action, index }, node: to }) => ({
-      id: `step ${index}`,
-      text: action?.type === 'step' ? formatEvent(state, action) : 'crash',
-      x: (from.x + to.x) / 2,
-      y: (from.y + to.y) / 2 + (from.y === to.y ? NOTE_OFFSET : 0),
-    })),
+    notes: pairs(path, ({ node: from }, { frame: { action, index }, node: to }) => {
+      const text = action?.type === 'step' ? formatEvent(state, action) : 'crash';
+      // An edge between two lanes passes a heading, which its label must not cover.
+      const centre =
+        from.y === to.y
+          ? {
+              x: (from.x + to.x) / 2,
+              y: from.y + NOTE_OFFSETS[to === current ? 'last' : 'earlier'],
+            }
+          : placer.place(text, from, to, Number.POSITIVE_INFINITY)!;
+      return { id: `step ${index}`, text, ...centre };
+    }),
   };
 }
 

@@ -6,7 +6,6 @@ import { formatEvent, getProtocolText } from '../../engine/run/captions.ts';
 import { findNode } from '../../engine/run/graph-position.ts';
 import type { FlpFrame } from '../../engine/run/types.ts';
 import { listEventOptions } from '../events/event-options.ts';
-import type { Layout } from '../point.ts';
 import { formatValency } from '../valency-style.ts';
 import {
   explainValency,
@@ -39,17 +38,8 @@ export function createWholeGraph(run: readonly FlpFrame[], analysis: Analysis): 
   const current = path.at(-1)!.node;
   const { outcomes, formatMessage } = getProtocolText(state.config.protocol);
   const regions = layout.regions.map((region) => createRegion(region, nodes, outcomes));
-  const [wide, narrow] = [createPlacer('wide'), createPlacer('narrow')];
-
-  function createPlacer(size: Layout): LabelPlacer {
-    const placer = new LabelPlacer(size, nodes);
-    placer.reserve(current, 30, 30);
-    for (const { x, y } of regions) {
-      if (size === 'wide') placer.reserve({ x: x + 0.17, y: y + 0.04 }, 240, 20);
-      else placer.reserve({ x: x + 0.1, y: y + 0.04 }, 80, 20);
-    }
-    return placer;
-  }
+  const wide = new LabelPlacer('wide', nodes, current, regions);
+  const narrow = new LabelPlacer('narrow', nodes, current, regions);
 
   const next = listEventOptions(state, analysis).flatMap((option) => {
     const { id, name, tag, next, valency, action } = option;

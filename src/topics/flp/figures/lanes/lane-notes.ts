@@ -19,7 +19,7 @@ export interface LaneNote extends Box {
 const FONT_SIZES = { wide: 15, narrow: 12.5 } as const;
 const LINE_HEIGHTS = { wide: 16, narrow: 13 } as const;
 const VALUE_SIZE = 18;
-const STATE_SIZES = { wide: { width: 52, height: 54 }, narrow: { width: 76, height: 19 } } as const;
+const STATE_SIZES = { wide: { width: 60, height: 54 }, narrow: { width: 76, height: 19 } } as const;
 /** Area in square pixels that a note may cover, unless it belongs to the current step. */
 const MAX_OVERLAP = 30;
 /** Places of a value, as fractions of its arrow, best first. */

@@ -30,6 +30,7 @@ provideFacts(() =>
 <div class="tables" class:timeless={!hasTimers} style:--rows={rowCount}>
   {#each getTables() as table (table.device)}
     {@const { device, name, isFirewall, entries, hiddenCount, unmatchedSource } = table}
+    {@const isAllTcp = entries.length > 0 && entries.every(({ isTcp }) => isTcp)}
     <div class="device" class:current={table.isCurrent} class:firewall={isFirewall}>
       <table data-device-table={device}>
         <caption>
@@ -40,7 +41,7 @@ provideFacts(() =>
           <tr>
             <th scope="col" class="private">{isFirewall ? 'Host' : 'Private'}</th>
             {#if !isFirewall}<th scope="col" class="public">Public</th>{/if}
-            <th scope="col">Accepts only</th>
+            <th scope="col">Accepts only{isAllTcp ? ' TCP from' : ''}</th>
             <th scope="col" class="expires">Expires</th>
           </tr>
         </thead>
@@ -51,7 +52,8 @@ provideFacts(() =>
               <td><span class="ip">{entry.privateIp}</span>{entry.privatePort}</td>
               {#if !isFirewall}<td>{entry.publicPort}</td>{/if}
               <td>
-                {entry.remoteAddress}<span class="port">{entry.remotePort}</span>{entry.isTcp
+                {entry.remoteAddress}<span class="port">{entry.remotePort}</span>{entry.isTcp &&
+                !isAllTcp
                   ? ' TCP'
                   : ''}
               </td>

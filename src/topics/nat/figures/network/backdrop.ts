@@ -27,7 +27,8 @@ function placeWallName(layout: Layout, wall: WallPlace): Point & Pick<Label, 'an
       ? { x: WIDTHS.narrow, y: y + (side === 'a' ? -8 : 8), anchor: 'end', dx: -5 }
       : { x: 0, y, anchor: 'start', dx: 32 };
   }
-  if (!side) return { x: layout.middle, y: from.y + 46, anchor: 'middle' };
+  // Below a shared wall is the direct path between the hosts.
+  if (!side) return { x: to.x, y: to.y - 36, anchor: 'end', dx: -14 };
   if (layout.cast.hosts.length === 1 && wall.isOutermost)
     return { x: from.x, y: 16, anchor: 'start', dx: -13 };
   const count = layout.walls.filter((each) => each.side === side).length;
