@@ -104,11 +104,14 @@ export const getTopicChunk = (id: string): string | null =>
 
 /** Libraries that every figure needs. They are listed by name, so that a new one does not add to every page. */
 const SHARED_LIBRARY = /\/node_modules\/(svelte|clsx|esm-env|xstate|pure-rand)\//;
-const SCALE_LIBRARY = /\/node_modules\/(d3-[\w-]+|internmap)\//;
+/** Many figures need D3's arrays without its scales, which are four times as large. */
+const ARRAY_LIBRARY = /\/node_modules\/(d3-array|internmap)\//;
+const SCALE_LIBRARY = /\/node_modules\/d3-[\w-]+\//;
 
 export const CHUNK_GROUPS: CodeSplittingGroup[] = [
   { name: 'page', test: (id) => id.includes('preload-helper') || isIn(id, 'page'), priority: 3 },
   { name: 'libraries', test: SHARED_LIBRARY, minShareCount: 10, priority: 2 },
+  { name: 'arrays', test: ARRAY_LIBRARY, minShareCount: 10, priority: 2 },
   { name: 'scales', test: SCALE_LIBRARY, minShareCount: 10, priority: 2 },
   { name: 'rules', test: (id) => isIn(id, 'rules'), priority: 2 },
   {
