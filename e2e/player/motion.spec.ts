@@ -40,8 +40,8 @@ for (const example of new Set([...EXAMPLES, ...Object.keys(RECEIVERS)])) {
             /** All that is there, in whatever order attributes and classes are written. */
             const serializeStage = () =>
               [...document.querySelectorAll('section.figure .stage *')]
-                // The description for screen readers follows a step later, and so does the picture's name.
-                .filter((element) => !element.closest('.description'))
+                // The description for screen readers, the picture's name and the legend follow later.
+                .filter((element) => !element.closest('.description, [aria-label=Legend]'))
                 .map(({ localName, attributes }) => {
                   const own = [...attributes]
                     .filter(({ name }) => localName !== 'svg' || name !== 'aria-label')
@@ -89,9 +89,10 @@ test('a packet’s card is rewritten or rejected only on arrival', { tag: '@nat'
   await page.evaluate(installMotionProbe);
   const marks = await page.evaluate(async (frame) => {
     const { goTo, pressAndPause, seek } = window.motionProbe;
+    const isSeen = (mark: Element) => getComputedStyle(mark.closest('.card')!).opacity !== '0';
     const count = () =>
-      ['.strike', 'text.wrong'].map(
-        (mark) => document.querySelectorAll(`.picture .is-wide-only .card ${mark}`).length,
+      ['.card .strike', '.card text.wrong'].map(
+        (selector) => [...document.querySelectorAll(selector)].filter(isSeen).length,
       );
     await goTo(frame - 1);
     await seek(Number.POSITIVE_INFINITY);

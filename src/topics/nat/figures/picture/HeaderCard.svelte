@@ -1,16 +1,13 @@
 <script lang="ts">
 import { toPercent } from '#drawing/percent.ts';
-import { hold } from '#player/motion/hold.svelte.ts';
 import { CARD, measureAddress } from './card.ts';
 import { type Card, type Orientation, WIDTHS } from './scene.ts';
 
 /** Header of the current packet. A field is rewritten or marked once the packet has arrived. */
-const { card: next, orientation }: { card: Card; orientation: Orientation } = $props();
+const { card, orientation }: { card: Card; orientation: Orientation } = $props();
 
-const getHeld = hold(() => next);
-/** The place is not held, because the step's motion measures it. */
-const card = $derived({ ...getHeld(), x: next.x, y: next.y, isAbove: next.isAbove });
-
+/** A card with other content is a new element, which takes the old one's place on arrival. */
+const content = $derived(JSON.stringify([card.title, card.fields, card.payload]));
 const share = $derived(card.x / WIDTHS[orientation]);
 const left = $derived(-share * card.width);
 const top = $derived(card.isAbove ? -card.height : 0);
@@ -43,58 +40,60 @@ const getY = (line: number, drop = 0.98): string =>
 {/snippet}
 
 <svg x={toPercent(share)} y={card.y} overflow="visible">
-  <g
-    class="card"
-    data-shared-id="{orientation} {card.id}"
-    data-from={card.packet.origin && `${orientation} ${card.packet.origin}`}
-  >
-    <rect
-      class="paper"
-      x={toEm(left)}
-      y={toEm(top)}
-      width={toEm(card.width)}
-      height={toEm(card.height)}
-      rx="4"
-    />
-    <text class="title" x={getX()} y={getY(0)}>{card.title}</text>
-    {#each rows as { name, value, tone, line }, i (i)}
-      {#if tone}{@render highlight(line, value, tone)}{/if}
-      <text class="field" x={getX()} y={getY(line)}>{name}</text>
-      <text class="value {tone ?? ''}" data-field={name} x={getX(CARD.name)} y={getY(line)}>
-        {value}
-      </text>
-    {/each}
-    {#if card.payload}
+  {#key content}
+    <g
+      class="card"
+      data-shared-id="{orientation} {card.id}"
+      data-from={card.packet.origin && `${orientation} ${card.packet.origin}`}
+    >
       <rect
-        class="payload"
-        x={getX(-0.25)}
-        y={getY(payloadLine, 0)}
-        width={toEm(card.width - CARD.padding)}
-        height={toEm((card.isWrapped ? 2 : 1) * CARD.line)}
-        rx="2"
+        class="paper"
+        x={toEm(left)}
+        y={toEm(top)}
+        width={toEm(card.width)}
+        height={toEm(card.height)}
+        rx="4"
       />
-      <text x={getX()} y={getY(payloadLine)}>{card.payload.text}</text>
-      <text
-        class="value title"
-        x={card.isWrapped ? getX() : getX(card.width - 2 * CARD.padding)}
-        y={getY(payloadLine + Number(card.isWrapped))}
-        text-anchor={card.isWrapped ? 'start' : 'end'}
-      >
-        {card.payload.address}
-      </text>
-    {/if}
-    {#each rewrites as { value, rewritten = '', line } (line)}
-      <rect
-        class="strike"
-        x={getX(CARD.name)}
-        y={getY(line, 0.58)}
-        width={toEm(measureAddress(value))}
-        height="1.3"
-      />
-      {@render highlight(line + 1, rewritten, 'marked')}
-      <text class="value marked" x={getX(CARD.name)} y={getY(line + 1)}>{rewritten}</text>
-    {/each}
-  </g>
+      <text class="title" x={getX()} y={getY(0)}>{card.title}</text>
+      {#each rows as { name, value, tone, line }, i (i)}
+        {#if tone}{@render highlight(line, value, tone)}{/if}
+        <text class="field" x={getX()} y={getY(line)}>{name}</text>
+        <text class="value {tone ?? ''}" data-field={name} x={getX(CARD.name)} y={getY(line)}>
+          {value}
+        </text>
+      {/each}
+      {#if card.payload}
+        <rect
+          class="payload"
+          x={getX(-0.25)}
+          y={getY(payloadLine, 0)}
+          width={toEm(card.width - CARD.padding)}
+          height={toEm((card.isWrapped ? 2 : 1) * CARD.line)}
+          rx="2"
+        />
+        <text x={getX()} y={getY(payloadLine)}>{card.payload.text}</text>
+        <text
+          class="value title"
+          x={card.isWrapped ? getX() : getX(card.width - 2 * CARD.padding)}
+          y={getY(payloadLine + Number(card.isWrapped))}
+          text-anchor={card.isWrapped ? 'start' : 'end'}
+        >
+          {card.payload.address}
+        </text>
+      {/if}
+      {#each rewrites as { value, rewritten = '', line } (line)}
+        <rect
+          class="strike"
+          x={getX(CARD.name)}
+          y={getY(line, 0.58)}
+          width={toEm(measureAddress(value))}
+          height="1.3"
+        />
+        {@render highlight(line + 1, rewritten, 'marked')}
+        <text class="value marked" x={getX(CARD.name)} y={getY(line + 1)}>{rewritten}</text>
+      {/each}
+    </g>
+  {/key}
 </svg>
 
 <style>
