@@ -8,6 +8,8 @@ import { SAMPLE_MS } from '../../engine/series.ts';
 import type { Trace } from '../../engine/trace.ts';
 import {
   CHART_START_MS,
+  findPeak,
+  listPast,
   listShownSamples,
   listTicks,
   numberMarks,
@@ -72,7 +74,7 @@ const capacity = $derived((1000 * workers) / work.mean);
 /** Queue length whose wait equals the timeout. */
 const queueLimit = $derived((capacity * getPolicyAt(trace, now).timeout!) / 1000);
 const plotHeight = $derived(height - TOP_PX - (hasTimeAxis ? 21 : 7));
-const peak = $derived(Math.max(0, ...samples.map((sample) => sample[LINES[kind][0][0]])));
+const peak = $derived(findPeak(samples, LINES[kind][0][0]));
 /** Upper end of the vertical axis. The rates' is a multiple of the capacity. */
 const max = $derived(
   kind === 'rates'
@@ -108,14 +110,14 @@ const seconds = $derived.by(() => {
   ];
   return listTicks(from, to, roundUp(to / (isWide ? 10.1 : 5.1)));
 });
-const stalls = $derived(disturbances.filter(({ at }) => at <= now));
+const stalls = $derived(listPast(disturbances, now));
 /** Stall whose length is written at the top of the plot, unless a line's label would overlap it. */
 const labelledStall = $derived.by(() => {
   const stall = hasStallLength && kind === 'rates' ? stalls.at(-1) : undefined;
   const isClear = stall && (labels[0]!.y > TOP_PX || toFraction(now) - toFraction(stall.at) > 0.2);
   return isClear ? stall : undefined;
 });
-const shownMarks = $derived(marks.filter(({ at }) => at <= now));
+const shownMarks = $derived(listPast(marks, now));
 const lastMark = $derived(shownMarks.at(-1));
 /** Share of the time axis that the number of a change needs. */
 const NUMBER_SHARE = { wide: 0.045, narrow: 0.13 };

@@ -23,6 +23,15 @@ export function listTicks(from: number, to: number, step: number): readonly numb
 export const listShownSamples = (trace: Trace, now: number): readonly Sample[] =>
   getSeries(trace).slice(CHART_START_MS / SAMPLE_MS, getSampleIndex(now) + 1);
 
+export const findPeak = (samples: readonly Sample[], key: keyof Sample): number =>
+  samples.reduce((peak, sample) => Math.max(peak, sample[key]), 0);
+
+/** Lists the stalls or changes that have begun by a time. */
+export const listPast = <Event extends { readonly at: number }>(
+  events: readonly Event[],
+  now: number,
+): readonly Event[] => events.filter(({ at }) => at <= now);
+
 /** Returns the points of a line, with x in samples and y as the negative value. */
 export function toPoints(samples: readonly Sample[], key: keyof Sample): string {
   const stride = Math.ceil(samples.length / MAX_POINTS);
@@ -35,8 +44,10 @@ export function toPoints(samples: readonly Sample[], key: keyof Sample): string 
 
 /** Returns a path with one vertical line for each time that has changes, in the units of `toPoints`. */
 export function toMarkPath(marks: readonly { readonly at: number }[], max: number): string {
-  const times = new Set(marks.map(({ at }) => at));
-  return Array.from(times, (at) => `M${(at - CHART_START_MS) / SAMPLE_MS} ${-max}V0`).join('');
+  return marks
+    .filter(({ at }, i) => at !== marks[i + 1]?.at)
+    .map(({ at }) => `M${(at - CHART_START_MS) / SAMPLE_MS} ${-max}V0`)
+    .join('');
 }
 
 /** Numbers changes from 1. Those within `minGapMs` of a numbered one share its label, as in “2–4”. */
