@@ -19,7 +19,7 @@ export interface LaneNote extends Box {
 const FONT_SIZES = { wide: 15, narrow: 12.5 } as const;
 const LINE_HEIGHTS = { wide: 16, narrow: 13 } as const;
 const VALUE_SIZE = 18;
-const STATE_SIZES = { wide: { width: 60, height: 54 }, narrow: { width: 76, height: 19 } } as const;
+const STATE_SIZES = { wide: { width: 52, height: 54 }, narrow: { width: 76, height: 19 } } as const;
 /** Area in square pixels that a note may cover, unless it belongs to the current step. */
 const MAX_OVERLAP = 30;
 /** Places of a value, as fractions of its arrow, best first. */
@@ -107,7 +107,7 @@ function listEffectPlaces({ step, p, reason, result }: LaneStep, axes: LaneAxes)
   const sides = p === 1 ? [-1, 1] : [p - 1];
   const clamp = (centre: number, size: number, length: number): number =>
     Math.max(size / 2, Math.min(length - size / 2, centre));
-  return [0, -0.15, 0.15, -0.3, 0.3, -0.45, 0.45, 0.65, 0.9].flatMap((shift) =>
+  return [0, -0.15, 0.15, -0.3, 0.3, -0.45, 0.45, -0.6, 0.65, 0.9].flatMap((shift) =>
     sides.map((side) => {
       const [dx, dy] =
         axes.layout === 'wide'
