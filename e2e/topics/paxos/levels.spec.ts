@@ -58,8 +58,10 @@ test('on a phone, the first move leaves the board, the caption and the bar in vi
   await page.setViewportSize(PHONE);
   await openArticle(page, ARTICLE);
   const figure = new FigureView(page, 'opening');
-  await figure.waitUntilReady();
-  await pressControl(figure, 'start-ballot');
+  // `waitUntilReady` and a real click would scroll to the figure.
+  await expect(figure.root).toHaveAttribute('data-ready', 'true');
+  await locateControl(figure, 'start-ballot').dispatchEvent('click');
+  await figure.expectFrame(1);
   for (const part of ['.paxos-board', '> .caption', '> footer'])
     await expect(figure.root.locator(part), part).toBeInViewport({ ratio: 0.98 });
 });
