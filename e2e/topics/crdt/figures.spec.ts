@@ -150,6 +150,12 @@ test.describe('the editors', () => {
       await expect(ben).toHaveValue('one one 👩‍👩‍👧');
       await page.keyboard.press('Backspace');
       await expect(ben).toHaveValue('one one ');
+      // In Thai, Backspace deletes one mark of a grapheme at a time.
+      await page.keyboard.insertText('ที่');
+      for (const rest of ['ที', 'ท', '']) {
+        await page.keyboard.press('Backspace');
+        await expect(ben).toHaveValue(`one one ${rest}`);
+      }
       await page.keyboard.insertText('x'.repeat(2500));
       await expect(ben).toHaveValue(`one one ${'x'.repeat(2500)}`);
     });

@@ -31,10 +31,10 @@ export function createEditAction(
   state: SessionState,
   algorithm: number,
   author: number,
-  { from, to, text }: TextInput,
+  input: TextInput,
   displayed = getVisibleElements(state, algorithm, author),
 ): EditAction {
-  const [first, last] = [offsetToIndex(displayed, from), offsetToIndex(displayed, to, true)];
+  const { first, last, text } = widenToElements(displayed, input);
   const { doc } = getReplica(state, algorithm, author);
   const removed = displayed.slice(first, last).filter(({ id }) => !findElement(doc, id)!.deleted);
   const at =
@@ -52,19 +52,31 @@ export function withInput(
   state: SessionState,
   author: number,
   displayed: VisibleElements,
-  { from, to, text }: TextInput,
+  input: TextInput,
 ): VisibleElements {
+  const { first, last, text } = widenToElements(displayed, input);
   const typed = splitGraphemes(text);
   const refs = state.undoStack.findLast((edit) => edit.author === author)!.inserted;
   const elements = typed.map((value, i) => ({
     id: refToId(state, refs[refs.length - typed.length + i]!),
     value,
   }));
-  return [
-    ...displayed.slice(0, offsetToIndex(displayed, from)),
-    ...elements,
-    ...displayed.slice(offsetToIndex(displayed, to, true)),
-  ];
+  return [...displayed.slice(0, first), ...elements, ...displayed.slice(last)];
+}
+
+/**
+ * Finds the elements that an input replaces, and their new text. A field can change a part of a
+ * grapheme, as Backspace does in Thai. An element is a whole grapheme, so its rest is typed again.
+ */
+function widenToElements(
+  elements: VisibleElements,
+  { from, to, text }: TextInput,
+): { readonly first: number; readonly last: number; readonly text: string } {
+  const [first, last] = [offsetToIndex(elements, from), offsetToIndex(elements, to, true)];
+  const values = elements.slice(first, last).map(({ value }) => value);
+  const old = values.join('');
+  const start = elements.slice(0, first).reduce((sum, { value }) => sum + value.length, 0);
+  return { first, last, text: old.slice(0, from - start) + text + old.slice(to - start) };
 }
 
 /** Converts an offset in code units into an element index, rounding within a grapheme. */
