@@ -84,6 +84,17 @@ describe.each(ORIENTATIONS)('%s', (orientation) => {
     expect(scene.crosses).toHaveLength(connects ? 0 : 2);
   });
 
+  test('the label of a mapping that accepts anyone is beside its hole', () => {
+    const frames = runScenario('same-carrier-mapped');
+    const { labels, holes } = drawRun(frames, findCast(frames)).at(-1)![orientation];
+    const open = holes.filter(({ isOpen }) => isOpen);
+    expect(open).toHaveLength(2);
+    for (const hole of open) {
+      const label = labels.find(({ kind, text }) => kind === hole.side && text.endsWith('anyone'))!;
+      expect(getDistance(label, hole)).toBeLessThan(60);
+    }
+  });
+
   test('a hole keeps its place while other holes open', () => {
     const frames = runScenario('home-and-phone');
     const holes = drawRun(frames, findCast(frames)).flatMap((scenes) => scenes[orientation].holes);

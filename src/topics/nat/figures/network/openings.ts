@@ -16,6 +16,8 @@ const STUB = { wide: 76, narrow: 52 } as const;
 const LONE_REACH = 0.41;
 /** Time before its end at which an entry starts to fade, in milliseconds. */
 const FADE_MS = 30_000;
+/** Source of a hole without a filter, which has a ring instead of a pipe. */
+const ANYONE = 'anyone';
 
 interface Opening {
   readonly wall: WallPlace;
@@ -75,15 +77,17 @@ function writeSource(
   const sign = side === 'a' ? 1 : -1;
   const common = { id: `source ${side} ${source} ${hole.x} ${hole.y}`, kind: side };
   const isAlone = layout.cast.hosts.length === 1;
+  const hasPipe = source !== ANYONE;
   if (layout.orientation === 'wide') {
     const [near, far] = side === 'a' ? (['start', 'end'] as const) : (['end', 'start'] as const);
     const place =
-      isMainLane && !isAlone
+      isMainLane && !isAlone && hasPipe
         ? { x: layout.middle, dx: -8 * sign, y: hole.y - 17, anchor: far }
         : { x: hole.x, dx: 36 * sign, y: hole.y + 26, anchor: near };
     return [{ ...common, ...place, text: `open to ${source}` }];
   }
-  const place = isMainLane
+  const besideHole = { x: hole.x, dx: 14, y: hole.y + 44 * sign - 2, anchor: 'start' } as const;
+  const besidePipe = isMainLane
     ? ({
         x: hole.x,
         dx: -16,
@@ -91,6 +95,7 @@ function writeSource(
         anchor: 'end',
       } as const)
     : ({ x: hole.x, dx: -2, y: hole.y + 54 * sign - 2, anchor: 'start' } as const);
+  const place = isMainLane && !hasPipe ? besideHole : besidePipe;
   return [
     { ...common, ...place, text: 'open to' },
     { ...common, ...place, id: `${common.id} 2`, y: place.y + 14, text: source },
@@ -213,8 +218,7 @@ export function drawOpenings(context: Context, used: readonly Stop[]): readonly 
     const isRelayHole = servesRelay(context.net.topology, mapping);
     if (isRelayHole) layers.push(nameRelaySocket(context, opening));
     const isPeerHole = !isRelayHole && !context.layout.turn;
-    const source =
-      isOpen && isPeerHole ? 'anyone' : entries.findLast((each) => each.source)?.source;
+    const source = isOpen && isPeerHole ? ANYONE : entries.findLast((each) => each.source)?.source;
     if (source && wall.side && wall.isOutermost)
       sources.set(side, writeSource(context, opening, source));
   }
