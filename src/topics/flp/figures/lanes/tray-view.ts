@@ -41,7 +41,7 @@ export function listChips(state: FlpState, p: number, readValency: ValencyReader
       if (message !== late[0]) return [];
       const words = {
         title: `too late${late[1] ? ` ×${late.length}` : ''}`,
-        note: 'has no effect',
+        note: 'no effect',
       };
       return [
         complete({ id, ...words, message, isLate: true, action: toDelivery(state, message) }),
