@@ -45,8 +45,10 @@ test('what is pressed before the scripts have come is answered when they have', 
   const opening = new FigureView(page, 'opening');
   await opening.storyButton.click();
   await expect(opening.root).not.toHaveAttribute('data-ready');
+  await expect(opening.storyButton).toHaveCSS('cursor', 'progress');
   arrive();
   await opening.expectMode('playing');
+  await expect(page.locator('[data-queued]')).toHaveCount(0);
 });
 
 test.describe('without JavaScript', () => {

@@ -47,6 +47,8 @@ function replayInput({ type, target, value, checked, inputType, file }: EarlyInp
 /** Replays in order the input that `root` received before hydration, and ends its recording. */
 export function replayEarlyInput(root: HTMLElement): void {
   root.dataset.answers = '';
+  for (const button of root.querySelectorAll('[data-queued]'))
+    button.removeAttribute('data-queued');
   const inputs = window.early.filter(({ target }) => root.contains(target));
   window.early = window.early.filter((input) => !inputs.includes(input));
   // Only a field's last input event matters.
