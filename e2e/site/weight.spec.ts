@@ -12,8 +12,6 @@ import { expect, test } from '../support/site.ts';
 /** Limits after Brotli compression. `npm run lighthouse` measures the time until a figure runs. */
 const MAX_HTML_BYTES = 150_000;
 const MAX_EARLY_SCRIPT_BYTES = 140_000;
-/** A simulator also has all presets and settings of its topic. */
-const MAX_SIMULATOR_SCRIPT_BYTES = 145_000;
 /** Limit on the scripts that load before the first paint. */
 const MAX_FIRST_SCRIPT_BYTES = 12_000;
 const FIRST_SCRIPT_URL = /(?:rel="modulepreload" href|type="module" src)="([^"]+)"/g;
@@ -80,7 +78,7 @@ test('every simulator is light', async ({ page }) => {
   for (const path of simulators) {
     const { html, scripts } = await loadPage(page, path);
     expectSmaller(html, MAX_HTML_BYTES, path);
-    expectSmaller(scripts, MAX_SIMULATOR_SCRIPT_BYTES, path);
+    expectSmaller(scripts, MAX_EARLY_SCRIPT_BYTES, path);
   }
 });
 
