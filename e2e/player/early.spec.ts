@@ -14,7 +14,7 @@ async function openWithoutScripts(page: Page, path: string): Promise<() => void>
     await route.continue().catch(() => {});
   });
   await page.goto(path, { waitUntil: 'commit' });
-  await page.locator('textarea').first().waitFor();
+  await page.locator('textarea, input.key').first().waitFor();
   return release;
 }
 
@@ -45,6 +45,16 @@ for (const [path, label] of [
     await expect(field).toHaveValue(/id = 3/);
   });
 }
+
+test('typing replaces the default of a field that was clicked before it ran', async ({ page }) => {
+  const release = await openWithoutScripts(page, '/simulators/lsm/');
+  const field = page.getByRole('textbox', { name: 'Key' });
+  await field.click();
+  release();
+  await expect(page.locator('.figure[data-answers]')).toBeVisible(HYDRATION_TIMEOUT);
+  await page.keyboard.type('q');
+  await expect(field).toHaveValue('q');
+});
 
 test('a file that is dropped on a figure before it runs is read', async ({ page }) => {
   const release = await openWithoutScripts(page, '/embed/lsm/waits/');

@@ -56,4 +56,7 @@ export function replayEarlyInput(root: HTMLElement): void {
     type !== 'input' ||
     !inputs.slice(i + 1).some((next) => next.type === type && next.target === target);
   inputs.filter(isLast).forEach(replayInput);
+  // A field may select its default on focus, but must not select what the reader is typing.
+  if (inputs.every(({ type }) => type === 'click'))
+    root.querySelector('input:focus')?.dispatchEvent(new FocusEvent('focus'));
 }

@@ -102,7 +102,7 @@ const selectText = (event: FocusEvent): void => (event.currentTarget as HTMLInpu
   {:else if hasTombstoneOnDisk && !hasMore}
     <p>To drop tombstones: More…, then Compact all.</p>
   {:else if config.hasLetterKeys && !hasMore}
-    <p>Type a key, or press its column.</p>
+    <p>Type one letter, or press its column.</p>
   {/if}
 </form>
 
