@@ -1,4 +1,4 @@
-import { selectStops } from '../talk/default-stops.ts';
+import { fillStops, selectStops } from '../talk/default-stops.ts';
 import { MAX_TITLE_LENGTH, type NewItem } from '../talk/my-talk.ts';
 import type { SharedRun } from './shared-run.svelte.ts';
 
@@ -8,9 +8,10 @@ export function listTalkStops(run: SharedRun): readonly number[] {
   const { index, last, player, ownFrames } = run;
   const start = (ownFrames[0] ?? 1) - 1;
   const labelled = Object.values(player.labels).filter((frame) => frame > start);
-  return selectStops([index, start], ownFrames, [...labelled, last]).filter(
+  const stops = selectStops([index, start], ownFrames, [...labelled, last]).filter(
     (frame) => frame <= last,
   );
+  return fillStops(stops, ownFrames.at(-1) ?? last);
 }
 
 /** Returns the typed title, or one that tells the reader's own run from the example. */

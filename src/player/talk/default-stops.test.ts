@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { selectStops } from './default-stops.ts';
+import { fillStops, selectStops } from './default-stops.ts';
 
 test('a long run keeps its key frames and its end, with the other stops spread between', () => {
   const labelled = Array.from({ length: 20 }, (_, i) => 10 * (i + 1));
@@ -7,4 +7,11 @@ test('a long run keeps its key frames and its end, with the other stops spread b
     0, 20, 35, 40, 60, 80, 100, 120, 140, 160, 180, 200,
   ]);
   expect(selectStops([3, 0], [5, 3, 1])).toEqual([0, 1, 3, 5]);
+});
+
+test('the frames after an action get stops only if all of them fit', () => {
+  expect(fillStops([0, 1, 8, 10, 12], 8)).toEqual([0, 1, 8, 9, 10, 11, 12]);
+  expect(fillStops([0, 1, 11], 1)).toHaveLength(12);
+  expect(fillStops([0, 1, 12], 1)).toEqual([0, 1, 12]);
+  expect(fillStops([0, 5], 7)).toEqual([0, 5]);
 });

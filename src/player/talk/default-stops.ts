@@ -24,3 +24,10 @@ export function selectStops(...groups: readonly (readonly number[])[]): readonly
   }
   return sort(stops);
 }
+
+/** Adds a stop at every frame from `first` to the last stop, if the slide has room for all of them. */
+export function fillStops(stops: readonly number[], first: number): readonly number[] {
+  const between = Array.from({ length: stops.at(-1)! - first }, (_, i) => first + i);
+  const filled = sort([...stops, ...between]);
+  return filled.length <= MAX_DEFAULT_STOPS ? filled : stops;
+}
