@@ -93,6 +93,8 @@ const canPress = $derived(control !== undefined && card.tone !== 'rejected');
   white-space: nowrap;
 }
 .name {
+  /* The tip reaches into the card, and would cover the first letter. */
+  position: relative;
   display: var(--name, inline);
 }
 .short {

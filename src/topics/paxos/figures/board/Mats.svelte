@@ -13,6 +13,8 @@ const { mats, controls, arrival }: Props = $props();
 const shown = $derived(mats.slice(0, 2).toReversed());
 /** The headings of the ballots open the mats that have no tab. */
 const MAX_TABS = 8;
+/** Number of tabs that leave room for their label. */
+const MAX_LABELLED_TABS = 2;
 const tabs = $derived(mats.slice(2).slice(-MAX_TABS));
 
 const getArrival = (ballot: number): string | undefined =>
@@ -24,9 +26,10 @@ const getArrival = (ballot: number): string | undefined =>
 <div class="placed mats" style={place(LANES.whole, 'mats')}>
   {#if tabs.length > 0}
     <p class="tabs">
+      {#if tabs.length <= MAX_LABELLED_TABS}Other ballots{/if}
       {#each tabs as { ballot } (ballot)}
         <span data-shared-id={IDS.proposer(ballot)}>
-          <span aria-hidden="true">{tabs.length > 2 ? '' : 'ballot '}{ballot}</span>
+          <span aria-hidden="true">{ballot}</span>
           {#if controls?.select}
             <button
               type="button"
@@ -68,6 +71,10 @@ const getArrival = (ballot: number): string | undefined =>
     border-radius: 5px 5px 0 0;
     background: var(--card);
     text-align: center;
+
+    &:first-child {
+      margin-left: 3px;
+    }
   }
 }
 button {
