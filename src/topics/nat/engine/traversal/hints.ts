@@ -48,6 +48,6 @@ export function suggestAfterDrop(state: TraversalState, drop: DropEvent): string
   return isFirstProbe || connectsByProbing({ ...state, net }, other, MAX_PROBES)
     ? ` Now probe from ${name}.`
     : state.config.manual
-      ? ' Try the relay.'
+      ? ' No probe can pass. Try the relay.'
       : ' Further probes cannot help.';
 }
