@@ -69,7 +69,7 @@ const hasCounterpart = (
 
 /** Writes what an opening accepts beside it. */
 function writeSource(
-  { layout }: Context,
+  { layout, net }: Context,
   { hole, side, wall }: Opening,
   source: string,
 ): readonly Label[] {
@@ -95,7 +95,8 @@ function writeSource(
         anchor: 'end',
       } as const)
     : ({ x: hole.x, dx: -2, y: hole.y + 54 * sign - 2, anchor: 'start' } as const);
-  const place = isMainLane && !hasPipe ? besideHole : besidePipe;
+  // The place beside the main pipe is next to the wall of a shared NAT.
+  const place = isMainLane && !hasPipe && net.topology.devices.carrier ? besideHole : besidePipe;
   return [
     { ...common, ...place, text: 'open to' },
     { ...common, ...place, id: `${common.id} 2`, y: place.y + 14, text: source },
