@@ -93,7 +93,8 @@ function listStates({ cycle, frames, steps, opening }: LanesView, axes: LaneAxes
       if (state.stopped[p]) return [];
       const lines = describeState(local, p, state.localStates.length).split(' ');
       const box = { ...axes.locate(time, p), ...STATE_SIZES[axes.layout] };
-      return [{ ...box, kind: 'state', step, p, lines }];
+      const width = Math.max(box.width, measureText(lines[0]!, FONT_SIZES[axes.layout]));
+      return [{ ...box, width, kind: 'state', step, p, lines }];
     });
   });
 }
