@@ -5,6 +5,7 @@ import {
   addPreloadLinks,
   type Chunk,
   hoistStyles,
+  splitParsing,
 } from './optimize-html.ts';
 
 const chunk = (fileName: string, module: string | null, ...imports: string[]): Chunk => ({
@@ -70,4 +71,10 @@ test('the figure or game of a piece names its script, and that of a topic does n
     expect(addPieceScripts(html, withPiece)).toContain(' data-script="/herd.js"');
   }
   expect(addPieceScripts(place('lsm', 'KeyMap'), withPiece)).toBe(place('lsm', 'KeyMap'));
+});
+
+test('a script follows each copy for print, outside the markup that is hydrated', () => {
+  const copy = '<noscript class="key-frame">\n<svg></svg></noscript>';
+  const mount = '<div class="figure-mount"><noscript>Text</noscript></div>';
+  expect(splitParsing((copy + mount).repeat(2))).toBe(`${copy}<script></script>${mount}`.repeat(2));
 });

@@ -28,6 +28,7 @@ const LABELLED_PAGE = /^embed([\\/][^\\/]+){4}$/;
 const FIRST_FIGURE = /<div class="figure-mount[^>]*data-mount="([^"]*)"/;
 const FIGURE_OR_GAME = / data-(?:mount|game)="([^"]*)"/g;
 const PAGE_SCRIPT = /<script type="module" src="\/([^"]+)"/g;
+const KEY_FRAME = /<noscript class="key-frame".*?<\/noscript>/gs;
 const COMPONENT_STYLE = /<style id="svelte-[^>]*>.*?<\/style>/gs;
 
 /** Lists a file and its transitive imports. */
@@ -116,6 +117,13 @@ export function hoistStyles(html: string): string {
   return rest.replace('</head>', (end) => [...styles].join('') + end);
 }
 
+/**
+ * Adds an empty script after each copy of a figure for print. Chromium's parser yields soon after a
+ * script, and would otherwise parse most of an article in one long task.
+ */
+export const splitParsing = (html: string): string =>
+  html.replaceAll(KEY_FRAME, '$&<script></script>');
+
 /** Creates the function that writes each distinct style sheet once, and returns its URL. */
 function createSheetStore(root: string, base: string): (sheet: string) => string {
   const written = new Set<string>();
@@ -167,7 +175,7 @@ export function optimizeHtml(): AstroIntegration {
         for (const file of readdirSync(root, { recursive: true, encoding: 'utf8' })) {
           if (!file.endsWith('.html')) continue;
           const path = join(root, file);
-          const html = addPieceScripts(readFileSync(path, 'utf8'), chunks);
+          const html = addPieceScripts(splitParsing(readFileSync(path, 'utf8')), chunks);
           const page = hoistStyles(addPreloadLinks(addPrefetchLinks(html, chunks), chunks));
           writeFileSync(path, LABELLED_PAGE.test(file) ? linkStyles(page, storeSheet) : page);
         }
