@@ -22,6 +22,7 @@ const PURPOSES: Readonly<Record<string, string>> = {
   'node scripts/pars.ts': 'computes the pars of games',
   'node compat/record.ts': 'records a release',
   'node src/topics/plug/testing/record/record.ts': 'records power cuts on ext4 and XFS',
+  'node scripts/scenarios.ts': 'lists the scenarios and labels for an article',
   'node scripts/new-piece.ts': 'creates a piece',
   'node scripts/new-topic.ts': 'creates a topic',
   'node scripts/test.ts thorough': 'runs the unit tests without sampling',

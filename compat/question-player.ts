@@ -2,7 +2,7 @@ import type { AnyScenario } from '#core/engine.ts';
 import type * as Timelines from '#core/timeline.ts';
 import type { Player } from '#player/player.svelte.ts';
 
-/** Creates the part of a player that questions read, on a main line. A whole one needs Svelte. */
+/** Creates the part of a player that questions and links read. A whole one needs Svelte. */
 export function createQuestionPlayer(
   { openTimeline, labelFrames }: Pick<typeof Timelines, 'openTimeline' | 'labelFrames'>,
   scenario: AnyScenario,
@@ -19,6 +19,7 @@ export function createQuestionPlayer(
     labels: labelFrames(scenario, frames),
     last: frames.length - 1,
     getFrameName: String,
+    display: { addToLink: () => {} } as unknown as Player['display'],
   };
   return player as Player;
 }

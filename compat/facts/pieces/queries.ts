@@ -53,7 +53,8 @@ export const QUERIES_FACTS: Projections = {
     sizes,
     decoded,
   }),
-  hnsw: ({ layer, current, measured, result }: StateOf<typeof hnswEngine>) => ({
+  hnsw: ({ config, layer, current, measured, result }: StateOf<typeof hnswEngine>) => ({
+    query: [config.x, config.y],
     layer,
     current,
     measured: measured.length,
