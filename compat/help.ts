@@ -6,6 +6,7 @@ export const TOP_LEVEL_COMMANDS: readonly string[] = [
   'open',
   'read',
   'serve',
+  'export',
 ];
 
 /** Parses a command's help into `file --as=kind`; `null` if the help is not that command's. */

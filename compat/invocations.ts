@@ -122,10 +122,36 @@ export const INVOCATIONS: readonly string[] = [
   'run nope',
   'explore two-phase-commit --states 0',
   'open compat/inputs/calls.json',
+  'serve --port x',
+  'serve --port 65536',
+  'serve no/such/folder --port 0',
+  'serve compat/inputs --port 0',
   'nope',
   'lsm nope',
   'lsm replay',
   'lsm',
+];
+
+/** Command lines that need the built site. Each runs in a new directory of `scratch-project.ts`. */
+export const SITE_INVOCATIONS: readonly string[] = [
+  'serve --port 0',
+  'serve dist --port 0',
+  'export paxos/duel lsm --out out/figures',
+  'export two-phase-commit',
+  'export sync-engines --out talk.html --site https://lockstep.example',
+  'export inputs/what-if.json --site https://lockstep.example/',
+  'export -',
+  'export paxos/duel --out figure.html && export nat/two-cones --out figure.html',
+  // Bad input.
+  'export',
+  'export paxos/duel nope',
+  'export nat/duel',
+  'export missing.json',
+  'export inputs/calls.json',
+  'export paxos/duel --out mine.html',
+  'export paxos/duel lsm --out both.html',
+  'export paxos/duel --site nope',
+  'export paxos/duel --site https://lockstep.example/course/',
 ];
 
 /** The arguments of a command line, with the names of files in this repository made absolute. */

@@ -29,12 +29,16 @@ const PARTS = [
   'embed-codes',
   'messages',
   'commands',
+  'site-commands',
   'days',
   'storage',
   'course',
   'drafts',
   'cases',
+  'talks',
+  'history',
   'exports',
+  'tags',
 ];
 const here = fileURLToPath(new URL('.', import.meta.url));
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Topic } from '#core/topic.ts';
 import { collectFieldTypes, collectResults } from '../document.ts';
 import { parseSignature, TOP_LEVEL_COMMANDS } from '../help.ts';
-import { INVOCATIONS, splitArguments } from '../invocations.ts';
+import { INVOCATIONS, SITE_INVOCATIONS, splitArguments } from '../invocations.ts';
 import { describeScripts } from '../npm-scripts.ts';
 
 /** Recorded behaviour of a release's command line and npm scripts. */
@@ -52,10 +52,10 @@ const runLab = (checkout: string, line: string): SpawnSyncReturns<string> =>
 
 /** Fields of prose beside those that `collectResults` omits. Only their types are recorded. */
 const PROSE_FIELDS =
-  /(^|\.)(advice|captions?|harm|lines|missing|refused\.(move|rule|reasons)|stopped|verdict)(\.length)?$/;
+  /(^|\.)(advice|captions?|harm|lines|missing|refused\.(move|rule|reasons)|stopped|verdict|warnings)(\.length)?$/;
 /** Prose of `read`: the scope of its check, and the texts of the form for corrections. */
 const READ_PROSE_FIELDS =
-  /^(checked|assumptions|model\.boundaries\.value|model\..*\.(label|note|options).*)(\.length)?$/;
+  /^(checked|assumptions|cannotShow|model\.boundaries\.value|model\..*\.(label|note|options).*)(\.length)?$/;
 
 function invoke(checkout: string, line: string): RecordedInvocation {
   const { status, stdout } = runLab(checkout, line);
@@ -92,7 +92,8 @@ export async function record(checkout: string): Promise<RecordedCommands> {
   const manifest = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
   const commands = await listCommands(checkout);
   const unused = Object.keys(commands).filter(
-    (name) => name !== 'serve' && !INVOCATIONS.some((line) => `${line} `.startsWith(`${name} `)),
+    (name) =>
+      ![...INVOCATIONS, ...SITE_INVOCATIONS].some((line) => `${line} `.startsWith(`${name} `)),
   );
   if (unused.length > 0) throw new Error(`compat/invocations.ts lacks ${unused.join(', ')}.`);
   const lines = INVOCATIONS.filter((line) => supportsLine(commands, line));

@@ -23,6 +23,8 @@ export interface RecordedCode {
   readonly theme?: string;
   /** View that is open instead of the picture. */
   readonly show?: string;
+  /** Choices of how the run is drawn. */
+  readonly display?: string;
 }
 
 /** By form and example. */
@@ -39,6 +41,7 @@ const EXAMPLES = [
   { name: 'what-if', scenario: 'pieces/two-phase-commit', deviateAt: 2, theme: 'dark' },
   { name: 'question', scenario: 'sync/rebase', question: QUESTION },
   { name: 'view', scenario: 'paxos/second-proposer', show: 'timeline' },
+  { name: 'display', scenario: 'crdt/backward', display: 'compared:rga' },
 ] as const;
 
 interface Example {
@@ -48,6 +51,7 @@ interface Example {
   readonly theme?: string;
   readonly question?: string;
   readonly show?: string;
+  readonly display?: string;
 }
 
 const OEMBED_FILES = ['pieces/token-bucket', 'nat/two-cones/dies', 'articles/nat-traversal'];
@@ -76,7 +80,7 @@ function openPlayer(code: ReleaseModules, key: string) {
 
 /** Formats an example in every form, from the state that `EmbedCode.svelte` would assemble. */
 function recordExample(code: ReleaseModules, example: Example): readonly RecordedCode[] {
-  const { label, deviateAt, theme, question, show } = example;
+  const { label, deviateAt, theme, question, show, display } = example;
   const { topic, scenario, player } = openPlayer(code, example.scenario);
   let { branch } = player;
   if (deviateAt !== undefined) {
@@ -95,6 +99,7 @@ function recordExample(code: ReleaseModules, example: Example): readonly Recorde
     ...(question && code.formatQuestion(player, { ...posed, text: question })),
     ...(theme && { theme }),
     ...(show && { show }),
+    ...(display && { display }),
   };
   for (const [name, value] of Object.entries(extra)) parameters.set(name, value);
   const state: Omit<FigureState, 'stills'> = {
@@ -125,6 +130,7 @@ function recordExample(code: ReleaseModules, example: Example): readonly Recorde
       ...(question && { question }),
       ...(theme && { theme }),
       ...(show && { show }),
+      ...(display && { display }),
     };
   });
 }

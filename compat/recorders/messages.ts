@@ -1,17 +1,17 @@
-import { once } from 'node:events';
-import { createServer, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
-import { chromium } from '@playwright/test';
-import { BROWSER_ARGS, findBrowser } from '#scripts/browser.mjs';
-import { buildSite } from '../built-site.ts';
+import { createServer } from 'node:http';
 import { type Exchange, HOST_PAGE, listElementMembers, performExchange } from '../host-messages.ts';
+import { exportPage } from '../observe-export.ts';
+import { listen, visitSite } from '../site-in-browser.ts';
+
+export type RecordedExchange = Exchange & { readonly reply: Readonly<Record<string, unknown>> };
 
 export interface RecordedMessages {
   /** Attributes and methods of `<lockstep-figure>`. */
   readonly element: readonly string[];
   /** In order, since each exchange continues from the previous one. */
-  readonly exchanges: readonly (Exchange & { readonly reply: Readonly<Record<string, unknown>> })[];
+  readonly exchanges: readonly RecordedExchange[];
+  /** The same for an exported Page. Records before 2b10bb44 have none. */
+  readonly pageExchanges?: readonly RecordedExchange[];
 }
 
 const PAGE = '/embed/nat/two-cones/';
@@ -47,37 +47,32 @@ const EXCHANGES: readonly Exchange[] = [
   { click: 'Tails', awaited: { type: 'guess' } },
 ];
 
-async function listen(server: Server): Promise<string> {
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-}
+/** A Page opens its saved run, lets its URL override that, and reports its stops. */
+const PAGE_EXCHANGES: readonly Exchange[] = [
+  { load: '/page.html', awaited: { type: 'ready' } },
+  { load: '/page.html?f=2&steps=1&stops=2+5+7', awaited: { type: 'ready' } },
+  { press: 'PageDown', awaited: { type: 'frame', f: 5 } },
+];
 
-/** Embeds a figure of the release's built site in a page of another origin, in Chromium. */
+/** Embeds a figure of the release's built site, and then a Page, in a page of another origin. */
 export async function record(checkout: string): Promise<RecordedMessages> {
-  const { serveBuilt }: typeof import('../../src/cli/server/static-server.ts') = await import(
-    join(checkout, 'src/cli/server/static-server.ts')
+  const exported = await exportPage(checkout);
+  const host = createServer(({ url }, response) =>
+    response
+      .writeHead(200, { 'Content-Type': 'text/html' })
+      .end(url === '/' ? HOST_PAGE : exported),
   );
-  const site = serveBuilt(buildSite(checkout));
-  const host = createServer((_, response) =>
-    response.writeHead(200, { 'Content-Type': 'text/html' }).end(HOST_PAGE),
-  );
-  const executablePath = findBrowser()?.path;
-  const browser = await chromium.launch({
-    args: BROWSER_ARGS,
-    ...(executablePath && { executablePath }),
-  });
-  try {
-    const origin = await listen(site);
-    const page = await browser.newPage({ reducedMotion: 'reduce' });
-    await page.goto(await listen(host));
-    const exchanges = [];
-    for (const exchange of EXCHANGES) {
-      exchanges.push({ ...exchange, reply: await performExchange(page, origin, exchange) });
-    }
-    return { element: await listElementMembers(page, origin), exchanges };
-  } finally {
-    await browser.close();
-    site.close();
-    host.close();
-  }
+  const hostOrigin = await listen(host);
+  return visitSite(checkout, async (page, origin) => {
+    const perform = async (all: readonly Exchange[], from: string): Promise<RecordedExchange[]> => {
+      const recorded: RecordedExchange[] = [];
+      for (const exchange of all)
+        recorded.push({ ...exchange, reply: await performExchange(page, from, exchange) });
+      return recorded;
+    };
+    await page.goto(hostOrigin);
+    const exchanges = await perform(EXCHANGES, origin);
+    const pageExchanges = await perform(PAGE_EXCHANGES, hostOrigin);
+    return { element: await listElementMembers(page, origin), exchanges, pageExchanges };
+  }).finally(() => host.close());
 }

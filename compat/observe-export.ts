@@ -1,0 +1,68 @@
+import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { parseMounts } from './built-site.ts';
+import { collectFieldTypes } from './document.ts';
+import { inScratchProject } from './scratch-project.ts';
+
+/** What `export` prints and writes, without words, sizes and slides. */
+export interface ExportOutcome {
+  readonly status: number;
+  readonly hasMessage: boolean;
+  readonly fields: Readonly<Record<string, string>>;
+  readonly printed: readonly object[];
+  /** All HTML files of the directory afterwards. */
+  readonly files: readonly object[];
+}
+
+interface Output {
+  readonly files?: readonly {
+    readonly path: string;
+    readonly kind: string;
+    readonly bytes: number;
+  }[];
+}
+
+/** A page of the user's, which `export` must not replace. */
+const OWN_PAGE = 'mine.html';
+const STANDARD_INPUT = 'inputs/run.json';
+
+function describeFile(path: string): object {
+  const html = readFileSync(path, 'utf8');
+  const address = /<html[^>]* data-address="([^"]*)"/.exec(html)?.[1]?.replaceAll('&#38;', '&');
+  if (!address) return { path, content: html };
+  const talk = /id="talk-data"[^>]*>([^<]+)/.exec(html)?.[1];
+  if (talk) return { path, address, article: JSON.parse(talk).home };
+  return { path, address, scenario: parseMounts(html)[0]?.scenario };
+}
+
+/** Runs command lines that are joined by `&&` with a checkout's code, and describes the last. */
+export const observeExport = (checkout: string, lines: string): Promise<ExportOutcome> =>
+  inScratchProject(checkout, async (run) => {
+    writeFileSync(OWN_PAGE, '<html>Mine</html>');
+    const results = [];
+    for (const line of lines.split(' && ')) {
+      const words = line.split(' ');
+      const readFile = async (): Promise<Uint8Array> => readFileSync(STANDARD_INPUT);
+      results.push(await run(words, words.includes('-') ? { readFile } : {}));
+    }
+    const { status, stdout, stderr } = results.at(-1)!;
+    const document = JSON.parse(stdout || '{}');
+    const { files = [] }: Output = document;
+    return {
+      status,
+      hasMessage: stderr !== '',
+      fields: collectFieldTypes(document),
+      printed: files.map(({ path, kind, bytes }) => ({
+        path,
+        kind,
+        isSizeRight: bytes === statSync(path).size,
+      })),
+      files: globSync(['*.htm*', 'out/**/*.htm*']).toSorted().map(describeFile),
+    };
+  });
+
+/** Returns the Page that a checkout exports for a saved run. */
+export const exportPage = (checkout: string): Promise<string> =>
+  inScratchProject(checkout, async (run) => {
+    await run(['export', 'inputs/what-if.json']);
+    return readFileSync('what-if.html', 'utf8');
+  });

@@ -1,0 +1,89 @@
+import { join } from 'node:path';
+import type { HistoryEntry } from '#player/frame/page-history.ts';
+import { FigureView } from '../../e2e/support/site.ts';
+import { DISPLAY_CONTROLS } from '../display-controls.ts';
+import { type PositionFacts, projectPosition } from '../position-facts.ts';
+import { visitSite } from '../site-in-browser.ts';
+import { formatJsonLines } from './json-lines.ts';
+
+/** An entry of the browser's history, after a reader has used one figure of its page. */
+export interface RecordedEntry {
+  readonly topic: string;
+  readonly figure: string;
+  /** Path and query. */
+  readonly address: string;
+  readonly state: HistoryEntry;
+  readonly frame: number;
+  /** What the release restores from `state`: the current run, and one that it has replaced. */
+  readonly restored: readonly PositionFacts[];
+}
+
+interface Example {
+  readonly topic: string;
+  readonly page: string;
+  readonly figure: string;
+  readonly use: (figure: FigureView) => Promise<unknown>;
+}
+
+/** Longer than the delay with which a page updates its entry. */
+const SETTLING_MS = 2000;
+const MERGED = '?figure=simulator&scenario=backward&v=1&f=merged';
+
+const inSimulator = (topic: string, use: Example['use'], query: string = ''): Example => ({
+  topic,
+  page: `/simulators/${topic}/${query}`,
+  figure: 'simulator',
+  use,
+});
+
+async function deviate(figure: FigureView): Promise<void> {
+  await figure.takeFirstChoice();
+  await figure.skipConsequences();
+}
+
+const EXAMPLES: Readonly<Record<string, Example>> = {
+  'a chosen algorithm': inSimulator('crdt', DISPLAY_CONTROLS['algorithm:fugue']!.choose, MERGED),
+  'a chosen comparison': inSimulator('crdt', DISPLAY_CONTROLS['compared:rga']!.choose, MERGED),
+  'a chosen key': inSimulator('lsm', DISPLAY_CONTROLS['key:k']!.choose),
+  'a crashed server and a view': inSimulator('raft', async (figure) => {
+    await DISPLAY_CONTROLS['server:C']!.choose(figure);
+    await figure.press('Crash');
+    await figure.skipConsequences();
+    await figure.press('Timeline');
+  }),
+  'a replaced run': inSimulator('raft', async (figure) => {
+    await figure.press('Crash');
+    await figure.root.getByLabel('Preset').selectOption({ index: 1 });
+  }),
+  'a what-if in an article': {
+    topic: 'nat',
+    page: '/articles/nat-traversal/',
+    figure: 'doors',
+    use: (figure) => figure.showAllControls().then(() => deviate(figure)),
+  },
+};
+
+export async function record(checkout: string): Promise<string> {
+  const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
+  const { topics } = await load<typeof import('#catalog/topics.ts')>('src/catalog/topics.ts');
+  const { loadPosition } = await load<typeof import('#player/saved-position.ts')>(
+    'src/player/saved-position.ts',
+  );
+  return visitSite(checkout, async (page, origin) => {
+    const entries: Record<string, RecordedEntry> = {};
+    for (const [name, { topic, page: path, figure, use }] of Object.entries(EXAMPLES)) {
+      const view = await FigureView.open(page, path, figure);
+      await use(view);
+      await page.waitForTimeout(SETTLING_MS);
+      const state: HistoryEntry = await page.evaluate(() => history.state);
+      const { scenarios } = topics.find(({ id }) => id === topic)!;
+      const { position, replaced } = state.figures[figure]!;
+      const restored: PositionFacts[] = [];
+      for (const json of [position, replaced])
+        if (json) restored.push(projectPosition(topic, await loadPosition(json, scenarios)));
+      const address = page.url().slice(origin.length);
+      entries[name] = { topic, figure, address, state, frame: await view.getFrame(), restored };
+    }
+    return formatJsonLines(entries);
+  });
+}

@@ -1,0 +1,59 @@
+import type { Page } from '@playwright/test';
+import { tickMoments } from '../../e2e/support/host-page.ts';
+import { FigureView } from '../../e2e/support/site.ts';
+import { DISPLAY_CONTROLS } from '../display-controls.ts';
+
+const ADD = 'Add to my talk';
+/** Has characters that JSON, HTML and `String.replace` treat specially. */
+const TITLE = 'Week 3: “Quorums” & <b>"more"</b> </script> $& \\ 合意';
+
+async function addWhatIf(page: Page): Promise<void> {
+  const figure = await FigureView.open(page, '/embed/paxos/second-proposer/?f=4&show=timeline');
+  await figure.takeFirstChoice();
+  await figure.skipConsequences();
+  await figure.press('Embed');
+  await figure.press(ADD);
+}
+
+async function addTickedFrames(page: Page): Promise<void> {
+  const figure = await FigureView.open(page, '/embed/nat/two-cones/?f=2&share=1');
+  await tickMoments(figure, 'dies', 'enters');
+  await figure.root.getByLabel('Title').fill(TITLE);
+  await figure.press(ADD);
+}
+
+async function addQuestion(page: Page): Promise<void> {
+  const figure = await FigureView.open(page, '/embed/sync/rebase/?f=2&share=ask');
+  await page.getByLabel('Your question').fill('Who decides, and “why”?');
+  await page.getByLabel(/^Choices/).fill('The client\nThe server');
+  await page.getByLabel('Correct choice').selectOption({ label: 'b: The server' });
+  await page.getByLabel(/^Explanation of the answer/).fill('It orders the writes.');
+  await figure.press(ADD);
+}
+
+async function addSimulatorRun(page: Page): Promise<void> {
+  const figure = await FigureView.open(page, '/simulators/raft/', 'simulator');
+  await DISPLAY_CONTROLS['server:C']!.choose(figure);
+  await figure.press('Crash');
+  await figure.skipConsequences();
+  await figure.press('Embed');
+  await figure.press(ADD);
+}
+
+async function addChangedSetting(page: Page): Promise<void> {
+  const figure = await FigureView.open(page, '/embed/pieces/token-bucket/');
+  await figure.root.getByLabel('Bucket size').selectOption({ index: 0 });
+  await figure.press('Embed');
+  await figure.press(ADD);
+}
+
+/** Collects a talk with each kind of slide as a speaker does, and ends on the page of its list. */
+export async function collectOwnTalk(page: Page): Promise<void> {
+  for (const add of [addWhatIf, addTickedFrames, addQuestion, addSimulatorRun, addChangedSetting])
+    await add(page);
+  await page.goto('/figures/lsm/');
+  await page.getByRole('button', { name: ADD }).first().click();
+  await page.getByRole('link', { name: 'Open my talk' }).click();
+  await page.getByLabel('Title of the talk').fill(TITLE);
+  await page.getByRole('button', { name: 'Move slide 3 up' }).click();
+}
