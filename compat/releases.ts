@@ -7,6 +7,7 @@ export const RECORDED_RELEASES = [
   '6948fc4d',
   '176f4ba2',
   '6b1e12dd',
+  '2b10bb44',
 ] as const;
 export type RecordedRelease = (typeof RECORDED_RELEASES)[number];
 

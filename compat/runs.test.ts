@@ -3,9 +3,11 @@ import { clearMainLines } from './main-lines.ts';
 import { describeEmbedCodes } from './suites/embed-codes.ts';
 import { describeLinks } from './suites/links.ts';
 import { describeScenarios } from './suites/scenarios.ts';
+import { describeTalks } from './suites/talks.ts';
 
 // These suites share one file, and so one process, which computes each main line once.
 describeScenarios();
 describeLinks();
 describeEmbedCodes();
+describeTalks();
 afterAll(clearMainLines);

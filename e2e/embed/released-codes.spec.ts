@@ -5,8 +5,9 @@ import type { Page } from '@playwright/test';
 import { openLink } from '#core/link.ts';
 import { getBranch } from '#core/timeline.ts';
 import { HOST_PAGE, listElementMembers, performExchange } from '../../compat/host-messages.ts';
+import { exportPage } from '../../compat/observe-export.ts';
 import { CODE_ORIGIN, type RecordedCode } from '../../compat/recorders/embed-codes.ts';
-import type { RecordedMessages } from '../../compat/recorders/messages.ts';
+import type { RecordedExchange, RecordedMessages } from '../../compat/recorders/messages.ts';
 import { keepDistinct, listDistinctEntries, listDistinctRecords } from '../../compat/releases.ts';
 import { createBlogPage, serveHostPage } from '../support/host-page.ts';
 import { loadRunAt } from '../support/runs.ts';
@@ -15,7 +16,7 @@ import { describeThorough } from '../support/thorough.ts';
 
 /** Each form and each example at least once. A thorough run has all pairs. */
 const SAMPLE =
-  /^(oembed|element (what-if|question|view)|iframe (?!view)|reveal (stops|what-if)|slidev stops|marp stops|quarto what-if)/;
+  /^(oembed|element (what-if|question|view|display)|iframe (?!view|display)|reveal (stops|what-if)|slidev stops|marp stops|quarto what-if)/;
 const READY_TIMEOUT = { timeout: 20_000 };
 const SLIDE_PAGE =
   '<!doctype html><link rel="icon" href="data:,"><title>A deck</title><body style="display:flex;flex-direction:column;height:700px">';
@@ -64,7 +65,7 @@ async function advance(page: Page, { form, code }: RecordedCode): Promise<void> 
 }
 
 async function expectCode(page: Page, origin: string, recorded: RecordedCode): Promise<void> {
-  const { form, code, link, stops, question, theme, show } = recorded;
+  const { form, code, link, stops, question, theme, show, display } = recorded;
   const { scenario } = await loadRunAt(`/embed/${recorded.scenario}/`);
   const opened = await openLink(scenario, new URLSearchParams(link));
   const { frames } = getBranch(opened.timeline, opened.branch);
@@ -75,6 +76,11 @@ async function expectCode(page: Page, origin: string, recorded: RecordedCode): P
   await expect(page.locator('iframe')).toBeVisible();
   if (theme) await expect(embed.locator('html')).toHaveAttribute('data-theme', theme);
   if (show) await expect(figure.locator(`.${show}`)).toBeVisible();
+  // `released-simulators.spec.ts` checks what the parameter does.
+  if (display)
+    expect(new URLSearchParams(await figure.evaluate(() => location.search)).get('display')).toBe(
+      display,
+    );
   if (question) await expect(embed.locator('.ask')).toContainText(question);
   for (const [i, { frame }] of stops.entries()) {
     if (i > 0) await advance(page, recorded);
@@ -104,20 +110,39 @@ for (const entry of codes) {
   describeThorough('embed codes', declare, sample.includes(entry));
 }
 
+async function expectExchanges(
+  page: Page,
+  origin: string,
+  exchanges: readonly RecordedExchange[],
+): Promise<void> {
+  await page.goto(await serveHostPage(HOST_PAGE));
+  for (const { reply, ...exchange } of exchanges) {
+    // A frame without a label may get one.
+    const fields = Object.entries(reply).filter(([name, value]) => name !== 'label' || value);
+    await test.step(JSON.stringify(exchange), async () => {
+      const actual = await performExchange(page, origin, exchange);
+      expect(actual).toMatchObject(Object.fromEntries(fields));
+    });
+  }
+}
+
 const messages = listDistinctRecords<RecordedMessages>('176f4ba2', 'messages');
 const members = messages.flatMap(([, { element }]) => element);
 
 for (const [commit, { exchanges }] of keepDistinct(messages, ([, record]) => record.exchanges)) {
   test(`a figure exchanges the messages of ${commit} with its host`, async ({ page, baseURL }) => {
-    await page.goto(await serveHostPage(HOST_PAGE));
-    for (const { reply, ...exchange } of exchanges) {
-      // A frame without a label may get one.
-      const fields = Object.entries(reply).filter(([name, value]) => name !== 'label' || value);
-      await test.step(JSON.stringify(exchange), async () => {
-        const actual = await performExchange(page, baseURL!, exchange);
-        expect(actual).toMatchObject(Object.fromEntries(fields));
-      });
-    }
+    await expectExchanges(page, baseURL!, exchanges);
     expect(await listElementMembers(page, baseURL!)).toEqual(expect.arrayContaining(members));
+  });
+}
+
+for (const [commit, { pageExchanges }] of keepDistinct(
+  messages,
+  ([, record]) => record.pageExchanges,
+)) {
+  if (!pageExchanges) continue;
+  test(`an exported Page exchanges the messages of ${commit} with its host`, async ({ page }) => {
+    const { origin } = new URL(await serveHostPage(await exportPage(process.cwd())));
+    await expectExchanges(page, origin, pageExchanges);
   });
 }

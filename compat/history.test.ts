@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { topics } from '#catalog/topics.ts';
+import type { AnyScenario } from '#core/engine.ts';
+import type { FigureState } from '#player/frame/figure-state.svelte.ts';
+import { restoreFigure } from '#player/frame/saved-figure.ts';
+import type { Position } from '#player/replaced-runs.svelte.ts';
+import { findScenarioChange } from './changes.ts';
+import { projectPosition } from './position-facts.ts';
+import type { RecordedEntry } from './recorders/history.ts';
+import { listDistinctEntries } from './releases.ts';
+
+// A page discards a saved run whose caption has changed. Words are free, so neither side has any.
+const clearSavedCaption = (json: string | null): string | null =>
+  json && JSON.stringify({ ...JSON.parse(json), caption: '' });
+const clearCaptions = (scenario: AnyScenario): AnyScenario => ({
+  ...scenario,
+  engine: { ...scenario.engine, caption: () => '' },
+});
+
+const entries = listDistinctEntries<RecordedEntry>('2b10bb44', 'history').filter(
+  ([commit, , { topic, restored }]) =>
+    restored.length > 0 &&
+    !restored.some(({ scenario }) => findScenarioChange(commit, `${topic}/${scenario}`)),
+);
+
+test.each(entries)('a history entry of %s restores %s', async (_, __, entry) => {
+  const { topic, state, restored } = entry;
+  const positions: Position[] = [];
+  const keep = (position: Position): number => positions.push(position);
+  // All that `restoreFigure` uses of a figure. A whole one needs Svelte.
+  const figure = {
+    scenarios: topics.find(({ id }) => id === topic)!.scenarios.map(clearCaptions),
+    player: { show: keep, replacedRuns: { adopt: keep } },
+    follower: { adoptRun: () => {} },
+  } as unknown as FigureState;
+  const saved = state.figures[entry.figure]!;
+  await restoreFigure(figure, {
+    ...saved,
+    position: clearSavedCaption(saved.position),
+    replaced: clearSavedCaption(saved.replaced),
+  });
+  expect(positions.map((position) => projectPosition(topic, position))).toMatchObject(restored);
+});

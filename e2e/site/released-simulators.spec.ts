@@ -1,0 +1,23 @@
+import { DISPLAY_CONTROLS } from '../../compat/display-controls.ts';
+import type { RecordedEntry } from '../../compat/recorders/history.ts';
+import { keepDistinct, listDistinctEntries } from '../../compat/releases.ts';
+import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
+import { tagPage } from '../support/tags.ts';
+
+const entries = keepDistinct(
+  listDistinctEntries<RecordedEntry>('2b10bb44', 'history'),
+  ([, , { address }]) => address,
+);
+
+for (const [commit, name, { address, figure: id, frame }] of entries) {
+  const [path, query] = address.split('?');
+  const { display, show } = Object.fromEntries(new URLSearchParams(query));
+  if (!display) continue;
+  test(`a simulator’s address of ${commit} shows ${name}`, tagPage(path!), async ({ page }) => {
+    const figure = await FigureView.open(page, address, id);
+    await figure.expectFrame(frame);
+    await expect(figure.notice).toHaveCount(0);
+    if (show) await expect(figure.root.locator(`.${show}`)).toBeVisible();
+    await DISPLAY_CONTROLS[display]!.expectChosen(figure);
+  });
+}
