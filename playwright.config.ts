@@ -19,7 +19,7 @@ export default defineConfig({
   use: {
     baseURL: `http://localhost:${port}`,
     launchOptions: { args: BROWSER_ARGS, ...(executablePath ? { executablePath } : {}) },
-    trace: 'off',
+    trace: 'on-first-retry',
     // Painting animations without a GPU is costly. Tests of motion turn it on.
     reducedMotion: 'reduce',
     // A press that never lands fails with its own line, not with the whole test's time.

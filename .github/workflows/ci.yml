@@ -27,7 +27,8 @@ jobs:
           # Firefox refuses to run as root with another user's home directory.
           HOME: /root
       - uses: actions/upload-artifact@v7
-        if: failure()
+        # A test that passes on its retry leaves a trace in a green run.
+        if: failure() || hashFiles('.cache/browser-tests/**/trace.zip') != ''
         with:
           name: test-reports
           path: |
