@@ -83,7 +83,13 @@ describePicture(() => describeBoard(view));
       style="--lanes: {lanes.length}; --ballots: {columns.length}"
     >
       <BallotPanel {columns} {lanes} onselect={controls?.select} />
-      <Roads laneCount={lanes.length} {ballots} {trail} hasMats={mats.length > 0} />
+      <Roads
+        laneCount={lanes.length}
+        {ballots}
+        {trail}
+        hasTracks={form !== 'direct'}
+        hasMats={mats.length > 0}
+      />
       {#each lanes as { member, promised, wall, squares, fault } (member)}
         <LaneMarks {member} {promised} {wall} {squares} hatching="{id}-closed" />
         <Acceptor
@@ -161,6 +167,17 @@ describePicture(() => describeBoard(view));
   > :global(.placed) {
     grid-row: var(--lane);
     grid-column: var(--depth);
+  }
+  /* WebKit resolves the percentage height of an `<svg>` grid item against the whole board. */
+  > :global(.stretched) {
+    contain: size layout;
+    pointer-events: none;
+  }
+  > :global(.stretched > svg) {
+    position: absolute;
+    width: 100%;
+    height: 100%;
+    overflow: visible;
   }
   :global(.hinted) {
     outline: 4px solid var(--b);

@@ -18,15 +18,17 @@ const isNumbered = $derived(squares.length >= MIN_DENSE || squares[0]?.pieceBall
 </script>
 
 {#if closedCount > 0}
-  <svg class="placed closed" style={place(lane, `2 / span ${closedCount}`)} aria-hidden="true">
-    <rect
-      width="100%"
-      height="100%"
-      fill="url(#{hatching})"
-      data-shared-id="closed {member}"
-      data-motion-phase="2"
-    />
-  </svg>
+  <div class="placed stretched closed" style={place(lane, `2 / span ${closedCount}`)}>
+    <svg aria-hidden="true">
+      <rect
+        width="100%"
+        height="100%"
+        fill="url(#{hatching})"
+        data-shared-id="closed {member}"
+        data-motion-phase="2"
+      />
+    </svg>
+  </div>
 {/if}
 {#if promised !== null}
   {@const style = place(lane, getLine(closedCount))}
@@ -90,13 +92,6 @@ const isNumbered = $derived(squares.length >= MIN_DENSE || squares[0]?.pieceBall
 {/each}
 
 <style>
-.closed {
-  position: relative;
-  width: 100%;
-  height: 100%;
-  overflow: visible;
-  contain: size;
-}
 .wall {
   display: block;
   position: relative;

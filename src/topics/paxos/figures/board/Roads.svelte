@@ -9,9 +9,10 @@ interface Props {
   laneCount: number;
   ballots: readonly number[];
   trail: Trail | undefined;
+  hasTracks: boolean;
   hasMats: boolean;
 }
-const { laneCount, ballots, trail, hasMats }: Props = $props();
+const { laneCount, ballots, trail, hasTracks, hasMats }: Props = $props();
 
 /** Place at which the roads meet, as a percentage of the lanes. */
 const JUNCTION = 62;
@@ -29,26 +30,20 @@ function getTrailStart({ kind, ballot }: Trail): string {
 }
 </script>
 
-<svg
-  class="placed stones"
-  style={place(LANES.all, 'track')}
-  viewBox="0 0 100 100"
-  preserveAspectRatio="none"
-  aria-hidden="true"
->
-  <path d={members.map((member) => `M0 ${getMiddle(member)}H100`).join('')} />
-</svg>
+{#if hasTracks}
+  <div class="placed stretched stones" style={place(LANES.all, 'track')}>
+    <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+      <path d={members.map((member) => `M0 ${getMiddle(member)}H100`).join('')} />
+    </svg>
+  </div>
+{/if}
 {#if hasMats}
-  <svg
-    class="placed roads"
-    style={place(LANES.all, 'roads')}
-    viewBox="0 0 100 100"
-    preserveAspectRatio="none"
-    aria-hidden="true"
-  >
-    <path d={members.map(getRoad).join('')} />
-    <path class="taken" d={trail?.kind === 'reply' ? getRoad(trail.member) : ''} />
-  </svg>
+  <div class="placed stretched roads" style={place(LANES.all, 'roads')}>
+    <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+      <path d={members.map(getRoad).join('')} />
+      <path class="taken" d={trail?.kind === 'reply' ? getRoad(trail.member) : ''} />
+    </svg>
+  </div>
 {/if}
 {#if trail}
   <span
@@ -61,12 +56,6 @@ function getTrailStart({ kind, ballot }: Trail): string {
 {/if}
 
 <style>
-svg {
-  width: 100%;
-  height: 100%;
-  overflow: visible;
-  contain: size;
-}
 path {
   fill: none;
   stroke: var(--rule);
