@@ -65,6 +65,8 @@ if (outlet) onDestroy(outlet.register(parts));
   >
     <!-- Without their positions the labels mean nothing, so screen readers get the description. -->
     <g aria-hidden="true">{@render picture()}</g>
+    <!-- A known length, by which `player/motion/coordinates.ts` calibrates its measurements. -->
+    <g data-ruler="100" transform="translate(100)" font-size="100" />
   </svg>
   {@render overlay?.()}
 </div>
@@ -154,7 +156,8 @@ if (outlet) onDestroy(outlet.register(parts));
   }
 }
 @container (max-width: 559px) {
-  .picture :global(.is-wide-only) {
+  .picture :global(.is-wide-only),
+  :global(.gone .is-wide-only) {
     display: none;
   }
 }

@@ -137,6 +137,7 @@ onMount(async () => {
   height: 100%;
 }
 .stage :global(.gone > div > *) {
+  min-height: 100%;
   margin: 0;
 }
 @media (max-width: 600px) {

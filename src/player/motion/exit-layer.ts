@@ -1,17 +1,6 @@
+import { createSvgElement } from '../create-svg-element.ts';
+import { measureStyleFactor } from './coordinates.ts';
 import type { ElementSnapshot } from './shared-elements.ts';
-
-/** Position of a stage in the viewport, and the width of its picture. */
-export interface StageOrigin {
-  readonly left: number;
-  readonly top: number;
-  readonly pictureWidth: number | undefined;
-}
-
-/** Call before the DOM is updated, when a measurement forces no layout. */
-export function measureStage(stage: HTMLElement): StageOrigin {
-  const { left, top } = stage.getBoundingClientRect();
-  return { left, top, pictureWidth: stage.querySelector('svg.picture')?.clientWidth };
-}
 
 /** Properties that may depend on an element's ancestors, and would change in the exit layer. */
 const SHAPE_PROPERTIES = [
@@ -57,23 +46,26 @@ export function reattach(stage: HTMLElement, removed: readonly ElementSnapshot[]
 }
 
 /** Reads the computed styles of reattached elements. */
-export function readStyles(removed: readonly ElementSnapshot[]): FrozenStyles {
+export function readStyles(stage: HTMLElement, removed: readonly ElementSnapshot[]): FrozenStyles {
   const parts = listStyled(removed).flatMap(({ element }) => [
     element,
     ...element.querySelectorAll<SVGElement>('*'),
   ]);
+  const factor = measureStyleFactor(stage);
   const read = (part: Element): string => {
     const style = getComputedStyle(part);
     const names = listFrozenProperties(part);
-    return names.map((name) => `${name}:${style.getPropertyValue(name)}`).join(';');
+    const text = names.map((name) => `${name}:${style.getPropertyValue(name)}`).join(';');
+    if (factor === 1 || part instanceof HTMLElement) return text;
+    return text.replaceAll(/[\d.]+(?=px)/g, (length) => String(Number(length) * factor));
   };
   return new Map(parts.map((part) => [part, read(part)]));
 }
 
-/** Appends a layer to the stage that shows removed elements at their former positions. */
+/** Appends a layer that shows removed elements where they were, relative to the stage's old box. */
 export function createExitLayer(
   stage: HTMLElement,
-  { left, top, pictureWidth }: StageOrigin,
+  { left, top }: DOMRect,
   removed: readonly ElementSnapshot[],
   styles: FrozenStyles,
 ): HTMLElement {
@@ -84,17 +76,18 @@ export function createExitLayer(
   const layer = document.createElement('div');
   layer.className = 'gone';
   layer.inert = true;
-  const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
-  // Percentages stay relative to the picture's width.
-  svg.style.width = `${pictureWidth}px`;
+  const svg = createSvgElement('svg', {});
   layer.append(svg);
-  for (const { element, box, matrix, scale } of removed) {
-    if (matrix) {
-      const wrapper = document.createElementNS('http://www.w3.org/2000/svg', 'g');
+  for (const { element, box, matrix, viewportSize, scale } of removed) {
+    if (matrix && viewportSize) {
       const { a, b, c, d, e, f } = matrix;
       const units = [a, b, c, d, e - left, f - top].map((length) => length / scale);
-      wrapper.setAttribute('transform', `matrix(${units.join(' ')})`);
-      wrapper.append(element);
+      const wrapper = createSvgElement('g', { transform: `matrix(${units.join(' ')})` });
+      // The element's percentages keep their meaning.
+      const { width, height } = viewportSize;
+      const viewport = createSvgElement('svg', { width, height, overflow: 'visible' });
+      viewport.append(element);
+      wrapper.append(viewport);
       svg.append(wrapper);
     } else {
       const wrapper = document.createElement('div');

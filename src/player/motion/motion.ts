@@ -1,13 +1,7 @@
 import { STEP_END } from '#drawing/step-end.ts';
 import { FRAMES_PER_SECOND } from '../machine.ts';
 import { STEP_MS } from '../story.ts';
-import {
-  createExitLayer,
-  measureStage,
-  readStyles,
-  reattach,
-  type StageOrigin,
-} from './exit-layer.ts';
+import { createExitLayer, readStyles, reattach } from './exit-layer.ts';
 import type { Holds } from './hold.svelte.ts';
 import type { Interpolation } from './interpolation.svelte.ts';
 import type { Phase, Schedule } from './schedule.ts';
@@ -66,7 +60,7 @@ export class Motion {
   #isHolding = false;
   #playback: StepPlayback = { speed: 1, isReverse: false };
   #before: ElementSnapshots | null = null;
-  #origin: StageOrigin | null = null;
+  #origin: DOMRect | null = null;
 
   #animations: Animation[] = [];
   /** Elements whose class changed, which takes effect on arrival. */
@@ -88,8 +82,8 @@ export class Motion {
     if (figure.querySelector('[data-motionless]') || !shouldAnimate(figure)) return;
     if (isCovered(this.#stage)) return;
     this.#playback = playback;
-    this.#before = measureSharedElements(figure);
-    this.#origin = measureStage(this.#stage);
+    this.#before = measureSharedElements(this.#stage);
+    this.#origin = this.#stage.getBoundingClientRect();
     // In the exit layer, the old caption would cost every step a second layout.
     const words = figure.querySelector<HTMLElement>(':scope > .caption .words');
     this.#caption = words?.offsetParent ? words.closest<HTMLElement>('.caption') : null;
@@ -115,9 +109,9 @@ export class Motion {
     );
     reattach(this.#stage, removed);
     // All reads come before the first write, so that they share one layout.
-    const now = measureSharedElements(this.#stage.parentElement!);
+    const now = measureSharedElements(this.#stage);
     const plan = isReverse ? new StepPlan(now, before, true) : new StepPlan(before, now, false);
-    const styles = readStyles(removed);
+    const styles = readStyles(this.#stage, removed);
     this.#swapCaption(plan);
     this.#animatePseudoElements(plan);
     if (removed.length > 0)

@@ -1,3 +1,5 @@
+import { measureBox, placeRect, type Size, StageCoordinates } from './coordinates.ts';
+
 /** Measurement of an element with `data-shared-id`; `box` is in viewport coordinates. */
 export interface ElementSnapshot {
   readonly element: HTMLElement | SVGElement;
@@ -5,12 +7,16 @@ export interface ElementSnapshot {
   readonly box: DOMRect;
   /** Transform from the parent's units to the viewport; `null` for HTML elements. */
   readonly matrix: DOMMatrix | null;
+  /** Size to which the element's percentages refer; `null` for HTML elements. */
+  readonly viewportSize: Size | null;
   /** Ratio of viewport pixels to layout pixels, which differs from 1 on a scaled slide. */
   readonly scale: number;
   /** Value of the `class` attribute. */
   readonly className: string | null;
   /** Path data; `null` unless the element is a path. */
   readonly d: string | null;
+  /** Geometry in the element's own units; `null` unless it is a rectangle. */
+  readonly rect: DOMRect | null;
 }
 /** Snapshots by shared ID. */
 export type ElementSnapshots = ReadonlyMap<string, ElementSnapshot>;
@@ -25,30 +31,37 @@ export interface Shift {
 const SHARED_ELEMENTS =
   ':scope > :is(.stage, .caption, .side) [data-shared-id]:not([data-removed], [data-removed] *)';
 
-/** A slide scales the whole figure, and a piece on a phone may scale its stage alone. */
-function getScale(figure: Element): number {
-  const stage = figure.querySelector<HTMLElement>(':scope > .stage') ?? (figure as HTMLElement);
-  return stage.getBoundingClientRect().width / stage.offsetWidth || 1;
+/** Returns `null` for an element that CSS hides, which has no position to travel from. */
+function measureElement(
+  element: HTMLElement | SVGElement,
+  coordinates: StageCoordinates,
+): ElementSnapshot | null {
+  const box = measureBox(element);
+  const isEmpty = box.width + box.height === 0;
+  if (isEmpty && box.x === 0 && box.y === 0) return null;
+  const matrix = coordinates.getParentMatrix(element);
+  const rect = element instanceof SVGRectElement ? coordinates.getRect(element) : null;
+  return {
+    element,
+    parent: element.parentElement!,
+    box: isEmpty && rect && matrix ? placeRect(rect, matrix) : box,
+    matrix,
+    viewportSize: matrix && coordinates.getViewportSize(element as SVGElement),
+    scale: coordinates.scale,
+    className: element.getAttribute('class'),
+    d: element instanceof SVGPathElement ? element.getAttribute('d') : null,
+    rect,
+  };
 }
 
-/** Measures all shared elements of a figure. Writes nothing, so that layout is computed once. */
-export function measureSharedElements(figure: Element): ElementSnapshots {
-  const matrices = new Map<Element, DOMMatrix | null>();
+/** Measures all shared elements of a stage's figure. Writes nothing, so that layout is done once. */
+export function measureSharedElements(stage: HTMLElement): ElementSnapshots {
   const snapshots = new Map<string, ElementSnapshot>();
-  const scale = getScale(figure);
+  const coordinates = new StageCoordinates(stage);
+  const figure = stage.parentElement!;
   for (const element of figure.querySelectorAll<HTMLElement | SVGElement>(SHARED_ELEMENTS)) {
-    const parent = element.parentElement!;
-    let matrix = matrices.get(parent);
-    if (matrix === undefined) {
-      matrix = parent instanceof SVGGraphicsElement ? parent.getScreenCTM() : null;
-      matrices.set(parent, matrix);
-    }
-    const box = element.getBoundingClientRect();
-    // An element that CSS hides has no position to travel from.
-    if (box.x === 0 && box.y === 0 && box.width + box.height === 0) continue;
-    const d = element instanceof SVGPathElement ? element.getAttribute('d') : null;
-    const className = element.getAttribute('class');
-    snapshots.set(element.dataset.sharedId!, { element, parent, box, matrix, scale, className, d });
+    const snapshot = measureElement(element, coordinates);
+    if (snapshot) snapshots.set(element.dataset.sharedId!, snapshot);
   }
   return snapshots;
 }
@@ -86,14 +99,14 @@ const supportsPathAnimation = (): boolean => CSS.supports('d', 'path("M0 0")');
  * with `data-resizes` also takes the other's size, and a path its data.
  */
 export function getShiftTo(
-  { element, box, matrix, scale, d }: ElementSnapshot,
+  { element, box, matrix, scale, d, rect }: ElementSnapshot,
   other: ElementSnapshot,
 ): Shift {
   const [scaleX, scaleY] = [matrix?.a || scale, matrix?.d || scale];
   const target = other.box;
-  if (element instanceof SVGRectElement) {
-    const width = element.width.baseVal.value + (target.width - box.width) / scaleX;
-    const height = element.height.baseVal.value + (target.height - box.height) / scaleY;
+  if (rect) {
+    const width = rect.width + (target.width - box.width) / scaleX;
+    const height = rect.height + (target.height - box.height) / scaleY;
     const geometry = { width: `${Math.max(0, width)}px`, height: `${Math.max(0, height)}px` };
     return { x: (target.x - box.x) / scaleX, y: (target.y - box.y) / scaleY, geometry };
   }

@@ -1,4 +1,5 @@
 import { encodeRun, LINK_VERSION } from '#core/link.ts';
+import { createSvgElement } from '../create-svg-element.ts';
 import type { Player } from '../player.svelte.ts';
 import type { ViewName } from '../views/view.ts';
 import { collectFontFaces } from './fonts.ts';
@@ -145,12 +146,6 @@ function createOverlay(picture: SVGSVGElement, all: readonly SVGElement[]): SVGE
   const layer = createSvgElement('g', { transform });
   layer.append(...all);
   return layer;
-}
-
-function createSvgElement(name: string, attributes: Readonly<Record<string, unknown>>): SVGElement {
-  const node = document.createElementNS('http://www.w3.org/2000/svg', name);
-  for (const [key, value] of Object.entries(attributes)) node.setAttribute(key, String(value));
-  return node;
 }
 
 function inlineStyle(from: SVGElement, to: SVGElement, names: readonly string[]): void {

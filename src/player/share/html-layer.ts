@@ -1,3 +1,5 @@
+import { createSvgElement } from '../create-svg-element.ts';
+
 /**
  * Converts the HTML over and beside a picture to SVG rectangles and lines of text. Exports need it,
  * since not every viewer renders HTML inside SVG.
@@ -10,17 +12,7 @@ interface Clip {
   readonly bottom: number;
 }
 
-const NAMESPACE = 'http://www.w3.org/2000/svg';
 const px = Number.parseFloat;
-
-function createSvgElement(
-  name: string,
-  attributes: Readonly<Record<string, string | number>>,
-): SVGElement {
-  const result = document.createElementNS(NAMESPACE, name);
-  for (const [key, value] of Object.entries(attributes)) result.setAttribute(key, String(value));
-  return result;
-}
 
 const isTransparent = (colour: string): boolean =>
   /^transparent$|^rgba.*,\s*0\)$|\/\s*0\)$/.test(colour);
