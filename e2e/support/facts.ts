@@ -21,9 +21,9 @@ export function readLink(figure: Locator): Promise<string> {
   return figure.evaluate(
     (root) =>
       new Promise<string>((resolve) => {
-        navigator.clipboard.writeText = async (link) => {
-          Reflect.deleteProperty(navigator.clipboard, 'writeText');
-          resolve(link);
+        navigator.clipboard.write = async ([item]) => {
+          Reflect.deleteProperty(navigator.clipboard, 'write');
+          resolve(await (await item!.getType('text/plain')).text());
         };
         root.querySelector<HTMLElement>('header .copy')!.click();
       }),

@@ -48,12 +48,6 @@ export const FILE_LIMITS: RunLimits = {
   maxDeviations: 2_000,
 };
 
-/** Target of a link: `frame` is an index or a label, and `run` is `null` for the main line. */
-export interface LinkTarget {
-  readonly frame: number | string;
-  readonly run: Run | null;
-}
-
 /** Timeline of an opened link, with the ID of the branch and the index of the frame to show. */
 export interface OpenedLink {
   readonly timeline: Timeline;

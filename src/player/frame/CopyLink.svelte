@@ -8,18 +8,19 @@ const isCopied = $derived(
   copied?.frame === figure.player.frame && copied.view === figure.views.selected,
 );
 
-async function copy() {
-  const { player, topic, id, views } = figure;
-  const link = (await import('../share/frame-link.ts')).getFrameLink(
-    player,
-    topic,
-    id,
-    views.selected,
-  );
+/** Rejects if no link can hold the run. The encoder is too large to load with every figure. */
+async function createLink(): Promise<Blob> {
+  const { getFrameLink } = await import('../share/frame-link.ts');
+  const link = getFrameLink(figure.player, figure.topic, figure.id, figure.views.selected);
+  if (link === null) throw new RangeError('No link can hold this run.');
+  return new Blob([link], { type: 'text/plain' });
+}
+
+async function copy(): Promise<void> {
   try {
-    if (link === null) throw new RangeError('No link can hold this run.');
-    await navigator.clipboard.writeText(link);
-    copied = { frame: player.frame, view: views.selected };
+    // WebKit refuses a write that starts after an `await`, but accepts a promise of the content.
+    await navigator.clipboard.write([new ClipboardItem({ 'text/plain': createLink() })]);
+    copied = { frame: figure.player.frame, view: figure.views.selected };
   } catch {
     // The panel names the reason, or has the link in a field.
     figure.drawer = 'share';

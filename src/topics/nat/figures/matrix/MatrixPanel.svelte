@@ -1,5 +1,6 @@
 <script lang="ts">
 import { withBase } from '#core/base-path.ts';
+import { encodeRun } from '#core/link.ts';
 import Button from '#drawing/controls/Button.svelte';
 import Menu from '#drawing/controls/Menu.svelte';
 import type { StageController } from '#player/stage.ts';
@@ -12,6 +13,7 @@ import {
   type MatrixState,
   PREDICTIONS,
 } from '../../engine/matrix/types.ts';
+import { createCellRun } from './packets.ts';
 
 /** The selected cell of the matrix, and the reader's prediction for it. */
 interface Props {
@@ -32,11 +34,8 @@ function choose(side: 'a' | 'b', kind: DeviceKindId) {
   onpick(pair.a, pair.b);
 }
 
-async function openPackets(cell: MatrixCell) {
-  const [{ createCellRun }, { encodeRun }] = await Promise.all([
-    import('./packets.ts'),
-    import('#core/link.ts'),
-  ]);
+/** Must not await anything, because a popup blocker allows a new tab only during the click. */
+function openPackets(cell: MatrixCell): void {
   const run = createCellRun(variant, cell, table.seed);
   const link = run.config ? `&a=${encodeRun(run)}` : '';
   // Opens the run at its outcome, in a new tab so that the matrix stays open.
