@@ -3,6 +3,7 @@ import { untrack } from 'svelte';
 import { withBase } from '#core/base-path.ts';
 import { formatMoves, getDebriefPath } from '#core/challenge.ts';
 import { createLinkParameters, MAX_RUN_TEXT } from '#core/link.ts';
+import { selectOnFocus } from '#drawing/controls/select-on-focus.ts';
 import type { GamePlayer } from './game-player.svelte.ts';
 
 interface Props {
@@ -97,7 +98,7 @@ async function savePicture() {
       rows="4"
       value={text}
       bind:this={field}
-      onfocus={(e) => e.currentTarget.select()}></textarea>
+      {@attach selectOnFocus}></textarea>
     <p class="buttons">
       <button type="button" class="button" onclick={copy}>Copy</button>
       <button type="button" class="button" onclick={savePicture}>Save a picture</button>

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { untrack } from 'svelte';
 import { withBase } from '#core/base-path.ts';
+import { selectOnFocus } from '#drawing/controls/select-on-focus.ts';
 import { getPageUrl, getSiteUrl, isOfflinePage } from '../page-url.ts';
 import { isLoopback } from '../room.ts';
 import type { SharedRun } from './shared-run.svelte.ts';
@@ -160,7 +161,7 @@ $effect(() => {
       readonly
       value={code}
       bind:this={field}
-      onfocus={(e) => e.currentTarget.select()}></textarea>
+      {@attach selectOnFocus}></textarea>
   {/if}
   <button
     type="button"

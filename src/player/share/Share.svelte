@@ -1,5 +1,6 @@
 <script lang="ts">
 import { untrack } from 'svelte';
+import { selectOnFocus } from '#drawing/controls/select-on-focus.ts';
 import { getFeedbackAddress } from '../feedback-address.ts';
 import type { FigureState } from '../frame/figure-state.svelte.ts';
 import Icon from '../Icon.svelte';
@@ -110,13 +111,7 @@ let linkField = $state<HTMLInputElement>();
           : `A link to frame ${player.index} of this run`}
     </label>
     <div class="row">
-      <input
-        id="{id}-link"
-        readonly
-        value={link}
-        bind:this={linkField}
-        onfocus={(e) => e.currentTarget.select()}
-      />
+      <input id="{id}-link" readonly value={link} bind:this={linkField} {@attach selectOnFocus} />
       <button type="button" class="button" onclick={() => copy('Link', link, linkField!)}>
         Copy link{#if copiedText === link}<span aria-hidden="true">{' ✓'}</span>{/if}
       </button>

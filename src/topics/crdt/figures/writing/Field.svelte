@@ -123,6 +123,19 @@ async function emitEarlyInput() {
   onselect();
 }
 
+/** Whether a click or tap is giving the focus. A tap also does so in the task of its `mousedown`. */
+let isPressed = false;
+function onmousedown(): void {
+  isPressed = true;
+  setTimeout(() => (isPressed = false));
+}
+
+function onfocus(): void {
+  if (!props.readonly) syncValue(props.text);
+  // A press places the caret itself. A range was selected just now, or has outlasted all edits.
+  if (!isPressed && field.selectionStart === field.selectionEnd) restoreSelection();
+}
+
 function onkeydown(event: KeyboardEvent) {
   const { key, ctrlKey, metaKey, shiftKey } = event;
   if (key === 'Escape') {
@@ -195,11 +208,8 @@ const onselect = () => !composing && props.onselect(field.selectionStart, field.
       emitInput();
       props.oncomposing(false);
     }}
-    onfocus={() => {
-      if (!props.readonly) syncValue(props.text);
-      // A range was selected just now, or has outlasted all edits.
-      if (field.selectionStart === field.selectionEnd) restoreSelection();
-    }}
+    {onmousedown}
+    {onfocus}
     onkeyup={onselect}
     onpointerup={onselect}
     {onselect}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import Button from '#drawing/controls/Button.svelte';
+import { selectOnFocus } from '#drawing/controls/select-on-focus.ts';
 import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../../engine/sim/engine.ts';
 import { RANDOM_WRITE_COUNT } from '../../engine/sim/manual.ts';
@@ -43,8 +44,6 @@ function submit(event: SubmitEvent): void {
   // After Enter, the next key that is typed replaces this one.
   if (document.activeElement instanceof HTMLInputElement) document.activeElement.select();
 }
-
-const selectText = (event: FocusEvent): void => (event.currentTarget as HTMLInputElement).select();
 </script>
 
 {#snippet button(kind: Command['kind'], label: string)}
@@ -64,7 +63,7 @@ const selectText = (event: FocusEvent): void => (event.currentTarget as HTMLInpu
         autocomplete="off"
         autocapitalize="off"
         spellcheck="false"
-        onfocus={selectText}
+        {@attach selectOnFocus}
       />
     </label>
     <Button type="submit" disabled={isCrashed}>Put</Button>
@@ -93,7 +92,7 @@ const selectText = (event: FocusEvent): void => (event.currentTarget as HTMLInpu
         bind:value={() => value, (text) => (typedValue = text)}
         inputmode="numeric"
         autocomplete="off"
-        onfocus={selectText}
+        {@attach selectOnFocus}
       />
     </label>
   {/if}
