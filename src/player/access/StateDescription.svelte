@@ -94,6 +94,7 @@ const { facts, lists, tables } = $derived(parts);
   top: 0;
   left: 0;
   contain: strict;
+  -webkit-user-select: none;
   user-select: none;
 }
 @media print {

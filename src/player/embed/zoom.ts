@@ -1,3 +1,4 @@
+import { hasStandardZoom } from '#drawing/pointer.ts';
 import type { EmbedContext } from './context.ts';
 
 /** Layout width of a full-screen figure at its largest zoom. */
@@ -11,12 +12,10 @@ export function fillScreen(root: HTMLElement): () => void {
   const end = root.querySelector('.transport') ?? root.querySelector('.caption')!;
   // The bar of a page's figure is sticky and always in view, so there all controls have to fit.
   const measureHeight = () => (root.matches('.on-page') ? root.scrollHeight : measureTo(root, end));
+  // WebKit's older zoom chooses a stage's layout by its enlarged width.
   const canZoom = hasStandardZoom(root) || !root.matches('.on-page');
   return zoomToFit(root, () => (canZoom ? window.innerWidth / WIDTH_PX : 1), 1, measureHeight);
 }
-
-/** WebKit's older zoom lacks this property, and chooses a stage's layout by its enlarged width. */
-const hasStandardZoom = (element: Element): boolean => 'currentCSSZoom' in element;
 
 /** Returns the distance from the top of a figure to the bottom of a part, without the zoom. */
 function measureTo(root: HTMLElement, end: Element): number {

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { least } from 'd3-array';
+import { locatePointer } from '#drawing/pointer.ts';
 import { type Box, centre, type Point } from '#drawing/sketch/boxes.ts';
 import type { Slider } from '#drawing/sketch/shapes.ts';
 
@@ -41,12 +42,17 @@ const direction = $derived.by(() => {
 
 function start(event: PointerEvent & { currentTarget: HTMLElement }): void {
   const { width, height } = event.currentTarget.getBoundingClientRect();
-  origin = { slider, pointer: [event.x, event.y], scale: [width / box.width, height / box.height] };
+  origin = {
+    slider,
+    pointer: locatePointer(event),
+    scale: [width / box.width, height / box.height],
+  };
   event.currentTarget.setPointerCapture(event.pointerId);
 }
 
-function follow({ x, y }: PointerEvent): void {
+function follow(event: PointerEvent): void {
   if (!origin) return;
+  const [x, y] = locatePointer(event);
   const { slider: source, pointer, scale } = origin;
   const nearest = least(source.stops, (stop) => {
     const [dx, dy] = getOffset(source, stop);
@@ -106,6 +112,7 @@ div {
   cursor: ew-resize;
   pointer-events: auto;
   touch-action: none;
+  -webkit-user-select: none;
   user-select: none;
 }
 [aria-orientation='vertical'] {

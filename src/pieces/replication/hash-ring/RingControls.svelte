@@ -1,4 +1,5 @@
 <script lang="ts">
+import { locatePointer } from '#drawing/pointer.ts';
 import type { Layout } from '#drawing/sketch/layouts.ts';
 import { getStage } from '#player/stage-context.ts';
 import type { ringEngine } from './engine.ts';
@@ -46,7 +47,8 @@ function release(handle: number): void {
 function drag(event: PointerEvent & { currentTarget: HTMLElement }, handle: number): void {
   if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
   const centre = event.currentTarget.parentElement!.getBoundingClientRect();
-  const position = fromOffset([event.clientX - centre.x, event.clientY - centre.y]);
+  const [x, y] = locatePointer(event);
+  const position = fromOffset([x - centre.x, y - centre.y]);
   move(handle, Math.round(position - HANDLE_OFFSET + 100) % 100);
 }
 
@@ -123,6 +125,7 @@ span {
   translate: -50% -50%;
   cursor: grab;
   touch-action: none;
+  -webkit-user-select: none;
   user-select: none;
 }
 @container (min-width: 560px) {

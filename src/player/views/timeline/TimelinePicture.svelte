@@ -1,5 +1,6 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import { locatePointer } from '#drawing/pointer.ts';
 import SequenceDiagram from '#drawing/sequence/SequenceDiagram.svelte';
 import { interpolate } from '../../motion/interpolation.svelte.ts';
 import { findStroke } from './arrows.ts';
@@ -160,10 +161,11 @@ function press(column: Column | undefined): void {
 }
 
 /** Returns an event's position in the picture, which a figure's `scale` may have enlarged. */
-function locate({ currentTarget, clientX, clientY }: MouseEvent): Point {
-  const { x, y, width } = (currentTarget as Element).getBoundingClientRect();
+function locate(event: MouseEvent): Point {
+  const [x, y] = locatePointer(event);
+  const { left, top, width } = (event.currentTarget as Element).getBoundingClientRect();
   const scale = width / plot.width;
-  return { x: (clientX - x) / scale, y: (clientY - y) / scale };
+  return { x: (x - left) / scale, y: (y - top) / scale };
 }
 
 function onfocus(frame: number | null): void {
@@ -258,6 +260,7 @@ $effect(() => onrange({ first, last }));
   width: 100%;
   height: 100%;
   font-family: var(--sans);
+  -webkit-user-select: none;
   user-select: none;
 }
 .pointing {

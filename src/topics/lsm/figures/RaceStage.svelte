@@ -1,6 +1,7 @@
 <script lang="ts">
 import { scaleLinear } from 'd3-scale';
 import { describePicture } from '#drawing/description.svelte.ts';
+import { DOT } from '#drawing/dot.ts';
 import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -151,7 +152,7 @@ describePicture(() => describeRace(raceState, lanes));
           <path class="now" d="M{100 * toX(raceState.userBytes)} 0V{HEIGHT}" />
           {#if metric === 'peak'}<path
               class="peak"
-              d="M{100 * toX(lane.peakAt)} {toY(lane.peak)}h0"
+              d="M{100 * toX(lane.peakAt)} {toY(lane.peak)}{DOT}"
             />{/if}
         </symbol>
         <use
@@ -246,7 +247,7 @@ describePicture(() => describeRace(raceState, lanes));
     >
       <LegendItem meaning="live data"><path class="alive" d="M-9 0H9" /></LegendItem>
       {#if !hasLevels}<LegendItem meaning="peak" width={10}>
-          <path class="peak" d="M0 0h0" />
+          <path class="peak" d="M0 0{DOT}" />
         </LegendItem>{/if}
       <li>amp.: mean so far</li>
     </Legend>

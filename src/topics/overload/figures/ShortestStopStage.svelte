@@ -4,6 +4,7 @@ import Button from '#drawing/controls/Button.svelte';
 import Slider from '#drawing/controls/Slider.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
+import { locatePointer } from '#drawing/pointer.ts';
 import Stage from '#drawing/Stage.svelte';
 import { createXScale } from '#drawing/scale.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
@@ -27,9 +28,10 @@ const BIN_MS = 400;
 const CHART = { top: 102, bottom: 202, step: 4.5 };
 const bins = $derived(countCohorts(game.trace, BIN_MS, END_MS - 1));
 
-function pickMoment({ currentTarget, clientX }: MouseEvent & { currentTarget: Element }) {
-  const { left, width } = currentTarget.getBoundingClientRect();
-  const at = Math.round((((clientX - left) / width) * END_MS) / MOMENTS.step) * MOMENTS.step;
+function pickMoment(event: MouseEvent & { currentTarget: Element }) {
+  const [x] = locatePointer(event);
+  const { left, width } = event.currentTarget.getBoundingClientRect();
+  const at = Math.round((((x - left) / width) * END_MS) / MOMENTS.step) * MOMENTS.step;
   draft.at = Math.max(MOMENTS.first, Math.min(LAST_MOMENT, at));
 }
 </script>

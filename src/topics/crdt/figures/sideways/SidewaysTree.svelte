@@ -1,4 +1,5 @@
 <script lang="ts">
+import { locatePointer } from '#drawing/pointer.ts';
 import { hold } from '#player/motion/hold.svelte.ts';
 import type { Panel } from './panels.ts';
 import RunNode from './RunNode.svelte';
@@ -59,14 +60,15 @@ const pressable = $derived(rows.filter(({ first, end }) => selects || end - firs
 let lines: HTMLElement;
 
 /** Picks the row under the pointer, or with the keyboard the next one. */
-function pick({ detail, clientY }: MouseEvent): void {
+function pick(event: MouseEvent): void {
+  const [, y] = locatePointer(event);
   const { top, height } = lines.getBoundingClientRect();
   const row =
-    detail === 0
+    event.detail === 0
       ? pressable[
           pressable.findLastIndex(({ cells, mark }) => (selects ? mark === 'current' : cells)) + 1
         ]
-      : rows.findLast((each) => each.top <= (rowCount * (clientY - top)) / height);
+      : rows.findLast((each) => each.top <= (rowCount * (y - top)) / height);
   onpick!(row);
 }
 </script>

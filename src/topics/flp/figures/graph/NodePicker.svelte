@@ -1,5 +1,6 @@
 <script lang="ts">
 import { minIndex } from 'd3-array';
+import { locatePointer } from '#drawing/pointer.ts';
 import type { GraphNode } from './graph-view.ts';
 
 /**
@@ -26,10 +27,11 @@ const KEY_OFFSETS: Readonly<Record<string, number>> = {
 };
 let button: HTMLButtonElement;
 
-function findNearest({ clientX, clientY }: MouseEvent): number | null {
+function findNearest(event: MouseEvent): number | null {
+  const [pointerX, pointerY] = locatePointer(event);
   const { left, top, width, height } = button.getBoundingClientRect();
   const distances = nodes.map(({ x, y }) =>
-    Math.hypot(left + x * width - clientX, top + y * height - clientY),
+    Math.hypot(left + x * width - pointerX, top + y * height - pointerY),
   );
   const nearest = minIndex(distances);
   return distances[nearest]! <= MAX_DISTANCE ? nearest : null;

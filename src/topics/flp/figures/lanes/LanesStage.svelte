@@ -207,7 +207,7 @@ describePicture(() => {
   grid-template:
     'processes past tray' 308px
     'name past hint' auto / max(136px, 9.2 * var(--min-font, 0px)) minmax(0, 1fr)
-    calc(var(--columns) * (var(--chip-width) + 6px) + 6px);
+    min(var(--columns) * (var(--chip-width) + 6px) + 6px, var(--max-tray-width, 100%));
 }
 .lanes > :global(.sheet) {
   grid-area: past;
@@ -296,6 +296,8 @@ path {
 @container (min-width: 1080px) {
   .lanes {
     --columns: 4;
+    /* Firefox applies this query to the zoomed width of an expanded figure, which has less room. */
+    --max-tray-width: 47%;
   }
   .tray span {
     display: inline;

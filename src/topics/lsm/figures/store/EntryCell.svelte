@@ -1,4 +1,5 @@
 <script lang="ts">
+import { DOT } from '#drawing/dot.ts';
 import { toPercent } from '#drawing/percent.ts';
 import { getValue } from '../../engine/sim/entries.ts';
 import { KEY_LETTERS } from '../../engine/sim/phrases.ts';
@@ -34,7 +35,7 @@ const dots = $derived.by(() => {
   const start = `M${-length / 2} ${height - (height > 30 ? 7 : 4.5)}`;
   // Without room for the number, the dots run together.
   if (writes > MAX_DOTS) return `${start}h${length}`;
-  return `${start}h0${`m${DOT_PITCH_PX} 0h0`.repeat(Math.max(0, writes - 1))}`;
+  return `${start}${DOT}${`m${DOT_PITCH_PX} 0${DOT}`.repeat(Math.max(0, writes - 1))}`;
 });
 const value = $derived(entry.type === 'put' ? String(getValue(entry)) : 'del');
 const [left, right] = $derived([toPercent(-width / 2), toPercent(width / 2)]);

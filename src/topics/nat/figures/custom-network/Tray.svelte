@@ -1,5 +1,6 @@
 <script lang="ts">
 import Button from '#drawing/controls/Button.svelte';
+import { locatePointer } from '#drawing/pointer.ts';
 import type { DeviceOption } from '../../engine/custom-network/device-chain.ts';
 
 /** Palette of devices to add by click or drag. `held` is the one picked up, and `hold` sets it. */
@@ -19,18 +20,21 @@ let dragOffset = $state.raw<{ readonly x: number; readonly y: number } | null>(n
 /** Touch scrolls instead of dragging; there the reader taps the device and then a plus. */
 function startDrag(event: PointerEvent, piece: DeviceOption) {
   if (event.pointerType === 'touch' || event.button !== 0) return;
-  const from = { x: event.clientX, y: event.clientY };
-  const follow = ({ clientX, clientY }: PointerEvent) => {
-    const offset = { x: clientX - from.x, y: clientY - from.y };
+  const button = event.currentTarget as HTMLElement;
+  const scale = button.getBoundingClientRect().width / button.offsetWidth;
+  const [fromX, fromY] = locatePointer(event);
+  const follow = (move: PointerEvent) => {
+    const [x, y] = locatePointer(move, button);
+    const offset = { x: (x - fromX) / scale, y: (y - fromY) / scale };
     if (!dragOffset && Math.hypot(offset.x, offset.y) < DRAG_THRESHOLD_PX) return;
     if (!dragOffset) hold(piece, false);
     dragOffset = offset;
   };
-  const end = ({ type, clientX, clientY }: PointerEvent) => {
+  const end = (release: PointerEvent) => {
     window.removeEventListener('pointermove', follow);
     window.removeEventListener('pointerup', end);
     window.removeEventListener('pointercancel', end);
-    if (dragOffset && type === 'pointerup') drop(clientX, clientY);
+    if (dragOffset && release.type === 'pointerup') drop(...locatePointer(release, button));
     dragOffset = null;
   };
   window.addEventListener('pointermove', follow);
@@ -64,6 +68,7 @@ function startDrag(event: PointerEvent, piece: DeviceOption) {
   align-items: center;
   gap: 8px;
   margin-bottom: 6px;
+  -webkit-user-select: none;
   user-select: none;
 }
 span {
