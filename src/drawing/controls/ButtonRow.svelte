@@ -32,6 +32,8 @@ const { label, columns, children }: Props = $props();
 .columns {
   display: grid;
   grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
+  /* With `auto` rows, WebKit keeps the height that a button has in a column of width 0. */
+  grid-auto-rows: minmax(min-content, auto);
 }
 .button-row > :global(.button) {
   flex: auto;

@@ -147,6 +147,8 @@ footer {
 }
 .action {
   display: grid;
+  /* With `auto` rows, WebKit keeps the height that a button has in a column of width 0. */
+  grid-auto-rows: minmax(min-content, auto);
 }
 .action[data-longest]::after {
   content: attr(data-longest);

@@ -44,6 +44,8 @@ const hidesLaterFrames = $derived(figureId === undefined || isQuestionOpen(figur
 }
 :global {
   .figure[data-viewing] > .stage {
+    /* Firefox misses a container's new padding unless its outer width changes too. */
+    --nudge: 0.1px;
     min-height: max(var(--kept-height, 0px), var(--least-height, 0px));
   }
   /* A simulator has the window to itself. */
@@ -87,6 +89,7 @@ const hidesLaterFrames = $derived(figureId === undefined || isQuestionOpen(figur
       --view-left: calc(366px + var(--inset));
       --view-height: max(300px, var(--room) + 36px);
       --panel-width: 300px;
+      margin-right: var(--nudge);
       padding-right: calc(100cqw - var(--view-left) - var(--panel-width) - var(--inset));
     }
   }
@@ -113,6 +116,7 @@ const hidesLaterFrames = $derived(figureId === undefined || isQuestionOpen(figur
       & > .stage {
         --picture-visibility: visible;
         --view-left: calc(366px + var(--inset));
+        margin-right: var(--nudge);
         padding-right: calc(100cqw - var(--view-left));
       }
       /* The picture's phone layout may be higher than the window has room for. */
