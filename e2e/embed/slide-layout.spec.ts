@@ -206,6 +206,19 @@ sharedPageTest('steps keep the scale and the minimum font size', async ({ page }
   await expect(figure.notice).toBeInViewport({ ratio: 0.99 });
 });
 
+sharedPageTest(
+  'the rows of a table are as high as their text on an upright slide',
+  async ({ page }) => {
+    const figure = await openSlide(page, '/embed/nat/stun/', 3);
+    await resize(page, PHONE);
+    const cell = figure.root.locator('.entry td').first();
+    const heightInEm = await cell.evaluate(
+      (element) => element.clientHeight / Number.parseFloat(getComputedStyle(element).fontSize),
+    );
+    expect(heightInEm).toBeGreaterThan(1.2);
+  },
+);
+
 sharedPageTest('a slide follows changes of its viewport and of its content', async ({ page }) => {
   const figure = await openSlide(page, '/embed/nat/two-cones/', 'dies');
   const box = await figure.root.boundingBox();

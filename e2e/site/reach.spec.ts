@@ -84,6 +84,14 @@ test.describe('by touch', () => {
     expect(Math.abs((await figure.getFrame()) - half)).toBeLessThan(half * 0.1);
   });
 
+  test('menus and fields have text of 16 px, under which iOS zooms the page', async ({ page }) => {
+    const figure = await FigureView.open(page, '/simulators/lsm/', 'simulator');
+    const sizes = await figure.root
+      .locator('select, input')
+      .evaluateAll((controls) => controls.map((control) => getComputedStyle(control).fontSize));
+    expect(new Set(sizes)).toEqual(new Set(['16px']));
+  });
+
   test('links and buttons of the pages are 24 px or more apart', async ({ page }) => {
     await page.goto('/');
     const links = page.locator('.site-head a, .site-head button').filter({ visible: true });

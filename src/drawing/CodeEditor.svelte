@@ -107,6 +107,7 @@ $effect(() => {
     </ol>
     {#if editable}
       <textarea
+        class="keeps-font-size"
         aria-label={label}
         value={text}
         rows={lines.length}

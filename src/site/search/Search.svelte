@@ -55,6 +55,7 @@ onMount(() => {
   <!-- An input would join the lines of a pasted log. -->
   <!-- svelte-ignore a11y_autofocus -->
   <textarea
+    class="keeps-font-size"
     id="q"
     class:pasted={rows > 1}
     {rows}

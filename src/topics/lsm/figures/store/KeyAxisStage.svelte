@@ -173,7 +173,7 @@ describePicture(() => describeRows(rows, frame.state.config, pick));
     display: none;
   }
   :global([data-min-font]) .crowded > :global(.sheet.sheet.names) {
-    --names: calc(3.3 * var(--min-font));
+    --names: calc(3.3 * max(12px, var(--min-font)));
   }
 }
 @container store (max-width: 559px) {

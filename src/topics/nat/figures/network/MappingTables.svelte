@@ -89,6 +89,7 @@ provideFacts(() =>
 
 <style>
 .tables {
+  --text-size: max(12.5px, var(--min-font, 0px));
   --row: 24px;
   --head: 18px;
   display: grid;
@@ -97,7 +98,7 @@ provideFacts(() =>
 }
 .device {
   container-type: inline-size;
-  font-size: max(12.5px, var(--min-font, 0px));
+  font-size: var(--text-size);
   min-height: calc(2 * var(--head) + var(--rows) * var(--row));
   border-radius: 4px;
   background: var(--card);
@@ -244,8 +245,8 @@ button > span {
   pointer-events: none;
 }
 :global([data-min-font]) .tables {
-  --row: calc(1.35 * var(--min-font));
-  --head: calc(1.35 * var(--min-font));
+  --row: calc(1.35 * var(--text-size));
+  --head: var(--row);
 }
 /* Three tables take two rows, for which a figure beside the text has little room. */
 :global(.teaching) .tables:has(> :nth-child(3)) {
