@@ -3,6 +3,17 @@ import type { AddressInfo } from 'node:net';
 import { expect, test } from '@playwright/test';
 import { topics } from '#catalog/topics.ts';
 import { sampleCases, THOROUGH } from '#core/testing/thorough.ts';
+import {
+  checkButtonHeights,
+  checkCaret,
+  checkCopyLink,
+  checkNewTab,
+  checkPaxosBoard,
+  checkPictureBesideView,
+  checkScaledMotion,
+  checkSelection,
+  checkZoomedPointer,
+} from '../support/browser-differences.ts';
 import { type BrowserDriver, browserLaunchers } from '../support/browsers.ts';
 import { extractPageTexts } from '../support/pdf-text.ts';
 import { articles, kinds, loadRun, loadRunAt } from '../support/runs.ts';
@@ -240,6 +251,32 @@ for (const [name, start] of Object.entries(browserLaunchers)) {
       }
     });
 
+    test('the Paxos board hatches only closed squares, and covers no button', ({ baseURL }) =>
+      checkPaxosBoard(browser, baseURL!));
+
+    test('shapes start a step from their old places, at any scale or zoom', ({ baseURL }) =>
+      checkScaledMotion(browser, baseURL!));
+
+    test('the first click on Copy link copies', ({ baseURL }) => checkCopyLink(browser, baseURL!));
+
+    test('a click into an editor places the caret', ({ baseURL }) => checkCaret(browser, baseURL!));
+
+    if (name === 'Firefox') {
+      test('a picture beside a view gets its narrow layout', ({ baseURL }) =>
+        checkPictureBesideView(browser, baseURL!));
+    }
+
+    if (name === 'WebKit') {
+      test('a click into the field for a key selects its text', ({ baseURL }) =>
+        checkSelection(browser, baseURL!));
+
+      test('a click into a zoomed picture hits what is under it', ({ baseURL }) =>
+        checkZoomedPointer(browser, baseURL!));
+
+      test('a button in a grid is one line high', ({ baseURL }) =>
+        checkButtonHeights(browser, baseURL!));
+    }
+
     test('view=fit shrinks a tall figure no more than necessary', async ({ baseURL }) => {
       await browser.open(`${baseURL}/embed/nat/home-and-phone/?f=3&view=fit`);
       const share = await browser.evaluate(measureZoomedFigure, null);
@@ -295,5 +332,8 @@ for (const [name, start] of Object.entries(browserLaunchers)) {
         news: expect.stringMatching(/^\S+ (frame0 )?frame1 frame2 edgenext $/),
       });
     });
+
+    // This test is the last, because the new tab hides the page.
+    test('the first click opens a new tab', ({ baseURL }) => checkNewTab(browser, baseURL!));
   });
 }

@@ -14,6 +14,10 @@ export interface BrowserDriver {
   /** Runs a function in the page, without its closure. The argument is sent as JSON. */
   evaluate<A, R>(task: (argument: A) => Promise<R>, argument: A): Promise<R>;
   click(x: number, y: number): Promise<void>;
+  /** Sets the window's width. WebKit's cannot be under 450 px. */
+  resize(width: number): Promise<void>;
+  /** Counts the open tabs and windows. */
+  countTabs(): Promise<number>;
   /** Presses a key, named as in `KeyboardEvent.key`. */
   press(key: string): Promise<void>;
   /** Prints the page as a PDF. Absent for WebKit, whose driver cannot print. */
@@ -23,10 +27,13 @@ export interface BrowserDriver {
   close(): Promise<void>;
 }
 
-const SIZE = { width: 1280, height: 900 };
+export const SIZE = { width: 1280, height: 900 };
 
 async function launch(options: LaunchOptions): Promise<BrowserDriver> {
   const browser = await puppeteer.launch(options);
+  // Chromium's headless shell refuses the clipboard even after a click.
+  if (options.browser !== 'firefox')
+    await browser.setPermission('*', { permission: { name: 'clipboard-write' }, state: 'granted' });
   const page = await browser.newPage();
   await page.setViewport(SIZE);
   const errors: string[] = [];
@@ -39,6 +46,8 @@ async function launch(options: LaunchOptions): Promise<BrowserDriver> {
     open: async (url) => void (await page.goto(url)),
     evaluate: (task, argument) => page.evaluate(task as never, argument) as never,
     click: (x, y) => page.mouse.click(x, y),
+    resize: (width) => page.setViewport({ ...SIZE, width }),
+    countTabs: async () => (await browser.pages()).length,
     press: (key) => page.keyboard.press(key as KeyInput),
     print: () => page.pdf(),
     close: () => browser.close(),
@@ -81,10 +90,13 @@ async function launchWebKit(program: string): Promise<BrowserDriver> {
     return start();
   });
   await driver.manage().setTimeouts({ script: 120_000 });
-  await driver
-    .manage()
-    .window()
-    .setRect({ x: 0, y: 0, ...SIZE });
+  const resize = async (width: number): Promise<void> => {
+    await driver
+      .manage()
+      .window()
+      .setRect({ x: 0, y: 0, ...SIZE, width });
+  };
+  await resize(SIZE.width);
   return {
     errors: [],
     open: (url) => driver.get(url),
@@ -98,6 +110,8 @@ async function launchWebKit(program: string): Promise<BrowserDriver> {
       return value;
     },
     click: (x, y) => driver.actions().move({ x, y, origin: Origin.VIEWPORT }).click().perform(),
+    resize,
+    countTabs: async () => (await driver.getAllWindowHandles()).length,
     press: (key) => {
       const name = key.replaceAll(/(?!^)([A-Z])/g, '_$1').toUpperCase();
       return driver
