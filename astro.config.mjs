@@ -5,6 +5,7 @@ import sitemap from '@astrojs/sitemap';
 import svelte from '@astrojs/svelte';
 import { defineConfig } from 'astro/config';
 import { basePath } from './scripts/base-path.ts';
+import { browserTargets } from './scripts/browser-targets.ts';
 import { CHUNK_GROUPS } from './scripts/chunks.ts';
 import { getCompileHint } from './scripts/compile-hints.ts';
 import { devServer } from './scripts/dev/plugin.ts';
@@ -52,7 +53,7 @@ export default defineConfig({
   build: { inlineStylesheets: 'always' },
   devToolbar: { enabled: false },
   vite: {
-    plugins: [lazyImports()],
+    plugins: [lazyImports(), browserTargets()],
     // The watcher opens every file before the first page, and no page depends on these.
     server: {
       watch: {

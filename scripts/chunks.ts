@@ -16,6 +16,7 @@ export const MODULES = {
     'player/game/best.ts',
     'player/page-url.ts',
     'site/article/reader-presence.ts',
+    'site/oldest-browsers.ts',
   ],
   /** A group takes its imports along, so this module would end up in one topic's script. */
   rules: ['core/rules.ts'],

@@ -1,6 +1,6 @@
-import { globSync, readFileSync } from 'node:fs';
 import { type AST, parseCss } from 'svelte/compiler';
 import { expect, test } from 'vitest';
+import { listStyleSheets } from './checks/style-sheets.ts';
 
 /**
  * Chromium keeps one list of all subjects that follow a `:has()` in any rule of a page. When a step
@@ -8,7 +8,6 @@ import { expect, test } from 'vitest';
  * such as `*` or `svg` therefore makes each step of each figure restyle its whole picture.
  */
 
-const STYLE = /<style[^>]*>(.*?)<\/style>/gs;
 const GROUPS = ['is', 'where', 'global'];
 /** Types of which a picture has many elements. */
 const COMMON_TYPES = '* svg g rect circle line path text tspan div span b i button'.split(' ');
@@ -90,14 +89,8 @@ test.each([
 });
 
 test('a subject that follows a :has() matches few elements of a picture', () => {
-  const found = globSync('src/**/*.{css,svelte,astro}').flatMap((path) => {
-    const text = readFileSync(path, 'utf8');
-    const sheets = path.endsWith('.css')
-      ? [text]
-      : [...text.matchAll(STYLE)].map(([, css]) => css!);
-    return sheets
-      .filter((css) => css.includes(':has('))
-      .flatMap((css) => listBroadSelectors(css).map((selector) => `${path}: ${selector}`));
-  });
+  const found = listStyleSheets()
+    .filter(([, css]) => css.includes(':has('))
+    .flatMap(([path, css]) => listBroadSelectors(css).map((selector) => `${path}: ${selector}`));
   expect(found).toEqual([]);
 });

@@ -37,7 +37,7 @@ function measureDifference(page: Page, svg: string, seen: Screenshot): Promise<n
         const lighter = (pixels[0]![4 * i + 1]! - pixels[1]![4 * i + 1]!) / 255 / CELL ** 2;
         cells.set(cell, (cells.get(cell) ?? 0) + lighter);
       }
-      return Math.max(...cells.values().map(Math.abs));
+      return Math.max(...Array.from(cells.values(), Math.abs));
     },
     [svg, seen, 24] as const,
   );

@@ -5,6 +5,7 @@ import { expect, test } from '@playwright/test';
 import { TEXT_KINDS } from '#catalog/text-kinds.ts';
 import { serveBuilt } from '../../src/cli/server/static-server.ts';
 import { type BrowserDriver, browserLaunchers } from '../support/browsers.ts';
+import { mentions } from '../support/facts.ts';
 
 /** Paths that fail with 503, as without a network or after a new release. */
 let failingPaths: RegExp | null = null;
@@ -99,3 +100,26 @@ for (const [name, start] of Object.entries(browserLaunchers)) {
     }
   });
 }
+
+test('an outdated browser gets the text, and the versions that the figures need', async ({
+  page,
+}) => {
+  await page.addInitScript(() => {
+    CSS.supports = () => false;
+  });
+  for (const path of [
+    '/',
+    '/embed/nat/stun/?f=3',
+    '/present/nat-traversal/',
+    '/articles/nat-traversal/',
+  ]) {
+    await page.goto(path);
+    const notice = page.getByRole('alert').filter({ hasText: mentions(17.5, 123, 128) });
+    await expect(notice, path).toBeInViewport();
+    await expect(page.locator('main svg, .figure, iframe').filter({ visible: true })).toHaveCount(
+      0,
+    );
+  }
+  await expect(page.locator('.passage').first()).toBeVisible();
+  await expect(page.locator('.passage').filter({ visible: false })).toHaveCount(0);
+});

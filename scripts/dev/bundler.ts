@@ -1,5 +1,6 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build, type Plugin, type Rolldown } from 'vite';
+import { BROWSER_TARGETS } from '../browser-targets.ts';
 import type { Chunk } from '../optimize-html.ts';
 
 /**
@@ -68,6 +69,7 @@ const { output } = (await build({
   define: { 'import.meta.env.DEV': true },
   plugins: [selectFigures(figures), omitWorkers, compileSvelte],
   build: {
+    target: BROWSER_TARGETS,
     write: false,
     modulePreload: false,
     reportCompressedSize: false,

@@ -60,6 +60,7 @@ i {
   height: 8px;
   border-radius: 2px;
   background: var(--calm);
+  -webkit-print-color-adjust: exact;
   print-color-adjust: exact;
 }
 .empty {

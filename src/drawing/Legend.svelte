@@ -85,6 +85,7 @@ i {
 }
 @media print {
   i {
+    -webkit-print-color-adjust: exact;
     print-color-adjust: exact;
   }
 }

@@ -54,6 +54,7 @@ const questions = $derived(run.moments.map((at) => run.getQuestion(at)));
   font: 10.5pt / 1.3 var(--sans);
   color: var(--ink);
   overflow-wrap: anywhere;
+  -webkit-print-color-adjust: exact;
   print-color-adjust: exact;
 }
 header {

@@ -7,7 +7,7 @@ const STYLE = `
   .handout figure {
     display: grid; grid-template-rows: auto minmax(0, 1fr) auto auto; box-sizing: border-box;
     height: 7.49in; margin: 0; padding: 0.15in 0.4in 0; break-after: page;
-    font: 22pt/1.25 var(--sans); print-color-adjust: exact;
+    font: 22pt/1.25 var(--sans); -webkit-print-color-adjust: exact; print-color-adjust: exact;
   }
   .handout h2 { margin: 0; font: 700 24pt/1.2 var(--sans); letter-spacing: 0 }
   .handout img { width: 100%; height: 100%; padding-block: 0.06in; object-fit: contain }

@@ -12,7 +12,7 @@ import type { IncludedFiles } from './snippets.ts';
 const STILLS_STYLE = `
   html:has(.stills) { overflow: auto !important; touch-action: auto !important }
   main:has(.stills) > :is(.figure-mount, .pending) { position: absolute; top: 0; width: 100%; visibility: hidden }
-  main:has(.stills) > :is(#not-loaded, noscript) { display: none }
+  html:not([data-outdated]) main:has(.stills) > :is(#not-loaded, noscript) { display: none }
   .stills { max-width: 1060px; margin: auto }
   .stills > p { margin: 0 30px 16px; font-size: 14px }`;
 

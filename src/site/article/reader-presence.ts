@@ -1,4 +1,5 @@
 import { getPageUrl } from '#player/page-url.ts';
+import { isBrowserOutdated } from '../oldest-browsers.ts';
 
 const INPUT_EVENTS = [
   'pointermove',
@@ -13,6 +14,7 @@ const INPUT_EVENTS = [
 const IDLE_TIMEOUT_MS = 5000;
 
 function waitForReader(): Promise<void> {
+  if (isBrowserOutdated()) return new Promise(() => {});
   // A link to a frame or anchor, a host page and early input all need a running figure at once.
   if (getPageUrl().search || location.hash || window.parent !== window || window.early.length > 0) {
     return Promise.resolve();
@@ -29,7 +31,7 @@ function waitForReader(): Promise<void> {
 
 /**
  * Resolves at the first input, or `IDLE_TIMEOUT_MS` after loading. Until then the prerendered
- * figures suffice, and hydration would only delay the page.
+ * figures suffice, and hydration would only delay the page. It never resolves in an outdated browser.
  */
 export const readerPresent = waitForReader();
 

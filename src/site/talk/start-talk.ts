@@ -2,6 +2,7 @@ import { mount } from 'svelte';
 import { loadMyTalk, toTalk } from '#player/talk/my-talk.ts';
 import { TALK_ID, type Talk } from '#player/talk/talk.ts';
 import { followTranslation } from '#player/translation.ts';
+import { isBrowserOutdated } from '../oldest-browsers.ts';
 import Presenter from './Presenter.svelte';
 
 /** Returns the talk that the page contains, or else the reader's own. */
@@ -15,12 +16,15 @@ function readTalk(): Talk {
   );
 }
 
-const target = document.getElementById('presenter')!;
-try {
-  const talk = readTalk();
-  target.replaceChildren();
-  followTranslation(target);
-  mount(Presenter, { target, props: { talk } });
-} catch (error) {
-  target.querySelector('[role=alert]')!.textContent = (error as Error).message;
+function present(target: HTMLElement): void {
+  try {
+    const talk = readTalk();
+    target.replaceChildren();
+    followTranslation(target);
+    mount(Presenter, { target, props: { talk } });
+  } catch (error) {
+    target.querySelector('[role=alert]')!.textContent = (error as Error).message;
+  }
 }
+
+if (!isBrowserOutdated()) present(document.getElementById('presenter')!);

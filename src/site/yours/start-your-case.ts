@@ -14,7 +14,7 @@ try {
   if (!hasText) await readerPresent;
   startComponent(YourCase, { target, props: {} });
 } catch (error) {
-  // A failed dynamic import fires no event, and `EarlyInput.astro` shows its notice on this one.
+  // A failed dynamic import fires no event, and `FailureNotice.astro` shows its notice on this one.
   document.querySelector('script')!.dispatchEvent(new Event('error'));
   console.error(error);
 }

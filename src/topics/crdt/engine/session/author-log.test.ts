@@ -158,7 +158,10 @@ function findFailure(seed: number, undo: boolean): string | null {
   const runs = link.tabs.map(({ player }) => JSON.stringify(player.branch.run));
   if (runs[0] !== runs[1]) return formatFailure('the tabs tell it differently');
   const { length } = ada.text();
-  const deletedCharacters = people[0]!.deletedCharacters.union(people[1]!.deletedCharacters);
+  const deletedCharacters = new Set([
+    ...people[0]!.deletedCharacters,
+    ...people[1]!.deletedCharacters,
+  ]);
   return undo || length === typed - deletedCharacters.size
     ? null
     : formatFailure(`${length} letters of ${typed}`);

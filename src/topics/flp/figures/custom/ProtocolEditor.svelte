@@ -83,13 +83,19 @@ function alignBrace(event: InputEvent): void {
 /* On a slide a long program is cut to the part around its active line. */
 @container (min-width: 700px) {
   :global([data-min-font]) .code {
-    --line: max(17px, round(up, 1.15 * var(--min-font), 1px));
+    --line: max(17px, 1.15 * var(--min-font));
+    --max-height: 340px;
     --code: max(14px, var(--min-font)) / var(--line);
     display: block;
+
+    @supports (width: round(1px, 1px)) {
+      --line: max(17px, round(up, 1.15 * var(--min-font), 1px));
+      --max-height: round(down, 340px, var(--line));
+    }
   }
   :global([data-min-font]) .code :global(.editor) {
     box-sizing: content-box;
-    max-height: round(down, 340px, var(--line));
+    max-height: var(--max-height);
     overflow: hidden auto;
   }
   :global([data-min-font]) .code :global(.editor ol) {

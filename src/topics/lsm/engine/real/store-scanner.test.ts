@@ -32,7 +32,7 @@ test.each([true, false])(
           alive.set(key, key.length + value.length);
         }
       }
-      const found = await Array.fromAsync(store.keys());
+      const found = await store.keys().all();
       await store.close();
       const files = await readMetadataFiles(path);
       const { version } = [...replayStates(openStore(files).config)].at(-1)!;

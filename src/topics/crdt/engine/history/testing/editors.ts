@@ -21,8 +21,9 @@ export const walkerEditors =
       insert: (r, at, value) => write(r, { at, remove: 0, insert: [value] }),
       erase: (r, at) => write(r, { at, remove: 1, insert: [] }),
       send: (from, to) => {
-        const missing = getEffectVersion(walkers[from]!).difference(getEffectVersion(walkers[to]!));
-        walkers[to] = mergeEdits(walkers[to]!, history, [...missing]);
+        const known = getEffectVersion(walkers[to]!);
+        const missing = [...getEffectVersion(walkers[from]!)].filter((event) => !known.has(event));
+        walkers[to] = mergeEdits(walkers[to]!, history, missing);
       },
       text: (r) => walkers[r]!.text.join(''),
       close: () => {},
