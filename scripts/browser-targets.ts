@@ -8,12 +8,15 @@ export const BROWSER_TARGETS: string[] = Object.entries({
 }).map(([name, version]) => `${name}${version}`);
 
 /**
- * Compiles the browser's scripts and their libraries to the syntax of `BROWSER_TARGETS`. It is a
+ * Compiles the browser's scripts, libraries and styles to the syntax of `BROWSER_TARGETS`. It is a
  * plugin because Astro replaces the target in the configuration with `esnext`.
  */
 export const browserTargets = (): Plugin => ({
   name: 'browser-targets',
   configEnvironment: (name, { build }) => {
-    if (name === 'client' && build) build.target = BROWSER_TARGETS;
+    if (!build) return;
+    // The pages' style sheets are minified in the server's build.
+    build.cssTarget = BROWSER_TARGETS;
+    if (name === 'client') build.target = BROWSER_TARGETS;
   },
 });

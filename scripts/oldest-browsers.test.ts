@@ -58,6 +58,9 @@ function listFeatures(css: string, nodes: Nodes = parseCss(css).children): reado
       const { property, value } = node;
       if (nodes.some((each) => 'property' in each && each.property === `-webkit-${property}`))
         return [];
+      // Until 26.2, Safari ignores this shorthand if it has anything but the line.
+      if (property === 'text-decoration' && value.includes(' '))
+        return ['properties.text-decoration.includes_thickness'];
       return [
         `properties.${property}`,
         ...listNames(`properties.${property}`, value, /[\w-]+/g),
@@ -82,6 +85,7 @@ test.each([
   ['a { color: contrast-color(red) }', ['types.contrast-color']],
   ['@scope (a) { b:open {} }', ['at-rules.scope', 'selectors.open']],
   ['@supports (anchor-name: --a) { a { anchor-name: --a } }', []],
+  ['a { text-decoration: underline 2px }', ['properties.text-decoration.includes_thickness']],
   ['a { user-select: inherit }', ['properties.user-select']],
   ['a { -webkit-user-select: none; user-select: none }', []],
 ])('in %s, the oldest browsers lack %j', (css, expected) => {

@@ -198,7 +198,9 @@ textarea {
 }
 .wrong {
   box-shadow: inset 4px 0 var(--danger);
-  text-decoration: underline wavy var(--danger);
+  text-decoration-line: underline;
+  text-decoration-style: wavy;
+  text-decoration-color: var(--danger);
 }
 mark {
   border-radius: 3px;

@@ -51,7 +51,8 @@ button {
   background: none;
   color: var(--accent);
   font-weight: 650;
-  text-decoration: underline 1px;
+  text-decoration-line: underline;
+  text-decoration-thickness: 1px;
   text-underline-offset: 0.18em;
   outline-offset: -8px;
   cursor: pointer;

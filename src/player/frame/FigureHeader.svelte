@@ -212,7 +212,8 @@ strong {
     :is(button, a):is(:hover, :focus-visible, [aria-expanded='true'], [aria-pressed='true'])
   ) {
   color: var(--accent);
-  text-decoration: underline 1px;
+  text-decoration-line: underline;
+  text-decoration-thickness: 1px;
 }
 /* The title has priority. The Embed and More panels have the hidden tools. */
 @container (max-width: 899px) {

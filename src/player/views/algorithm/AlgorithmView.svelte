@@ -276,7 +276,8 @@ section:not(.open) + section {
   background: none;
   color: var(--accent);
   font-weight: 650;
-  text-decoration: underline 1px;
+  text-decoration-line: underline;
+  text-decoration-thickness: 1px;
   text-underline-offset: 0.18em;
 }
 @container (min-height: 480px) {

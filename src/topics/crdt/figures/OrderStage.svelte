@@ -129,7 +129,8 @@ td {
 mark {
   background: none;
   color: var(--danger-ink);
-  text-decoration: underline 2px;
+  text-decoration-line: underline;
+  text-decoration-thickness: 2px;
   text-underline-offset: 3px;
 }
 button {

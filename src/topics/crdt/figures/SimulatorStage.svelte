@@ -188,7 +188,9 @@ i {
   border-width: 2px 2px 2px 0;
 }
 u {
-  text-decoration: underline var(--b) 2px;
+  text-decoration-line: underline;
+  text-decoration-color: var(--b);
+  text-decoration-thickness: 2px;
 }
 .footer p {
   margin: 0;

@@ -213,7 +213,8 @@ b:empty {
   margin-left: 5px;
   color: var(--soft);
   font-size: 12px;
-  text-decoration: underline dotted;
+  text-decoration-line: underline;
+  text-decoration-style: dotted;
   white-space: nowrap;
 }
 /* The IDs are consecutive, so the first and the last are enough where all would overlap. */

@@ -285,7 +285,9 @@ textarea:focus {
 }
 /* In a line of two authors, the second one's characters are underlined. */
 .line:not(.whole) .second {
-  text-decoration: underline var(--own) 2px;
+  text-decoration-line: underline;
+  text-decoration-color: var(--own);
+  text-decoration-thickness: 2px;
   text-underline-offset: 3px;
 }
 /* No wider than a caret, so that no line breaks elsewhere for it. */

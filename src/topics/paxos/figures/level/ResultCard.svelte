@@ -37,6 +37,8 @@ const next = $derived(LEVELS[number]);
   height: calc(100% + 4px);
   padding-left: 8px;
   background: var(--board);
+  /* In a scaled figure, the edges of the mats would show around it. */
+  box-shadow: 0 0 0 1px var(--board);
 }
 .face {
   display: grid;
