@@ -17,6 +17,18 @@ export function fillScreen(root: HTMLElement): () => void {
   return zoomToFit(root, () => (canZoom ? window.innerWidth / WIDTH_PX : 1), 1, measureHeight);
 }
 
+/** Tests whether all shapes zoom alike. Firefox 128 leaves out paths, which tears a picture apart. */
+function canZoomPictures(): boolean {
+  const probe = document.createElement('div');
+  probe.style.cssText = 'position: fixed; zoom: 2';
+  probe.innerHTML = '<svg><rect width="9" height="9" /><path d="M0 0h9v9z" /></svg>';
+  document.body.append(probe);
+  const measure = (shape: string) => probe.querySelector(shape)!.getBoundingClientRect().width;
+  const isAlike = Math.abs(measure('rect') - measure('path')) < 1;
+  probe.remove();
+  return isAlike;
+}
+
 /** Returns the distance from the top of a figure to the bottom of a part, without the zoom. */
 function measureTo(root: HTMLElement, end: Element): number {
   const { top, width } = root.getBoundingClientRect();
@@ -51,6 +63,7 @@ export function limitHeight(
   measureHeight: () => number,
   maxHeight: number,
 ): void {
+  if (!canZoomPictures()) return;
   let level = 0;
   let isFitting = false;
   /** Viewport width at the last fit, and the largest height since. */
@@ -91,6 +104,7 @@ function zoomToFit(
   minZoom: number,
   measureHeight: () => number,
 ): () => void {
+  if (!canZoomPictures()) return () => {};
   let zoom = 1;
   const setZoom = (to: number) => {
     zoom = Math.max(minZoom, to);
