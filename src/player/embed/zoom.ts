@@ -1,4 +1,5 @@
 import { hasStandardZoom } from '#drawing/pointer.ts';
+import { haveEqualWidths } from '../probe-svg.ts';
 import type { EmbedContext } from './context.ts';
 
 /** Layout width of a full-screen figure at its largest zoom. */
@@ -18,16 +19,11 @@ export function fillScreen(root: HTMLElement): () => void {
 }
 
 /** Tests whether all shapes zoom alike. Firefox 128 leaves out paths, which tears a picture apart. */
-function canZoomPictures(): boolean {
-  const probe = document.createElement('div');
-  probe.style.cssText = 'position: fixed; zoom: 2';
-  probe.innerHTML = '<svg><rect width="9" height="9" /><path d="M0 0h9v9z" /></svg>';
-  document.body.append(probe);
-  const measure = (shape: string) => probe.querySelector(shape)!.getBoundingClientRect().width;
-  const isAlike = Math.abs(measure('rect') - measure('path')) < 1;
-  probe.remove();
-  return isAlike;
-}
+const canZoomPictures = (): boolean =>
+  haveEqualWidths(
+    '<rect class="probe" width="9" height="9"/><path class="probe" d="M0 0h9v9z"/>',
+    2,
+  );
 
 /** Returns the distance from the top of a figure to the bottom of a part, without the zoom. */
 function measureTo(root: HTMLElement, end: Element): number {

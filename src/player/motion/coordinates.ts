@@ -1,3 +1,5 @@
+import { haveEqualWidths } from '../probe-svg.ts';
+
 /**
  * Conversion from SVG units to the coordinates of `getBoundingClientRect`. `getScreenCTM` should
  * give it, but may omit a CSS `scale` (WebKit), apply a `zoom` to its translation alone (Firefox), or
@@ -49,8 +51,15 @@ const getOutermostSvg = (element: SVGGraphicsElement): SVGGraphicsElement =>
 const isNestedSvg = (element: Element): boolean =>
   element instanceof SVGSVGElement && element.ownerSVGElement !== null;
 
-/** Measures an element in the viewport. Firefox gives a wrong box for all that has a nested `<svg>`. */
+const NESTED_PROBE =
+  '<g class="probe"><svg x="9" overflow="visible"><rect class="probe" width="9" height="9"/></svg></g>';
+/** Whether the box around a nested `<svg>` is that of its content. In Firefox it is not. */
+let areNestedBoxesRight: boolean | undefined;
+
+/** Measures an element in the viewport, if necessary by its shapes, which is slower. */
 export function measureBox(element: Element): DOMRect {
+  areNestedBoxesRight ??= haveEqualWidths(NESTED_PROBE);
+  if (areNestedBoxesRight) return element.getBoundingClientRect();
   const isAffected =
     element instanceof SVGGElement ? element.querySelector('svg') : isNestedSvg(element);
   if (!isAffected) return element.getBoundingClientRect();

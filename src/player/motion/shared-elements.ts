@@ -54,7 +54,7 @@ function measureElement(
   };
 }
 
-/** Measures all shared elements of a stage's figure. Writes nothing, so that layout is done once. */
+/** Measures all shared elements of a stage's figure, without changing it, in one layout. */
 export function measureSharedElements(stage: HTMLElement): ElementSnapshots {
   const snapshots = new Map<string, ElementSnapshot>();
   const coordinates = new StageCoordinates(stage);
