@@ -5,6 +5,7 @@ import sitemap from '@astrojs/sitemap';
 import svelte from '@astrojs/svelte';
 import { defineConfig } from 'astro/config';
 import { basePath } from './scripts/base-path.ts';
+import { breakpointsInComponents, breakpointsInSheets } from './scripts/breakpoints.ts';
 import { browserTargets } from './scripts/browser-targets.ts';
 import { CHUNK_GROUPS } from './scripts/chunks.ts';
 import { getCompileHint } from './scripts/compile-hints.ts';
@@ -40,7 +41,7 @@ export default defineConfig({
   },
   integrations: [
     // A component brings its own styles, so a page has those of what stands on it.
-    svelte({ emitCss: false, preprocess: removeStyleComments }),
+    svelte({ emitCss: false, preprocess: [removeStyleComments, breakpointsInComponents] }),
     mdx(),
     sitemap({ filter: (page) => !/\/(embed|present)\//.test(page) }),
     optimizeHtml(),
@@ -54,6 +55,7 @@ export default defineConfig({
   devToolbar: { enabled: false },
   vite: {
     plugins: [lazyImports(), browserTargets()],
+    css: { postcss: { plugins: [breakpointsInSheets] } },
     // The watcher opens every file before the first page, and no page depends on these.
     server: {
       watch: {

@@ -1,5 +1,6 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build, type Plugin, type Rolldown } from 'vite';
+import { breakpointsInComponents } from '../breakpoints.ts';
 import { BROWSER_TARGETS } from '../browser-targets.ts';
 import type { Chunk } from '../optimize-html.ts';
 
@@ -53,6 +54,7 @@ const omitWorkers: Plugin = {
 const compileSvelte = svelte({
   configFile: false,
   emitCss: false,
+  preprocess: breakpointsInComponents,
   // The server renders the page with this option, which adds markers that hydration has to expect.
   dynamicCompileOptions: () => ({ hmr: true }),
 });

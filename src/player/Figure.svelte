@@ -19,7 +19,7 @@ import StageFrame from './StageFrame.svelte';
 import { provideStage, type StageSource } from './stage-context.ts';
 import { setViewOpener } from './views/view-opener.ts';
 
-/** The frame of every figure: header, picture with state and legend, caption and bar. */
+/** The frame of every figure: header, picture with state and legend, caption and bar. `layout/` arranges them. */
 interface Props extends FigureOptions, PageConnection {
   number?: number | undefined;
   /** Default: the title of `spec`. */
@@ -67,8 +67,9 @@ const Pane = $derived(isSlide ? undefined : views.current?.pane);
 const hasBar = $derived(
   controls !== 'none' && (player.frames.length > 1 || player.timeline.branches.length > 1),
 );
+const stageBar = $derived(figure.isTeaching ? outlet.parts.bar : undefined);
 const hasWhatIf = $derived(controls === 'full' && !player.scenario.engine.isLinear);
-/** Whether the figure is part of a page that scrolls, where `page-figure.css` lays it out. */
+/** Whether the figure is part of a page that scrolls, where `layout/page.css` lays it out. */
 const isOnPage = $derived(Boolean(props.text ?? props.simulator));
 /** Playback rate of a step's motion; 0 while scrubbing and while a link is opened. */
 const speed = $derived.by(() => {
@@ -111,6 +112,8 @@ $effect(() => {
   class:teaching={figure.isTeaching}
   class:own-run={follower.hasOwnRun}
   class:headless={controls !== 'full'}
+  class:barless={!hasBar && !stageBar}
+  class:stage-bar={stageBar}
   class:expanded={fullScreen.isActive}
   class:comparing={figure.comparedBranch}
   class:sharing={figure.drawer === 'share'}
@@ -154,8 +157,8 @@ $effect(() => {
     remark={outlet.parts.remark}
     hasStepBy={hasBar && controls === 'full' && !figure.isTeaching}
   />
-  {#if outlet.parts.bar && figure.isTeaching}
-    <footer class="dark-band by-hand">{@render outlet.parts.bar()}</footer>
+  {#if stageBar}
+    <footer class="dark-band by-hand">{@render stageBar()}</footer>
   {:else if hasBar}
     <Bar
       {player}
@@ -191,108 +194,3 @@ $effect(() => {
   {/if}
   {#if controls === 'min'}<UndoButton {player} class="button" />{/if}
 </section>
-
-<style>
-/*
- * Every part is a full row, unless a rule below gives it one of the two columns. The order is 0 up to
- * the caption, 1 for the bar, and greater for the parts below it. Only the header and a simulator's
- * settings on a phone are negative.
- */
-.figure {
-  --inset: 20px;
-  --stage-padding: 4px var(--inset) 0;
-  container-type: inline-size;
-  display: grid;
-  grid-template-columns: minmax(0, 1fr) auto;
-  align-content: start;
-  font-family: var(--sans);
-  font-size: 16px;
-  line-height: 1.5;
-  color: var(--ink);
-  background: var(--board);
-  border-radius: 6px;
-  box-shadow: 0 0 0 1px var(--hairline);
-  margin: 18px 0 30px;
-  overflow: clip;
-}
-.figure > :global(*) {
-  grid-column: 1 / -1;
-  min-width: 0;
-}
-.headless {
-  padding-top: 10px;
-}
-.figure > :global(footer) {
-  order: 1;
-  /* Prevents a seam in a scaled figure. */
-  box-shadow: 0 -1px var(--band);
-}
-.figure > :global(.branches) {
-  order: 9;
-}
-/* The parent is tested first, or else every shape of a picture would search its siblings. */
-:global(:is(.figure.figure > *):is(.caption ~ *):not(footer, .anchor, .branches)) {
-  order: 2;
-}
-@container (min-width: 900px) {
-  .figure:is(.comparing, .sharing:not(.comparing)) > :global(.stage),
-  .figure:not(:global([data-low])) > :global(.stage:has(~ .beside)) {
-    grid-column: 1;
-  }
-  .figure:not(.comparing, :global([data-low])) > :global(.beside),
-  .figure > :global(.opposite) {
-    grid-column: 2;
-  }
-  /* The Embed panel takes the place of the state. */
-  .sharing:not(.comparing) {
-    > :global(.share) {
-      grid-area: 2 / 2;
-    }
-    > :global(.side.side) {
-      display: none;
-    }
-  }
-  .comparing > :global(.share) {
-    width: auto;
-  }
-}
-@container (600px <= width < 900px) {
-  .figure > :global(.caption) {
-    grid-column: 1;
-  }
-}
-.figure:focus-visible {
-  outline: 2px solid var(--accent);
-  outline-offset: 2px;
-  border-radius: 6px;
-}
-.figure.expanded {
-  position: fixed;
-  inset: 0;
-  z-index: 20;
-  margin: 0;
-  border-radius: 0;
-  overflow: auto;
-}
-.formal {
-  padding: 12px var(--inset);
-}
-@media (max-width: 600px) {
-  .figure {
-    --inset: 18px;
-    border-radius: 0;
-  }
-}
-@media print {
-  .figure {
-    break-inside: avoid;
-    border: 1px solid var(--edge);
-    box-shadow: none;
-  }
-}
-@media (forced-colors: active) {
-  .figure {
-    outline: 1px solid;
-  }
-}
-</style>

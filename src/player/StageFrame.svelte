@@ -140,7 +140,7 @@ onMount(async () => {
   min-height: 100%;
   margin: 0;
 }
-@media (max-width: 600px) {
+@media (--phone) {
   .stage {
     padding: var(--stage-padding, 12px 18px 4px);
   }

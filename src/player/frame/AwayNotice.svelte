@@ -14,7 +14,7 @@ const { name, onfollow }: Props = $props();
 </p>
 
 <style>
-.away.away {
+.away {
   display: flex;
   flex: 1;
   align-items: center;
@@ -33,7 +33,7 @@ b {
   overflow: hidden;
   text-overflow: ellipsis;
 }
-@container (min-width: 600px) {
+@container (--not-narrow) {
   b {
     display: -webkit-box;
     -webkit-box-orient: vertical;
@@ -58,8 +58,8 @@ button {
   cursor: pointer;
 }
 /* On a phone the name is above the button, whose target area covers both. */
-@container (max-width: 599px) {
-  .away.away {
+@container (--narrow) {
+  .away {
     display: grid;
     height: 38px;
     padding-left: 8px;

@@ -126,14 +126,10 @@ const longestLabel = $derived(
 </footer>
 
 <style>
-footer {
-  display: flex;
-}
 .actions {
   display: flex;
   align-items: center;
   gap: 7px;
-  padding: 8px var(--inset) 11px 0;
   background: var(--band);
 }
 /* Step leads for as long as there is a next frame. */
@@ -164,27 +160,9 @@ a {
   place-items: center;
   text-decoration: none;
 }
-/* The parts become items of the figure's grid. */
-@container (max-width: 899px) {
-  footer {
-    display: contents;
-  }
-  footer > :global(.transport) {
-    grid-column: 1 / -1;
-    order: 1;
-  }
-  .actions {
-    grid-column: 2;
-    margin-top: 6px;
-    padding-block: 8px 1px;
-  }
-}
-@container (max-width: 599px) {
+@container (--narrow) {
   .actions {
     flex-direction: row-reverse;
-    grid-column: 1 / -1;
-    margin-top: 0;
-    padding: 4px var(--inset) 7px;
   }
   /* The scrubber keeps its place, and `ExtraControls` has this button. */
   .return {

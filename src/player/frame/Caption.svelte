@@ -128,7 +128,7 @@ $effect(() => {
   width: 50cqw;
   padding-left: calc(2 * var(--inset));
 
-  @container (max-width: 899px) {
+  @container (--not-wide) {
     display: none;
   }
 }
@@ -180,7 +180,7 @@ $effect(() => {
 }
 /* The prompt and the menu need the controls. */
 @media screen {
-  @container (min-width: 900px) {
+  @container (--wide) {
     :global(html[data-js]:not([data-controls]) .figure) > .caption > :global(.step-by) {
       display: flex;
     }
@@ -194,7 +194,7 @@ $effect(() => {
     }
   }
 }
-@container (max-width: 599px) {
+@container (--narrow) {
   .caption {
     padding-block: 6px;
   }

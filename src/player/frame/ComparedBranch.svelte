@@ -87,9 +87,6 @@ function findCounterpart(): number {
   margin: 6px var(--inset);
   line-height: 1.3;
 }
-.headings {
-  order: -1;
-}
 .title {
   display: flex;
   align-items: center;
@@ -107,7 +104,7 @@ function findCounterpart(): number {
 .wide {
   display: none;
 }
-@container (min-width: 900px) {
+@container (--wide) {
   .headings {
     display: grid;
     grid-template-columns: 50% 50%;
@@ -124,7 +121,6 @@ function findCounterpart(): number {
     display: none;
   }
   .opposite {
-    width: 50cqw;
     border-top: 0;
     border-left: 1px dashed var(--accent);
   }

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { MediaQuery } from 'svelte/reactivity';
+import { LOW_WINDOW } from '../layout/breakpoints.ts';
 import FirstButton from './FirstButton.svelte';
 import { getSimulatorReturn } from './figure-action.ts';
 import type { FigureState } from './figure-state.svelte.ts';
@@ -23,7 +24,7 @@ const { player, isTeaching, options } = $derived(figure);
 const returnAction = $derived(options.simulator && getSimulatorReturn(player));
 
 /** Windows in which the caption has the scrubber's place. */
-const lowWindow = new MediaQuery('height < 600px');
+const lowWindow = new MediaQuery(LOW_WINDOW);
 </script>
 
 <div class="extra-controls by-hand">
@@ -79,17 +80,17 @@ label {
 .extra-controls > :global(.scrubber) {
   flex-basis: 100%;
 }
-@container (max-width: 599px) {
+@container (--narrow) {
   .extra-controls > :global(:is(.play, .what-if-button)) {
     flex-grow: 1;
   }
 }
-@container (min-width: 600px) {
+@container (--not-narrow) {
   .return {
     display: none;
   }
 }
-@container (min-width: 900px) {
+@container (--wide) {
   .extra-controls {
     display: none;
   }

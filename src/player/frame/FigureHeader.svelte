@@ -139,7 +139,6 @@ const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive))
 <style>
 header {
   display: flex;
-  order: -2;
   align-items: center;
   gap: 8px;
   min-height: 46px;
@@ -216,17 +215,17 @@ strong {
   text-decoration-thickness: 1px;
 }
 /* The title has priority. The Embed and More panels have the hidden tools. */
-@container (max-width: 899px) {
+@container (--not-wide) {
   .wide {
     display: none;
   }
 }
-@container (min-width: 900px) {
+@container (--wide) {
   .narrow {
     display: none;
   }
 }
-@container (max-width: 599px) {
+@container (--narrow) {
   .wraps {
     flex-wrap: nowrap;
     gap: 2px;
@@ -265,7 +264,7 @@ strong {
     display: none;
   }
 }
-@container (max-width: 599px) {
+@container (--narrow) {
   /* The tabs take the place of two tools, which More or All controls has as well. */
   .tabbed {
     --tab-font: 13px;

@@ -157,12 +157,12 @@ p:empty {
 .simulator-link {
   line-height: 44px;
 }
-@container (min-width: 600px) {
+@container (--not-narrow) {
   .simulator-link {
     display: none;
   }
 }
-@container (min-width: 900px) {
+@container (--wide) {
   .panel .narrow {
     display: none;
   }

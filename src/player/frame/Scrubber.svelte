@@ -111,7 +111,7 @@ const count = $derived(player.scenario.hidesLength ? player.index : `${player.in
   white-space: nowrap;
   pointer-events: none;
 }
-@container (max-width: 599px) {
+@container (--narrow) {
   .turn {
     top: 22px;
     right: calc(4px - var(--inset, 4px));
@@ -140,7 +140,7 @@ const count = $derived(player.scenario.hidesLength ? player.index : `${player.in
   color: var(--soft);
   white-space: nowrap;
 }
-@container (min-width: 600px) {
+@container (--not-narrow) {
   .phase span {
     font-size: 13px;
   }

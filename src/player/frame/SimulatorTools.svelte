@@ -21,12 +21,12 @@ const reset = () => figure.open(figure.scenarios.find(({ id }) => id === player.
 <button type="button" onclick={reset}>Reset</button>
 
 <style>
-@container (max-width: 599px) {
+@container (--narrow) {
   a {
     display: none;
   }
 }
-@container (min-width: 600px) {
+@container (--not-narrow) {
   .settings-button {
     display: none;
   }

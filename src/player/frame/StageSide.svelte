@@ -5,7 +5,7 @@ import { revealChanges } from './reveal-changes.ts';
 
 /**
  * A stage's state, legend and settings. They form a column beside the picture, or else become rows
- * of the figure's grid.
+ * of the figure.
  */
 interface Props {
   parts: StageParts;
@@ -58,30 +58,11 @@ const toPixels = (length: number | undefined): string | undefined =>
 </div>
 
 <style>
-.side {
-  display: contents;
-}
-.side > * {
-  grid-column: 1 / -1;
-  min-width: 0;
-  margin: 6px var(--inset) 0;
-}
-.state {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-}
 .state > :global(.panel) {
   min-height: var(--wide-height);
 }
-.settings {
-  order: 3;
-  margin-top: 0;
-}
 .settings[open] {
   padding-bottom: 12px;
-}
-.unfolded {
-  margin-block: 12px;
 }
 summary {
   font-size: 14px;
@@ -95,57 +76,12 @@ summary {
     line-height: 44px;
   }
 }
-@container (max-width: 599px) {
-  .column {
-    order: -1;
-    margin-block: 0 8px;
-  }
-  .column:not(.open) {
-    display: none;
-  }
-}
-/* In an iframe that is too low, the bar has priority. */
-:global([data-low]) > .side > * {
-  order: 2;
-  margin-bottom: 6px;
-}
-@container (min-width: 900px) {
-  :global(.figure:not(.comparing, .sharing, [data-low])) > .beside {
-    display: flex;
-    flex-direction: column;
-    gap: 8px;
-    width: var(--side-width, 300px);
-    margin: 4px var(--inset) 0 0;
-    > * {
-      margin: 0;
-    }
-    /* The field and the state are one card. */
-    > .field {
-      margin-bottom: -8px;
-    }
-    > .field > :global(.panel) {
-      padding-bottom: 0;
-      border-radius: 4px 4px 0 0;
-    }
-    > .field + .state > :global(.panel) {
-      border-radius: 0 0 4px 4px;
-    }
-  }
-}
-@container (max-width: 899px) {
+@container (--not-wide) {
   .state > :global(.panel) {
     min-height: var(--narrow-height);
   }
-  .field,
-  .state:not(.brief) {
-    order: 2;
-    margin-block: 12px;
-  }
-  .field {
-    margin-bottom: -8px;
-  }
 }
-@container (600px <= width < 900px) {
+@container (--medium) {
   .state > :global(.panel) {
     min-height: var(--row-height, var(--narrow-height));
   }

@@ -121,7 +121,7 @@ button {
   color: var(--accent);
   text-decoration: underline;
 }
-@container (max-width: 599px) {
+@container (--narrow) {
   .branches {
     padding-inline: 6px;
   }

@@ -48,7 +48,6 @@ const isAtEnd = $derived(!canStep(player));
 <style>
 .transport {
   display: flex;
-  flex: 1;
   gap: 12px;
   min-width: 0;
   padding: 8px var(--inset) 11px;
@@ -71,7 +70,7 @@ button {
     min-width: 96px;
   }
 }
-@container (max-width: 599px) {
+@container (--narrow) {
   .transport {
     flex-direction: column-reverse;
     gap: 3px;

@@ -153,7 +153,7 @@ let linkField = $state<HTMLInputElement>();
   padding-right: 30px;
 }
 /* The panel scrolls by itself, beside the picture or above it, so that the picture stays in view. */
-@container (min-width: 900px) {
+@container (--wide) {
   .panel {
     contain: size;
     width: 430px;

@@ -37,13 +37,14 @@ const spec = { title: problem.title, stage: PositionsStage, scenarios };
       height: 40px;
     }
     > .caption {
-      grid-column: 1 / -1;
+      flex-basis: 100%;
     }
     .first,
     .play {
       display: none;
     }
     .transport {
+      flex-basis: 0;
       flex-direction: row;
       order: 0;
       gap: 12px;

@@ -1,4 +1,5 @@
 import type { FrameRequest } from '#player/figure-events.ts';
+import { TWO_COLUMNS } from '#player/layout/breakpoints.ts';
 import type { ViewName } from '#player/views/view.ts';
 import { READING_LINE } from '../reading-line.ts';
 import { parseMount } from '../running-figures.ts';
@@ -25,8 +26,7 @@ export interface Mark {
 /** Tests whether a piece's first figure is still wide, in its place above the text. */
 export const isWide = ({ slot }: Scene): boolean => slot.matches('.wide-slot');
 
-/** The same condition as in `narrative.css`. */
-export const twoColumns = matchMedia('screen and (min-width: 1200px) and (min-height: 600px)');
+export const twoColumns = matchMedia(`screen and ${TWO_COLUMNS}`);
 /** The same condition as in `docked-caption.css`. */
 const phone = matchMedia('screen and (width < 600px) and (height >= 600px)');
 

@@ -144,7 +144,7 @@ const onpress = (action: TraversalAction): void => press(controller!, stage, act
 }
 /* A list of fixes gets its full height, so on a phone the whole figure scrolls. */
 @media screen and (max-width: 600px) {
-  :global(.figure.on-page.teaching.teaching > .side > .state):has([data-fixes]) {
+  :global(.figure.on-page.teaching > .side > .state):has([data-fixes]) {
     flex-shrink: 0;
     max-height: none;
   }

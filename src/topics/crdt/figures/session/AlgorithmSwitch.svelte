@@ -36,7 +36,7 @@ const { choice, label, place, isUnused = false }: Props = $props();
   margin-left: auto;
 }
 @media (width >= 600px) {
-  :global(.side.side > .settings):has(.in-settings) {
+  :global(.side > .settings):has(.in-settings) {
     display: none;
   }
 }

@@ -197,7 +197,7 @@ describePicture(() => ({
 </div>
 
 <style>
-.stores > :global(.sheet.sheet.names) {
+.stores > :global(.sheet.names) {
   --names: 28px;
 }
 .name {

@@ -212,7 +212,7 @@ describePicture(() => ({
 .history {
   container: history / inline-size;
 }
-.history > :global(.sheet.sheet.names) {
+.history > :global(.sheet.names) {
   --names: max(80px, 5.6 * var(--min-font, 0px));
   container: sheet / inline-size;
   /* The cells are roomy from 1.9 times this width. */
@@ -275,7 +275,7 @@ circle {
   }
 }
 @container history (max-width: 499px) {
-  .history > :global(.sheet.sheet.names) {
+  .history > :global(.sheet.names) {
     --names: 40px;
   }
 }

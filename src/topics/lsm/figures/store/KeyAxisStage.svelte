@@ -145,7 +145,7 @@ describePicture(() => describeRows(rows, frame.state.config, pick));
   container: store / inline-size;
 }
 /* A container query cannot read `--slots`, but it can compare the width with the font size. */
-.store > :global(.sheet.sheet.names) {
+.store > :global(.sheet.names) {
   --names: max(96px, 8.1 * var(--min-font, 0px));
   container: sheet / inline-size;
   font-size: calc(var(--slots) * max(24px, 2 * var(--min-font, 0px)));
@@ -172,12 +172,12 @@ describePicture(() => describeRows(rows, frame.state.config, pick));
   :global([data-min-font]) .windowed .narrow {
     display: none;
   }
-  :global([data-min-font]) .crowded > :global(.sheet.sheet.names) {
+  :global([data-min-font]) .crowded > :global(.sheet.names) {
     --names: calc(3.3 * max(12px, var(--min-font)));
   }
 }
 @container store (max-width: 559px) {
-  .store > :global(.sheet.sheet.names) {
+  .store > :global(.sheet.names) {
     --names: 40px;
   }
 }

@@ -131,7 +131,7 @@ describePicture(() => ({
 </div>
 
 <style>
-.bill > :global(.sheet.sheet.names) {
+.bill > :global(.sheet.names) {
   --names: max(36px, 2.7 * var(--min-font, 0px));
 }
 path {

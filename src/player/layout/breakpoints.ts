@@ -1,0 +1,27 @@
+/**
+ * The sizes at which a figure or its page changes its layout. Styles name them, as in
+ * `@media (--two-columns)` and `@container (--narrow)`, and `scripts/breakpoints.ts` inserts them.
+ */
+
+/** Windows that have the text beside its figure. */
+export const TWO_COLUMNS = '((width >= 1200px) and (height >= 600px))';
+/** Windows in which caption and bar share one row. */
+export const LOW_WINDOW = '(height < 600px)';
+
+export const listBreakpoints = (): Readonly<Record<string, string>> => {
+  const [medium, wide] = ['600px', '900px'];
+  return {
+    // Sizes of the window.
+    'two-columns': TWO_COLUMNS,
+    'one-column': `(not ${TWO_COLUMNS})`,
+    'contents-column': `(${TWO_COLUMNS} and (width >= 1800px))`,
+    'low-window': LOW_WINDOW,
+    phone: `(width <= ${medium})`,
+    // Widths of a figure.
+    narrow: `(width < ${medium})`,
+    medium: `(${medium} <= width < ${wide})`,
+    wide: `(width >= ${wide})`,
+    'not-narrow': `(width >= ${medium})`,
+    'not-wide': `(width < ${wide})`,
+  };
+};
