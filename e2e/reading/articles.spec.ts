@@ -15,6 +15,7 @@ import {
 import { articles } from '../support/runs.ts';
 import { expect, FigureView, hydrateAll, sharedPageTest as test } from '../support/site.ts';
 import { tagPage } from '../support/tags.ts';
+import { LAPTOP, PHONE } from '../support/windows.ts';
 
 /** The page of an article. All checks that need no scrolling share one page load. */
 
@@ -62,7 +63,7 @@ const playStory = (page: Page, id: string) =>
 async function expectFirstScreen(page: Page): Promise<void> {
   const figure = new FigureView(page, 'opening');
   const problem = page.locator('.narrative > p').first();
-  for (const { viewport } of SCREENS) {
+  for (const viewport of [LAPTOP, PHONE]) {
     await page.setViewportSize(viewport);
     await expect(problem).toBeInViewport({ ratio: 0.99 });
     await expect(figure.button('Step')).toBeInViewport({ ratio: 0.99 });

@@ -3,14 +3,11 @@ import { expectAccessible } from '../support/axe.ts';
 import { look, openArticle, read } from '../support/reading-probe.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 import { describeThorough } from '../support/thorough.ts';
+import { LAPTOP, LARGE, PHONE } from '../support/windows.ts';
 
 /** How an article's passages move its figures, and how the reader takes over. */
 
 const ARTICLE = '/articles/nat-traversal/';
-const LAPTOP = { width: 1280, height: 720 };
-const PHONE = { width: 390, height: 844 };
-/** Has the laptop's layout, with more room. */
-const LARGE = { width: 1920, height: 1080 };
 const SIZES = [LAPTOP, LARGE, PHONE];
 
 const getPassage = (page: Page, figure: string, frame: string): Locator =>
@@ -115,6 +112,7 @@ for (const viewport of SIZES) {
             getPassage(page, 'doors', name),
           );
           await read(dropped!);
+          await figure.unfold();
           await figure.press('Wait 10 s');
           const own = await figure.serializePicture();
           await expect(figure.root.locator('header')).toContainText('Your run');
@@ -131,12 +129,14 @@ for (const viewport of SIZES) {
           await expect.poll(() => look(accepted!)).toEqual([]);
           await read(dropped!);
           expect(await look(dropped!)).toEqual([]);
+          await figure.unfold();
           await figure.press('Back to your run');
           await expect.poll(() => figure.serializePicture()).toEqual(own);
-          await dropped!.getByRole('link').click();
+          await dropped!.getByRole('link').dispatchEvent('click');
           await expect.poll(() => look(dropped!)).toEqual([]);
           await expect(figure.button('Back to your run')).toBeVisible();
 
+          await figure.unfold();
           await figure.press('Back to your run');
           const caption = await figure.caption.textContent();
           await page.waitForFunction(() => history.state?.figures.doors?.position);
@@ -222,6 +222,46 @@ test('a prediction’s answer appears on a choice or by scrolling, in reserved s
   expect(await look(secondAnswer!)).toEqual([]);
   expect(await getHeight()).toBe(height);
   await expectAccessible(page, 'an article with answered predictions');
+});
+
+test('the text that the figure has not reached is muted, or masked after a question', async ({
+  page,
+}) => {
+  await openArticle(page, '/articles/causal-trees-vs-fugue/');
+  const heading = page.getByRole('heading', { name: 'Character IDs and convergence' });
+  const passage = heading.locator('~ .passage').first();
+  const ink = await heading.evaluate((element) => getComputedStyle(element).color);
+
+  await test.step('a heading selects the scenario of its passages', async () => {
+    await heading.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - 240));
+    const scenario = await passage.getAttribute('data-scenario');
+    await expect(page.locator('.current .figure')).toHaveAttribute('data-scenario', scenario!);
+    await expect(page.locator('.passage.current')).toHaveCount(0);
+    for (const part of [passage, passage.getByRole('link')])
+      await expect(part).toHaveCSS('color', 'oklch(0.52 0.02 185)');
+    await read(passage);
+    await expect(passage).toHaveCSS('color', ink);
+  });
+
+  await test.step('the focus or a choice removes the mask', async () => {
+    const [fill, transparent] = ['-webkit-text-fill-color', 'rgba(0, 0, 0, 0)'];
+    const question = page.locator('.predict', { hasText: 'Which text do the replicas' }).first();
+    const giveaway = page.getByRole('link', { name: /converge on “meiglgks”/ });
+    await read(question);
+    await expect(question).toHaveCSS(fill, ink);
+    await expect(giveaway).toHaveCSS(fill, transparent);
+    await expect(question.locator('xpath=following::h2[1]/following::p[1]')).toHaveCSS(fill, ink);
+    await giveaway.evaluate((link) => link.focus({ preventScroll: true }));
+    await expect(giveaway).not.toHaveCSS(fill, transparent);
+    await question.getByRole('button').first().click();
+    await expect(giveaway).not.toHaveCSS(fill, transparent);
+  });
+
+  await test.step('prose follows the browser’s font size', async () => {
+    await expect(passage).toHaveCSS('font-size', '18px');
+    await page.addStyleTag({ content: 'html { font-size: 20px }' });
+    await expect(passage).toHaveCSS('font-size', '22.5px');
+  });
 });
 
 test('on a phone, a choice brings its answer into view', async ({ page }) => {

@@ -1,18 +1,18 @@
 import type { Locator, Page } from '@playwright/test';
 import { pieces } from '#catalog/pieces.ts';
-import { listFaults, look, openArticle, read } from '../support/reading-probe.ts';
+import { listFaults, look, openArticle, read, watchShifts } from '../support/reading-probe.ts';
 import { sampledPieces } from '../support/runs.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 import { tagPage } from '../support/tags.ts';
 import { describeThorough } from '../support/thorough.ts';
+import { LAPTOP, PHONE } from '../support/windows.ts';
 
 /** A piece's figure leaves its wide place, and follows the text as in an article. */
 
-const VIEWPORTS = [
-  { width: 1280, height: 720 },
-  { width: 390, height: 844 },
-] as const;
+const VIEWPORTS = [LAPTOP, PHONE];
 const STEP_PX = 100;
+/** This picture needs a window of 673 px to dock. In a lower one a pointer expands it. */
+const TOO_HIGH_FOR_PHONE = 'join-order';
 const PIECE = '/pieces/skip-list/';
 
 const isUncovered = (element: Locator) =>
@@ -21,20 +21,12 @@ const isUncovered = (element: Locator) =>
     return target.contains(document.elementFromPoint(left + 4, top + height / 2));
   });
 
-/** Records every height of the text. A figure that moved the text would change it. */
-const watchTextHeight = (page: Page) =>
-  page.locator('.narrative').evaluateHandle((text) => {
-    const heights = new Set([text.clientHeight]);
-    new ResizeObserver(() => heights.add(text.clientHeight)).observe(text);
-    return heights;
-  });
-
 async function expectToFollowScrolling(page: Page, label: string): Promise<void> {
   const passages = await page
     .locator('.passage')
     .evaluateAll((all) => all.map((passage) => passage.textContent.trim().slice(0, 50)));
   expect(passages).not.toEqual([]);
-  const heights = await watchTextHeight(page);
+  const shifts = await watchShifts(page);
   const seen = await page.evaluate((step) => window.reading.sweep(step), STEP_PX);
   expect
     .soft(
@@ -43,7 +35,7 @@ async function expectToFollowScrolling(page: Page, label: string): Promise<void>
     )
     .toEqual(passages);
   expect.soft(listFaults(seen), label).toEqual([]);
-  expect.soft(await heights.evaluate((set) => [...set]), label).toHaveLength(1);
+  expect.soft(await shifts.evaluate((set) => [...set]), label).toEqual([]);
   const covered = await page
     .locator('#checked, .further a, [data-link=next] a')
     .evaluateAll((all) =>
@@ -65,7 +57,7 @@ for (const piece of pieces) {
     () => {
       test(`scrolling ${path} shows each passage's frame`, tagPage(path), async ({ page }) => {
         await page.emulateMedia({ reducedMotion: 'reduce' });
-        for (const viewport of VIEWPORTS) {
+        for (const viewport of piece.id === TOO_HIGH_FOR_PHONE ? [LAPTOP] : VIEWPORTS) {
           await page.setViewportSize(viewport);
           await openArticle(page, path);
           await page.evaluate(async () => {
@@ -103,6 +95,7 @@ for (const viewport of VIEWPORTS) {
     await pointer.dispatchEvent('click');
     await expect(pointer).toHaveAttribute('aria-current', 'true');
     await expect(figure.picture).toBeInViewport({ ratio: 0.99 });
+    await figure.unfold();
     await figure.press('Back to your run');
     await page.evaluate(() => scrollTo(0, 0));
     await expect(figure.root).not.toHaveClass(/teaching/);
@@ -124,6 +117,27 @@ for (const viewport of VIEWPORTS) {
   });
 }
 
+test('a paragraph goes on to its later pointers, until the reader presses one', async ({
+  page,
+}) => {
+  await page.setViewportSize(LAPTOP);
+  await openArticle(page, '/pieces/crypto-shredding/');
+  const passage = page.locator('.passage', { hasText: 'the same read fails' });
+  const [first, last] = [passage.locator('.points').first(), passage.locator('.points').last()];
+  await read(passage);
+  await expect(first).toHaveAttribute('aria-current');
+  await expect(last).toHaveAttribute('aria-current', { timeout: 15_000 });
+  await expect(passage).not.toHaveClass(/left/);
+  await expect(new FigureView(page, 'piece').liveRegion).toBeEmpty();
+
+  await read(page.locator('.passage').last());
+  await read(passage);
+  await first.click();
+  // The longest pause is 4 seconds.
+  await page.evaluate(() => new Promise((resume) => setTimeout(resume, 4200)));
+  await expect(first).toHaveAttribute('aria-current');
+});
+
 test('at a zoom of 200% a pressed pointer expands the figure', async ({ page }) => {
   await page.setViewportSize({ width: 640, height: 360 });
   const figure = await FigureView.open(page, PIECE, 'piece');
@@ -139,9 +153,9 @@ test('at a zoom of 200% a pressed pointer expands the figure', async ({ page }) 
 test('on a phone the field precedes the caption, and state and presets follow the bar', async ({
   page,
 }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(PHONE);
   const figure = await FigureView.open(page, PIECE, 'piece');
-  await figure.root.evaluate((root) => root.scrollIntoView());
+  await figure.picture.evaluate((picture) => picture.scrollIntoView());
   const parts = [
     figure.picture,
     figure.root.getByRole('list', { name: 'Legend' }),

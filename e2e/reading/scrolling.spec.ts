@@ -1,19 +1,13 @@
-import type { Page } from '@playwright/test';
 import { sampleCases } from '#core/testing/thorough.ts';
-import { listFaults, openArticle, type Sighting } from '../support/reading-probe.ts';
+import { listFaults, openArticle, type Sighting, watchShifts } from '../support/reading-probe.ts';
 import { articles } from '../support/runs.ts';
 import { expect, sharedPageTest as test } from '../support/site.ts';
 import { tagPage } from '../support/tags.ts';
 import { describeThorough, shouldCheck } from '../support/thorough.ts';
+import { LAPTOP, LARGE, PHONE } from '../support/windows.ts';
 
 /** A reader who only scrolls sees the frame of every passage. */
 
-const VIEWPORTS = [
-  { width: 1280, height: 720 },
-  { width: 390, height: 844 },
-] as const;
-/** Has the laptop's layout, with more room. */
-const LARGE_VIEWPORT = { width: 1920, height: 1080 } as const;
 /** Articles that are also read in a large window and backwards, which tests shared code. */
 const SAMPLED = sampleCases(articles);
 const STEP_PX = 100;
@@ -25,27 +19,8 @@ const listHeightChanges = (sightings: readonly Sighting[]) =>
     return heights.size > 1 ? [`#${id}: ${[...heights].join(', ')} px`] : [];
   });
 
-/** Records the layout shifts of the text and of the figures' frames, but not within a picture. */
-const watchShifts = (page: Page) =>
-  page.evaluateHandle(() => {
-    const shifted = new Set<string>();
-    new PerformanceObserver((list) => {
-      const entries = list.getEntries() as unknown as { sources: { node: Node | null }[] }[];
-      for (const { node } of entries.flatMap(({ sources }) => sources)) {
-        const element = node instanceof Element ? node : node?.parentElement;
-        if (!element || element.closest('.figure > * > *')) continue;
-        // A phone clips this caption, whose height depends on the passage's scenario.
-        if (element.matches('[data-docked] .caption')) continue;
-        shifted.add(
-          `#${element.closest('.figure')?.id} ${element.localName}.${element.classList[0]}`,
-        );
-      }
-    }).observe({ type: 'layout-shift' });
-    return shifted;
-  });
-
 for (const path of articles) {
-  for (const viewport of [...VIEWPORTS, LARGE_VIEWPORT]) {
+  for (const viewport of [LAPTOP, PHONE, LARGE]) {
     describeThorough(
       'more window sizes',
       () => {
@@ -63,9 +38,12 @@ for (const path of articles) {
           const down = await page.evaluate((step) => window.reading.sweep(step), STEP_PX);
           expect(down.map(({ text }) => text)).toEqual(passages);
           expect.soft(listFaults(down), 'scrolling down').toEqual([]);
-          expect.soft(listHeightChanges(down), 'heights').toEqual([]);
+          expect
+            .soft(listHeightChanges(down.filter(({ isDocked }) => !isDocked)), 'heights')
+            .toEqual([]);
           expect.soft(await shifts.evaluate((set) => [...set]), 'layout shifts').toEqual([]);
-          if (viewport.width > 390) {
+          // Beside the text in a low window, a state may scroll to its changed row.
+          if (viewport !== LAPTOP) {
             const scrolling = down.filter(({ hiddenState }) => hiddenState > 1);
             expect
               .soft([...new Set(scrolling.map(({ figure }) => figure))], 'tall states')
@@ -88,7 +66,7 @@ for (const path of articles) {
           expect(listFaults(frameFaults), 'scrolling up').toEqual([]);
         });
       },
-      viewport !== LARGE_VIEWPORT || SAMPLED.includes(path),
+      viewport !== LARGE || SAMPLED.includes(path),
     );
   }
 }

@@ -1,12 +1,11 @@
 import type { Page } from '@playwright/test';
 import { look, openArticle, read } from '../support/reading-probe.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
+import { LAPTOP, PHONE } from '../support/windows.ts';
 
 /** The form of a figure in an article, in each kind of window. */
 
 const ARTICLE = '/articles/nat-traversal/';
-const LAPTOP = { width: 1280, height: 720 };
-const PHONE = { width: 390, height: 844 };
 /** A laptop's window at a zoom of 200%. */
 const ZOOMED = { width: 640, height: 360 };
 
@@ -42,7 +41,7 @@ test('a teaching figure has one action, and All controls has the rest', async ({
   await expect(figure.picture).toBeInViewport({ ratio: 0.99 });
 });
 
-test('a figure grows with the window, and only its state scrolls in a low one', async ({
+test('a figure grows with the window, and in a low one shrinks if it has to, before its state scrolls', async ({
   page,
 }) => {
   await openArticle(page, '/articles/lsm-compaction/');
@@ -62,13 +61,18 @@ test('a figure grows with the window, and only its state scrolls in a low one', 
     expect(step!.height / 44).toBeCloseTo(figureWidth / 776, 1);
   }
 
-  await page.setViewportSize({ width: 1280, height: 600 });
+  await page.setViewportSize({ width: 1000, height: 500 });
   await openArticle(page, ARTICLE);
   const tall = new FigureView(page, 'more');
   const passage = page.locator('.passage[data-figure=more]').first();
   await read(passage);
   expect(await look(passage)).toEqual([]);
   await expect(tall.root.locator('.side > .state')).toHaveAttribute('data-scrolls');
+  const getScale = ({ root }: FigureView) =>
+    root.evaluate((each) => Number(getComputedStyle(each).scale));
+  expect(await getScale(tall)).toBeCloseTo(0.85);
+  await page.setViewportSize(LAPTOP);
+  await expect.poll(() => getScale(new FigureView(page, 'opening'))).toBe(1);
 });
 
 test('on a phone, Step uncovers the picture and the caption without moving', async ({ page }) => {
@@ -108,9 +112,9 @@ test('at a zoom of 200% a pointer expands the figure, and closing returns to it'
   await page.setViewportSize(ZOOMED);
   await openArticle(page, ARTICLE);
   const figure = new FigureView(page, 'punch');
-  await expect(page.locator('[data-docked]')).toHaveCount(0);
   const pointer = getPassage(page).getByRole('link');
   await pointer.scrollIntoViewIfNeeded();
+  await expect(page.locator('[data-docked]')).toHaveCount(0);
   const place = await pointer.boundingBox();
   await pointer.press('Enter');
   await expect(pointer).toHaveAttribute('aria-current', 'true');

@@ -6,7 +6,7 @@ import { expect, simulateReader } from './site.ts';
 import { findOverlaps, listWords } from './slide-probe.ts';
 import { shouldCheck } from './thorough.ts';
 
-/** Windows in which figures are checked, with the largest height from the header to the bar. */
+/** Sizes at which figures are drawn unscaled, with the largest height from the header to the bar. */
 export const SCREENS = [
   { viewport: { width: 1280, height: 720 }, maxHeight: 640, maxTeachingHeight: 696 },
   { viewport: { width: 390, height: 844 }, maxHeight: 844, maxTeachingHeight: 844 },
@@ -31,9 +31,9 @@ const measureFrames = (page: Page) =>
       const hasOneFrame = figure.parentElement!.dataset.frames === '1';
       // An article leaves a panel that its text does not use to All controls.
       const unused = '.enabled-events, .strategies, .gauges';
-      // So does a piece, if the panel has only menus or a phone has no room for it.
+      // So does a piece, if the panel has only menus, or on a phone only controls.
       const isLeftOut = figure.matches(
-        '[data-docked] > .figure-place .teaching, .figure-place .teaching:not(:has(.state > .panel > :not(label)))',
+        `.piece .teaching:not(:has(.state > .panel > :not(${innerWidth < 600 ? 'label, .by-hand' : 'label'})))`,
       );
       const state =
         isLeftOut || figure.matches(`.teaching:has(${unused}):not(:has(.gauges .next))`)
@@ -171,7 +171,6 @@ const listEmbedPaths = (page: Page) =>
 export async function expectSteadyHeights(page: Page): Promise<void> {
   // A figure jumps to a requested frame, instead of playing up to it.
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  // Docking limits the height of an article's figures.
   await simulateReader(page);
   await expect(page.locator('.narrative:not([data-ready])')).toHaveCount(0);
   const framesByFigure = await Promise.all((await listEmbedPaths(page)).map(listMeasuredFrames));

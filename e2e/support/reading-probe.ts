@@ -8,6 +8,7 @@ export interface Sighting {
   /** Parts that were wrong, hidden or covered while the passage was current. */
   readonly faults: readonly string[];
   readonly figureHeight: number;
+  readonly isDocked: boolean;
   /** Height of the state that was scrolled out of its box, in CSS pixels. */
   readonly hiddenState: number;
 }
@@ -35,47 +36,44 @@ function installReadingProbe(): void {
   const rest = async () => {
     await nextFrame();
     const moving = '.figure-slot.current .figure:is([aria-busy], [data-mode=playing])';
+    if (!document.querySelector(moving)) return;
     while (document.querySelector(moving)) await nextFrame();
+    // A dock adapts to its new picture later in this frame.
+    await new Promise((resume) => setTimeout(resume));
   };
   /** The expected frame is that of the page to which the pointer links, built without a player. */
   const fetchLinkedFrame = async ({ href }: HTMLAnchorElement) =>
     /<section[^>]* data-frame="(\d+)"/.exec(await (await fetch(href)).text())![1];
   /** Tests that nothing covers an element's top and bottom edges, and that both are on screen. */
-  const isSeen = (element: Element, owner: Element) => {
+  const isSeen = (element: Element) => {
     const { left, right, top, bottom } = getBox(element);
-    return [top + 2, bottom - 2].every((y) =>
-      owner.contains(document.elementFromPoint((left + right) / 2, y)),
+    // The targets of a dock's buttons reach over the edge of the picture.
+    return [top + 2, bottom - 4].every((y) =>
+      element.contains(document.elementFromPoint((left + right) / 2, y)),
     );
   };
-  /** Returns the caption of a docked figure on a phone, whose place a passage takes. */
-  const getFoldingCaption = (passage: Element) =>
-    innerWidth < 600
-      ? passage.closest('[data-docked]')?.querySelector('.figure > .caption:has(~ footer)')
-      : null;
   const look = async (passage: HTMLElement) => {
     const pointer = passage.querySelector<HTMLAnchorElement>('a[data-points]')!;
     const figure = document.getElementById(pointer.dataset.points!)!;
     const part = (selector: string) => figure.querySelector<HTMLElement>(`:scope > ${selector}`);
     const state = part('.side > .state');
     const { left, top } = getBox(passage);
+    const dock = figure.closest('[data-docked]');
+    const parts = dock ? ['.stage', 'footer'] : ['header', '.stage', '.caption', 'footer'];
     const checks = {
       scenario: figure.dataset.scenario === pointer.dataset.scenario,
+      marked: passage.matches('.current:not(.left, .waiting, .ahead, .masked)'),
+      // One step of a sweep may carry the first line under a dock, whose reading line is that near.
+      passage: passage.contains(document.elementFromPoint(left + 30, top + (dock ? 32 : 6))),
+      ...Object.fromEntries(parts.map((name) => [name, !part(name) || isSeen(part(name)!)])),
       frame: figure.dataset.frame === (await fetchLinkedFrame(pointer)),
-      marked: passage.matches('.current:not(.left, .waiting)'),
-      passage: passage.contains(document.elementFromPoint(left + 30, top + 6)),
-      ...Object.fromEntries(
-        ['header', '.stage', '.caption', 'footer'].map((selector) => {
-          const element = part(selector);
-          const isFolded = element === getFoldingCaption(passage) && !part('.has-notice');
-          return [selector, !element || isSeen(element, element) !== isFolded];
-        }),
-      ),
     };
     return {
       figure: figure.id,
       text: passage.textContent.trim().slice(0, 50),
       faults: Object.entries(checks).flatMap(([name, holds]) => (holds ? [] : [name])),
       figureHeight: figure.offsetHeight,
+      isDocked: dock !== null,
       hiddenState: state ? state.scrollHeight - state.clientHeight : 0,
     };
   };
@@ -83,13 +81,15 @@ function installReadingProbe(): void {
     rest,
     look,
     async read(passage) {
-      const figure = passage.closest('[data-docked]')?.querySelector('.figure');
-      const folded = Math.min(getFoldingCaption(passage)?.clientHeight ?? 0, 45);
-      const cover = (figure?.clientHeight ?? 0) - folded;
-      const line = cover + (cover ? 0.35 : 0.45) * (innerHeight - cover);
-      scrollBy(0, getBox(passage).top - line + 8);
-      while (!passage.matches('.current')) await nextFrame();
+      // In one column the line depends on the dock, so the passage rises until it is current.
+      const isOneColumn = passage.closest('.dock')!.getClientRects().length > 0;
+      scrollBy(0, getBox(passage).top - (isOneColumn ? innerHeight - 100 : 0.45 * innerHeight - 8));
       await rest();
+      for (let i = 0; i < 40 && !passage.matches('.current'); i++) {
+        scrollBy(0, 25);
+        await rest();
+      }
+      if (!passage.matches('.current')) throw new Error('The passage does not become current.');
     },
     async sweep(step) {
       const sightings: Sighting[] = [];
@@ -128,3 +128,22 @@ export const read = (passage: Locator): Promise<void> =>
 /** Lists what is wrong, hidden or covered of a passage and its figure. */
 export const look = (passage: Locator): Promise<readonly string[]> =>
   passage.evaluate(async (element: HTMLElement) => (await window.reading.look(element)).faults);
+
+/** Records the layout shifts of the text and of the figures' frames, but not within a picture. */
+export const watchShifts = (page: Page) =>
+  page.evaluateHandle(() => {
+    const shifted = new Set<string>();
+    new PerformanceObserver((list) => {
+      const entries = list.getEntries() as unknown as { sources: { node: Node | null }[] }[];
+      for (const { node } of entries.flatMap(({ sources }) => sources)) {
+        const element = node instanceof Element ? node : node?.parentElement;
+        if (!element || element.closest('.figure > * > *')) continue;
+        // In one column a figure changes its form when it docks, and a piece's when it joins the text.
+        if (element.closest(innerWidth < 1000 ? '.figure-place' : '.piece .figure-place')) continue;
+        shifted.add(
+          `#${element.closest('.figure')?.id} ${element.localName}.${element.classList[0]}`,
+        );
+      }
+    }).observe({ type: 'layout-shift' });
+    return shifted;
+  });

@@ -225,6 +225,11 @@ export class FigureView {
     await expect(this.root).not.toHaveAttribute('aria-busy', HYDRATION_TIMEOUT);
     await expect(this.root).not.toHaveAttribute('data-mode', 'playing');
   }
+  /** Opens the folded parts of the figure, if it is docked. */
+  async unfold(): Promise<void> {
+    const more = this.root.locator('~ .dock-tools > [aria-expanded=false]');
+    if (await more.isVisible()) await more.click();
+  }
   /** Expands an article's figure, which then has presets, settings, What if and the rest. */
   async showAllControls(): Promise<void> {
     await this.press('All controls');

@@ -37,7 +37,7 @@ export function markPassages(node: TreeNode): void {
 
 /**
  * Marks the passages of one figure of a piece, and returns whether it found any. A passage may have
- * several pointers, of which scrolling follows the first.
+ * several pointers, of which the first gives it its frame.
  */
 export function markPiecePassages(node: TreeNode, figureId: string): boolean {
   const point = listNodes(node).find((each) => getAttribute(each, 'figureId') === figureId);

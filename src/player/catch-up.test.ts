@@ -11,6 +11,11 @@ test('the earliest frames are skipped to finish within 1.5 s', () => {
   expect(planCatchUp(everyFrame, 3, 20, false).via).toEqual([17, 18, 19, 20]);
 });
 
+test('after a gap of more than 20 frames only the last step plays', () => {
+  expect(planCatchUp(everyFrame, 3, 23, false).via).toHaveLength(4);
+  expect(planCatchUp(everyFrame, 3, 24, false).via).toEqual([23, 24]);
+});
+
 test('the way ends at the passage’s frame, even if Step does not halt there', () => {
   expect(planCatchUp([0, 4, 8, 12], 0, 10, false).via).toEqual([4, 8, 10]);
 });

@@ -3,6 +3,8 @@
 const BEAT_MS = 350;
 /** Time within which the figure reaches the passage's frame. */
 const MAX_DURATION_MS = 1500;
+/** After a longer gap, the steps before the last are not what the passage is about. */
+const MAX_GAP_FRAMES = 20;
 /** Beat of an engine with continuous time, whose pictures are interpolated between frames. */
 const CONTINUOUS_BEAT_MS = 125;
 
@@ -24,7 +26,9 @@ export function planCatchUp(
 ): CatchUp {
   if (!isContinuous) {
     const ahead = [...stops.filter((stop) => stop > from && stop < to), to];
-    return { via: ahead.slice(-Math.floor(MAX_DURATION_MS / BEAT_MS)), beatMs: BEAT_MS };
+    // The last step plays from the frame before it.
+    const count = to - from > MAX_GAP_FRAMES ? 2 : Math.floor(MAX_DURATION_MS / BEAT_MS);
+    return { via: ahead.slice(-count), beatMs: BEAT_MS };
   }
   const length = Math.min(to - from, MAX_DURATION_MS / CONTINUOUS_BEAT_MS);
   const via = Array.from({ length }, (_, i) => from + Math.round(((to - from) * (i + 1)) / length));

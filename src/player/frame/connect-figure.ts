@@ -24,7 +24,7 @@ export function connectFigure(figure: FigureState, page: PageConnection): () => 
   const initialized = initialize(figure, page);
   const stopRequests = onFigureRequest(id, (request) => figure.handleRequest(request, initialized));
   const stopPausing = pauseWhileHidden(player, root);
-  const pagePlayer = figure.isAlone || root.closest('.figure-place') ? player : undefined;
+  const pagePlayer = figure.isAlone || root.closest('.piece .figure-place') ? player : undefined;
   const stopAssisting = loadAssistance({ root, pagePlayer }, initialized);
   const stopUncovering = uncoverAfterPresses(root);
   return () => {

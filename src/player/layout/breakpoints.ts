@@ -4,9 +4,9 @@
  */
 
 /** Windows that have the text beside its figure. */
-export const TWO_COLUMNS = '((width >= 1200px) and (height >= 600px))';
+export const TWO_COLUMNS = '((width >= 1000px) and (height >= 500px))';
 /** Windows in which caption and bar share one row. */
-export const LOW_WINDOW = '(height < 600px)';
+export const LOW_WINDOW = '(height < 500px)';
 
 export const listBreakpoints = (): Readonly<Record<string, string>> => {
   const [medium, wide] = ['600px', '900px'];
@@ -16,6 +16,8 @@ export const listBreakpoints = (): Readonly<Record<string, string>> => {
     'one-column': `(not ${TWO_COLUMNS})`,
     'contents-column': `(${TWO_COLUMNS} and (width >= 1800px))`,
     'low-window': LOW_WINDOW,
+    'lowest-window': '(height < 320px)',
+    'low-laptop': `(${TWO_COLUMNS} and (height < 720px))`,
     phone: `(width <= ${medium})`,
     // Widths of a figure.
     narrow: `(width < ${medium})`,

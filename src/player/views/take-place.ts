@@ -35,6 +35,7 @@ export function takePlace(view: HTMLElement, keepsPanel: boolean): (() => void) 
       getMode(),
       figure.offsetWidth,
       figure.dataset.scenario,
+      figure.matches('[data-docked] > *'),
       ...['teaching', 'comparing', 'sharing'].map((name) => figure.classList.contains(name)),
     ].join();
   // A panel that moves leaves the figure as high as it was, so only the parts above the bar count.

@@ -1,5 +1,6 @@
 import { findFigure } from '#catalog/figures.ts';
 import type { FigureState } from '#player/frame/figure-state.svelte.ts';
+import { shrinkToFit } from './shrink-figures.ts';
 import type { MountData } from './start-figure.ts';
 
 /** Figure that a link in the text has opened, and that is not part of the page. */
@@ -23,7 +24,9 @@ async function createGuest(link: HTMLElement, onleave: () => void): Promise<Gues
   target.className = 'figure-mount';
   // After the link's paragraph, the figure is near the link in the order of the Tab key.
   link.closest(':is(.dock, .narrative, .article) > *')!.after(slot);
-  return { slot, figure: await startFigure(target, { ...mount, onleave }, resolved, false) };
+  const figure = await startFigure(target, { ...mount, onleave }, resolved, false);
+  shrinkToFit(target);
+  return { slot, figure };
 }
 
 /**

@@ -3,6 +3,7 @@ import { figuresLaidOut } from './deferred-layout.ts';
 import type { Narrative } from './narrative/narrative.ts';
 import { prefetchAllowed, readerPresent } from './reader-presence.ts';
 import { linkedMount, startForRequest, startOnce } from './running-figures.ts';
+import { shrinkToFit } from './shrink-figures.ts';
 
 /** Margin around the viewport within which figures are hydrated. */
 const START_MARGIN = '600px 0px';
@@ -69,6 +70,7 @@ const observer = new IntersectionObserver(
   { rootMargin: START_MARGIN },
 );
 for (const element of document.querySelectorAll<HTMLElement>('[data-mount]')) {
+  shrinkToFit(element);
   // An off-screen iframe gets no intersection events, so an embedded figure starts at once. The
   // host page can defer it with the iframe's `loading` attribute.
   if (window.parent !== window || element === linkedMount) startOnce(element);

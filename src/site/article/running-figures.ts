@@ -2,6 +2,7 @@ import { findFigure } from '#catalog/figures.ts';
 import { type FrameRequest, requestFrame } from '#player/figure-events.ts';
 import type { FigureState } from '#player/frame/figure-state.svelte.ts';
 import { getPageUrl } from '#player/page-url.ts';
+import { shrinkToFit } from './shrink-figures.ts';
 import type { MountData } from './start-figure.ts';
 
 /** Figures that have been started, by their element with `data-mount`. */
@@ -38,6 +39,8 @@ async function start(element: HTMLElement): Promise<FigureState> {
     findFigure(mount.topic, mount.figure, mount.scenario, element.dataset.script),
   ]);
   const figure = await startFigure(element, mount, resolved, element === linkedMount);
+  // A translated figure has a new element.
+  shrinkToFit(element);
   hydrated.add(element);
   const pending = pendingRequests.get(element);
   if (pending) requestFrame(pending);

@@ -83,15 +83,16 @@ export function resolvePointer(names: PointerNames): NamedFigure {
   return { ...target, scenario: getScenario(topic, scenario) };
 }
 
-/** Throws unless the scenario's run reaches a frame with this label. */
+/** Returns the index of the frame with a label. Throws unless the scenario's run reaches one. */
 export async function checkLabel(
   place: Place,
   definition: AnyScenario,
   label: string | undefined,
-): Promise<void> {
+): Promise<number> {
   const { scenario, branches } = await loadMainTimeline(definition);
-  const labels = Object.keys(labelFrames(scenario, branches[0]!.frames));
-  checkName(place, `frame label of the scenario “${scenario.id}”`, label, labels);
+  const labels = labelFrames(scenario, branches[0]!.frames);
+  checkName(place, `frame label of the scenario “${scenario.id}”`, label, Object.keys(labels));
+  return labels[label!]!;
 }
 
 /** Checks the attributes `from` and `frame` of a figure, which are labels or indices. */

@@ -35,6 +35,7 @@ const TEXT = [
   ...findTokens(/-ink$/).map((ink) => [ink, ink.replace('-ink', '-wash')] as const),
   ...findTokens(/^on-(?!value)/).map((on) => [on, on.slice('on-'.length)] as const),
   ...createPairs(['on-value'], ['green', 'blue', 'red']),
+  ['muted', 'paper'] as const,
   ['eye', 'tile'] as const,
   ['accent', 'accent-wash'] as const,
 ].filter(([, ground]) => tokens.has(ground));

@@ -1,6 +1,11 @@
 import { linkedMount } from '../running-figures.ts';
-import { uncover, unfold } from './docking.ts';
+import type { FigurePlacement } from './figure-placement.ts';
 import { type Scene, twoColumns } from './marks.ts';
+
+/** Opens the folded section that contains an element. */
+export function unfold(element: Element): void {
+  element.closest('.folded-figure')?.setAttribute('open', '');
+}
 
 /** Finds the element that the URL names: by its fragment, or as the figure of a linked run. */
 function findTarget(): Element | null {
@@ -17,12 +22,15 @@ function findTarget(): Element | null {
  * Corrects the browser's jump to the URL's anchor. A sticky figure is not where its text is, and
  * may cover the anchor. Returns the scene, if the anchor is a figure.
  */
-export function jumpToAnchor(scenes: readonly Scene[]): Scene | undefined {
+export function jumpToAnchor(
+  scenes: readonly Scene[],
+  placement: FigurePlacement,
+): Scene | undefined {
   const target = findTarget();
   if (target) unfold(target);
   const scene = scenes.find(({ mount }) => mount.contains(target));
   if (!scene) {
-    if (target && target.getBoundingClientRect().top >= 0) uncover(target);
+    if (target && target.getBoundingClientRect().top >= 0) placement.uncover(target);
   } else if (!twoColumns.matches) scene.dock.scrollIntoView();
   else if (scene === scenes[0]) window.scrollTo(0, 0);
   else scene.start.scrollIntoView();

@@ -1,84 +1,136 @@
-import { getFoldingCaption, greatestHeights, isWide, type Scene, twoColumns } from './marks.ts';
-import { fitPiece } from './piece-fit.ts';
+import { LEAST_TEXT_PX } from '#player/layout/dock-fit.ts';
+import { DockedFigure } from '#player/layout/docked-figure.ts';
+import { getReadingLine, isWide, type Scene, twoColumns } from './marks.ts';
+import { getWindowHeight } from './window-height.ts';
 
-/** Clearance between a docked figure and what the keyboard has focused. */
+/** Clearance between a docked figure and an anchor or a focused link. */
 const GAP_PX = 16;
+/** Height of a figure's title, which leaves the window before the figure docks. */
+const TITLE_PX = 36;
+/** A dock is at least this much lower than its whole figure, which has a title and a caption. */
+const FOLDED_PX = 80;
 
-const getFigure = ({ mount }: Scene): HTMLElement => mount.querySelector(':scope > .figure')!;
-
-/** Tests whether a figure has room for everything but its state, which scrolls in what is left. */
-function fitsItsHeight(scene: Scene): boolean {
-  const figure = getFigure(scene);
-  if (figure.closest('.figure-place')) return fitPiece(scene, figure);
-  const state = figure.querySelector<HTMLElement>(':scope > .side > .state');
-  return figure.scrollHeight - (state?.offsetHeight ?? 0) <= figure.clientHeight + 1;
+/** Blocks of the text over which a figure stays. The first stretch starts with the figure's place. */
+interface Stretch {
+  readonly first: HTMLElement;
+  last: HTMLElement;
 }
 
-/** Gives `docked-caption.css` the height of each caption, which grows with a reader's own run. */
-const captionObserver = new ResizeObserver((entries) => {
-  for (const { target } of entries) {
-    const mount = target.closest<HTMLElement>('[data-mount]');
-    mount?.style.setProperty('--caption-height', `${target.clientHeight}px`);
-  }
-});
-
-/** Keeps the height of a figure's caption up to date. A figure may replace it when it starts. */
-export function observeCaption(scene: Scene): void {
-  const caption = getFoldingCaption(scene);
-  if (caption) captionObserver.observe(caption, { box: 'border-box' });
-}
+const getBox = (element: Element): DOMRect => element.getBoundingClientRect();
 
 /**
- * Decides which figures stay at the top of a window with one column. `narrative.css` limits the
- * height of a docked figure. One that overflows even with its state shortened stays in its place.
+ * Keeps a figure at the top of a window with one column while its passages are read. The figure
+ * sticks to a track that lies over the text, and its place keeps its height, so the text never moves.
  */
-export function updateDocking(scenes: readonly Scene[]): void {
-  const candidates = scenes.filter(
-    (scene) => !isWide(scene) && scene.dock.querySelector('.passage'),
-  );
-  for (const { dock } of candidates) dock.toggleAttribute('data-docked', !twoColumns.matches);
-  if (twoColumns.matches) return;
-  const overflowing = candidates.filter((scene) => !fitsItsHeight(scene));
-  for (const { dock } of overflowing) dock.removeAttribute('data-docked');
-  const heights = candidates.map(({ mount }) => mount.offsetHeight);
-  for (const [i, { dock }] of candidates.entries())
-    dock.style.setProperty('--figure-height', `${heights[i]}px`);
-  for (const scene of candidates) {
-    greatestHeights.delete(scene);
-    observeCaption(scene);
+export class Dock {
+  readonly scene: Scene;
+  readonly #figure: DockedFigure;
+  /** A piece's first figure is whole only while it is wide. */
+  readonly #opensWide: boolean;
+  #stretches: Stretch[] = [];
+  /** Height of the space in which the figure returns before each later stretch. */
+  #reserved = 0;
+
+  constructor(scene: Scene, onresize: () => void) {
+    this.scene = scene;
+    this.#figure = new DockedFigure(scene.mount, onresize);
+    this.#opensWide = isWide(scene);
   }
-}
 
-/** Opens the folded section that contains an element. */
-export function unfold(element: Element): void {
-  element.closest('.folded-figure')?.setAttribute('open', '');
-}
+  /** Divides the passages where more than a window of prose lies between them. This moves the text. */
+  arrange(): void {
+    const { dock, place } = this.scene;
+    this.#undock();
+    for (const { first } of this.#stretches.splice(0)) delete first.dataset.resumes;
+    this.scene.cover = 0;
+    if (twoColumns.matches || !dock.checkVisibility()) return;
 
-/** Tests whether the reader sees a figure together with its passages. */
-export const accompaniesText = ({ dock }: Scene): boolean =>
-  twoColumns.matches || 'docked' in dock.dataset;
-
-/** Scrolls a figure's state out from under the caption, which sticks to the window's bottom edge. */
-function uncoverState(state: Element): void {
-  const caption = state.closest('.figure')!.querySelector('.caption')!;
-  const overlap = state.getBoundingClientRect().bottom - caption.getBoundingClientRect().top;
-  if (overlap > 0) window.scrollBy({ top: overlap, behavior: 'instant' });
-}
-
-/** Scrolls an element out from under a docked figure, or from under its own figure's caption. */
-export function uncover(element: Element): void {
-  const state = element.closest('.teaching > .side > .state');
-  if (state && !twoColumns.matches) {
-    // The browser leaves a control where it is if any part of it shows.
-    element.scrollIntoView({ block: 'nearest' });
-    uncoverState(state);
+    const windowHeight = getWindowHeight();
+    const { fits, height } = this.#figure.measure(windowHeight);
+    if (fits && !isWide(this.scene)) this.scene.cover = height;
+    this.#stretches = [{ first: place, last: place }];
+    for (const passage of dock.querySelectorAll('.passage')) {
+      const block = passage.closest<HTMLElement>('.dock > *')!;
+      const stretch = this.#stretches.at(-1)!;
+      if (fits && getBox(block).top - getBox(stretch.last).bottom > windowHeight)
+        this.#stretches.push({ first: block, last: block });
+      else stretch.last = block;
+    }
+    // The figure may return with a higher scenario than it has now.
+    const highest = Math.min(place.offsetHeight - FOLDED_PX, windowHeight - LEAST_TEXT_PX);
+    this.#reserved = Math.max(height, highest) + GAP_PX;
+    for (const { first } of this.#stretches.slice(1)) {
+      first.dataset.resumes = '';
+      first.style.setProperty('--space-above', `${this.#reserved + GAP_PX}px`);
+    }
   }
-  const mount = element.closest('[data-docked]')?.querySelector('[data-mount]');
-  if (!mount || element.closest('.figure')) return;
-  // A link may be left with only its top pixel in the window.
-  element.scrollIntoView({ block: 'nearest', behavior: 'instant' });
-  const [cover, { top }] = [mount.getBoundingClientRect(), element.getBoundingClientRect()];
-  // At the end of its dock the figure has moved up, and comes down again with the text.
-  if (top < cover.bottom)
-    window.scrollBy({ top: top - cover.height - GAP_PX, behavior: 'instant' });
+
+  /** Gives the figure the form and the track that suit the scroll position. */
+  update(): void {
+    if (twoColumns.matches) return;
+    // A pointer may have opened a folded figure over the page, where it could not be measured.
+    if (this.#stretches.length === 0) this.arrange();
+    if (this.#stretches.length === 0) return;
+    const { scene } = this;
+    const { top, bottom } = getBox(scene.dock);
+    this.#figure.tools.foldIfScrolled();
+    if (isWide(scene) || top > window.innerHeight) this.#undock();
+    else if (bottom > -window.innerHeight) this.#follow();
+  }
+
+  /** Forgets the figure's heights, for a window of another height. */
+  refit(): void {
+    if (this.#stretches.length === 0) return;
+    const { fits, height } = this.#figure.measure(getWindowHeight());
+    this.scene.cover = fits || this.#figure.isDocked ? height : 0;
+  }
+
+  /** Opens the dock for one of its own controls, or scrolls a part of the text out from under it. */
+  uncover(element: Element): void {
+    const { mount } = this.scene;
+    if (!this.#figure.isDocked || element.closest('.dock-tools')) return;
+    this.#figure.tools.setOpen(mount.contains(element));
+    if (mount.contains(element)) return;
+    const [cover, box] = [getBox(mount.querySelector('.figure')!), getBox(element)];
+    if (box.top >= cover.bottom || box.bottom < cover.top) return;
+    // At the end of its track the figure has moved up, and comes down again with the text.
+    const stuckBottom = Number.parseFloat(getComputedStyle(mount).top) + cover.height;
+    window.scrollBy({ top: box.top - stuckBottom - GAP_PX, behavior: 'instant' });
+  }
+
+  #follow(): void {
+    const { scene } = this;
+    const { dock, place, slot } = scene;
+    const fit = this.#figure.measure(getWindowHeight());
+    // If a lower scenario raised the reading line, its own passage would no longer be current.
+    scene.cover = fit.fits || this.#figure.isDocked ? Math.max(scene.cover, fit.height) : 0;
+    const { first, last } =
+      this.#stretches.find((each) => getBox(each.last).bottom > 0) ?? this.#stretches.at(-1)!;
+    if (scene.cover === 0 || !(this.#opensWide || (last !== place && this.#isPassed))) {
+      this.#undock();
+      return;
+    }
+    const space = Math.min(this.#reserved, fit.height + GAP_PX);
+    const start = getBox(first).top - (first === place ? 0 : space);
+    const [top, height] = [start - getBox(dock).top, getBox(last).bottom - start];
+    if (!this.#figure.isDocked)
+      place.style.setProperty('--place-height', `${getBox(place).height}px`);
+    slot.style.setProperty('--track-top', `${Math.round(top)}px`);
+    slot.style.setProperty('--track-height', `${Math.round(height)}px`);
+    place.toggleAttribute('data-vacated', true);
+    this.#figure.dock(fit);
+  }
+
+  /** Whether the reader has seen the whole figure, and goes on to its text. */
+  get #isPassed(): boolean {
+    const { top, bottom } = getBox(this.scene.place);
+    const { isDocked, tools } = this.#figure;
+    if (!isDocked && tools.isTyping && getBox(document.activeElement!).bottom > 0) return false;
+    return top < -TITLE_PX && bottom <= getReadingLine(this.scene.cover);
+  }
+
+  #undock(): void {
+    this.#figure.undock();
+    delete this.scene.place.dataset.vacated;
+  }
 }

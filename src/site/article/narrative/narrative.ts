@@ -1,7 +1,8 @@
 import { type FrameChange, onFrameChange, requestFrame } from '#player/figure-events.ts';
 import { type Guest, loadGuest } from '../guests.ts';
-import { isOpenedByLink, jumpToAnchor } from './anchors.ts';
-import { accompaniesText, observeCaption, uncover, unfold, updateDocking } from './docking.ts';
+import { isOpenedByLink, jumpToAnchor, unfold } from './anchors.ts';
+import { FigurePlacement } from './figure-placement.ts';
+import { LaterPointers } from './later-pointers.ts';
 import {
   bringIntoView,
   findCurrentMark,
@@ -13,9 +14,7 @@ import {
   scrollToLine,
   twoColumns,
 } from './marks.ts';
-import { refitPiece } from './piece-fit.ts';
-import { choose, revealAnswer } from './predictions.ts';
-import type { WideOpening } from './wide-opening.ts';
+import { choose, maskAfterQuestions, revealAnswer } from './predictions.ts';
 
 /** Time for which a mark has to stay current before later ones are loaded. */
 const PRELOAD_DELAY_MS = 100;
@@ -35,7 +34,12 @@ export class Narrative {
   #current: Mark;
   /** Figures that links have put in the place of others. */
   readonly #guests = new Map<Scene, Guest>();
-  #opening: WideOpening | undefined;
+  readonly #placement: FigurePlacement;
+  readonly #laterPointers = new LaterPointers((pointer) =>
+    requestFrame({ ...readRequest(pointer, this.#current.scene), cause: 'scroll' }),
+  );
+  #followRequest = 0;
+  #shownScenario = '';
   #preloadTimer: ReturnType<typeof setTimeout> | undefined;
 
   private constructor(root: HTMLElement) {
@@ -44,27 +48,26 @@ export class Narrative {
     this.#scenes = [...new Set(this.#marks.map(({ scene }) => scene))];
     this.#reached = this.#marks[0]!;
     this.#current = this.#reached;
-    window.addEventListener('resize', () => this.#onResize());
+    this.#placement = new FigurePlacement(this.#scenes, () => this.#followSoon());
   }
 
-  /** Docks the figures in a task each, since docking restyles their text, and follows the text. */
   static async start(root: HTMLElement): Promise<Narrative> {
     const narrative = new Narrative(root);
-    for (const scene of narrative.#scenes) {
-      updateDocking([scene]);
-      if (!twoColumns.matches) await new Promise((resume) => setTimeout(resume));
-    }
-    const wide = narrative.#scenes.find(isWide);
-    if (wide)
-      narrative.#opening = await (await import('./wide-opening.ts')).WideOpening.start(wide);
+    await narrative.#placement.start(narrative.#scenes[0]!);
+    // Each of these tasks restyles a part of the text.
+    await new Promise((resume) => setTimeout(resume));
+    for (const { dock } of narrative.#scenes) maskAfterQuestions(dock);
+    narrative.#mutePassages();
     narrative.#listen(root);
     return narrative;
   }
 
   #listen(root: HTMLElement): void {
     document.addEventListener('scroll', () => this.#follow(), { passive: true });
+    window.addEventListener('resize', () => this.#onResize());
     window.addEventListener('hashchange', () => this.#onAnchor());
     root.addEventListener('click', ({ target }) => this.#onClick(target as Element));
+    root.addEventListener('click', ({ target }) => this.#onPress(target as Element), true);
     root.addEventListener('focusin', ({ target }) => this.#onFocus(target as Element));
     root.querySelector('.folded-figure')?.addEventListener('toggle', () => this.#onFold());
     onFrameChange((change) => this.#onFrameChange(change));
@@ -84,8 +87,10 @@ export class Narrative {
     // The event of an earlier scroll may still be on its way, and must not undo the press.
     this.#follow();
     if (control.dataset.guest) this.#showGuest(control as HTMLAnchorElement);
-    else if (answer) this.#show(answer, false);
-    else this.#showPointer(control);
+    else if (answer) {
+      this.#placement.present(answer.scene, answer.element);
+      this.#show(answer, false);
+    } else this.#showPointer(control);
   }
 
   /** Brings the passage that a button leads to into view, and returns its mark. */
@@ -104,10 +109,8 @@ export class Narrative {
     const mark = marks.find(({ element }) => element === pointer.closest('.passage')) ?? marks[0]!;
     const { scene } = mark;
     unfold(scene.dock);
-    this.#opening?.joinText();
-    const isSeen = isWide(scene)
-      ? this.#opening!.isInView
-      : twoColumns.matches || (accompaniesText(scene) && scene.dock.contains(pointer));
+    const isSeen = this.#placement.present(scene, pointer);
+    this.#follow();
     this.#show(mark, !isSeen, readRequest(pointer, scene));
   }
 
@@ -124,8 +127,9 @@ export class Narrative {
   /** Makes the mark at the reading line current, if it has changed. */
   #follow(): void {
     if (this.#isCovered) return;
-    this.#opening?.update();
+    this.#placement.update();
     const mark = findCurrentMark(this.#marks);
+    this.#placement.notePlace(mark);
     if (mark === this.#reached) return;
     this.#reached = mark;
     for (const [scene, { figure }] of this.#guests)
@@ -134,8 +138,16 @@ export class Narrative {
     this.#request(mark);
   }
 
+  /** Follows before the next paint, when a figure's size may have moved the reading line. */
+  #followSoon(): void {
+    if (twoColumns.matches || !('ready' in this.#root.dataset)) return;
+    cancelAnimationFrame(this.#followRequest);
+    this.#followRequest = requestAnimationFrame(() => this.#follow());
+  }
+
   /** Moves the mark's figure, and loads what the next marks need if the reader stays. */
   #request(mark: Mark): void {
+    if (mark.isPassage) this.#laterPointers.start(mark.element);
     requestFrame({ ...mark.request, cause: 'scroll' });
     const next = this.#marks.indexOf(mark) + 1;
     clearTimeout(this.#preloadTimer);
@@ -149,14 +161,35 @@ export class Narrative {
   #select(mark: Mark): void {
     if (this.#current.isPassage) this.#current.element.classList.remove('current', 'left');
     this.#current = mark;
+    this.#laterPointers.stop();
+    this.#mutePassages();
     if (mark.isPassage) mark.element.classList.add('current');
     // An answer that was skipped by a jump appears too.
     for (const passed of this.#marks.slice(0, this.#marks.indexOf(mark) + 1)) {
       if (passed.element.matches('.answer.waiting')) revealAnswer(passed.element);
-      if (passed.isPassage) passed.scene.slot.classList.toggle('veiling', false);
+      if (passed.isPassage) passed.scene.place.classList.toggle('veiling', false);
     }
+    mark.scene.slot.classList.toggle('asking', this.#leadsToQuestion(mark));
     this.#showScene(mark.scene);
     this.#outlinePassage(mark.scene.mount.querySelector('.own-run') !== null);
+  }
+
+  /** Mutes the passages that their figure has not reached. */
+  #mutePassages(): void {
+    const reached = Math.max(
+      this.#marks.indexOf(this.#reached),
+      this.#marks.indexOf(this.#current),
+    );
+    for (const [index, { element, scene, isPassage }] of this.#marks.entries())
+      if (isPassage) element.classList.toggle('ahead', index > reached && !isWide(scene));
+  }
+
+  /** Tests whether a mark is a question, or shows the scenario of a question that follows it. */
+  #leadsToQuestion(mark: Mark): boolean {
+    return [mark, this.#marks[this.#marks.indexOf(mark) + 1]].some(
+      (each) =>
+        each?.element.matches('.predict') && each.request.scenario === mark.request.scenario,
+    );
   }
 
   #showScene(scene: Scene): void {
@@ -171,11 +204,18 @@ export class Narrative {
     if (isPassage) element.classList.toggle('left', isAway || this.#guests.has(scene));
   }
 
-  #onFrameChange({ figure, isAway }: FrameChange): void {
+  #onFrameChange({ figure, scenario, index, isAway }: FrameChange): void {
     if (figure !== this.#current.scene.id) return;
     this.#outlinePassage(isAway);
-    observeCaption(this.#current.scene);
-    refitPiece(this.#current.scene);
+    // A figure that has just started is away until it gets the text's request.
+    if (isAway) this.#laterPointers.cancelPause();
+    else this.#laterPointers.onFrame(scenario, index);
+    if (scenario !== this.#shownScenario) this.#followSoon();
+    this.#shownScenario = scenario;
+  }
+
+  #onPress(target: Element): void {
+    if (target.closest('.figure-mount')) this.#laterPointers.stop();
   }
 
   /** Shows a linked figure in the current figure's place, or in one column over the page. */
@@ -208,20 +248,23 @@ export class Narrative {
       this.#guests.delete(scene);
       this.#showScene(scene);
     } else if (!this.#isCovered) this.#showScene(this.#current.scene);
-    if (target.matches(':focus-visible')) requestAnimationFrame(() => uncover(target));
+    if (target.matches(':focus-visible'))
+      requestAnimationFrame(() => this.#placement.uncover(target));
   }
 
   /** A link to a place in the text leaves its figure, even if the page is already at that place. */
   #onClick(target: Element): void {
-    const link = target.closest<HTMLElement>('.figure a[href^="#"]');
-    if (!link) return;
+    const link = target.closest<HTMLAnchorElement>('a[href^="#"]');
+    // The browser jumps to the URL's own anchor without an event.
+    if (link?.hash === location.hash) requestAnimationFrame(() => this.#onAnchor());
+    if (!link?.closest('.figure')) return;
     link.blur();
     requestAnimationFrame(() => this.#showScene(this.#current.scene));
   }
 
   #onAnchor(): void {
-    this.#opening?.update();
-    const scene = jumpToAnchor(this.#scenes);
+    this.#placement.update();
+    const scene = jumpToAnchor(this.#scenes, this.#placement);
     this.#follow();
     if (!scene || scene === this.#current.scene) return;
     const start = this.#marks.find((mark) => mark.scene === scene)!;
@@ -233,7 +276,7 @@ export class Narrative {
   #onFold(): void {
     const start = this.#marks.find(({ element }) => element.closest('.folded-figure'))!;
     if (this.#isCovered) return;
-    updateDocking([start.scene]);
+    this.#placement.onFold(start.scene);
     if (!start.element.checkVisibility()) {
       this.#follow();
       this.#select(this.#reached);
@@ -243,8 +286,6 @@ export class Narrative {
   #onResize(): void {
     if (this.#isCovered) return;
     if (!twoColumns.matches) this.#guests.clear();
-    updateDocking(this.#scenes);
-    this.#opening?.onResize();
     this.#follow();
   }
 }

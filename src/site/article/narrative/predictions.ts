@@ -1,9 +1,20 @@
+/** Masks the text from each open question to the next heading, since it discusses the answer. */
+export function maskAfterQuestions(dock: Element): void {
+  let isMasked = false;
+  for (const block of dock.querySelectorAll(':scope > :not(.guest, .contents)')) {
+    if (block.matches('h2, h3')) isMasked = false;
+    block.classList.toggle('masked', isMasked);
+    if (block.matches('.answer.waiting')) isMasked = true;
+  }
+}
+
 /** Shows a prediction's answer, and marks the right choice. */
 export function revealAnswer(answer: Element): void {
   answer.classList.remove('waiting');
   answer.removeAttribute('data-unanswered-in');
   const right = answer.previousElementSibling!.querySelector<HTMLElement>('[data-right]')!;
   right.dataset.verdict = 'right';
+  maskAfterQuestions(answer.closest('.dock')!);
 }
 
 /** Records the reader's choice, in place of an earlier one. Returns the answer's passage. */

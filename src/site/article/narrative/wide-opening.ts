@@ -1,9 +1,10 @@
 import type { FigureState } from '#player/frame/figure-state.svelte.ts';
+import { LEAST_TEXT_PX } from '#player/layout/dock-fit.ts';
 import { startOnce } from '../running-figures.ts';
-import { accompaniesText, updateDocking } from './docking.ts';
-import { isWide, type Scene, twoColumns } from './marks.ts';
+import { getReadingLine, isWide, type Scene, twoColumns } from './marks.ts';
+import { getWindowHeight } from './window-height.ts';
 
-/** Height of text that shows before the figure joins it. A docked figure leaves at least as much. */
+/** Height of text that shows before the figure moves beside it. */
 const TEXT_HEIGHT_PX = 160;
 /** Share of the wide figure that scrolls out of the window before it moves beside the text. */
 const SCROLLED_SHARE = 0.3;
@@ -20,19 +21,20 @@ export class WideOpening {
   readonly #scene: Scene;
   readonly #figure: FigureState;
   readonly #place: HTMLElement;
+  readonly #updateDock: () => void;
   /** Scroll position from which on the figure accompanies the text. */
   #joinedAt = Number.POSITIVE_INFINITY;
   #fitsWindow = true;
-  #windowWidth = window.innerWidth;
 
-  private constructor(scene: Scene, figure: FigureState) {
+  private constructor(scene: Scene, figure: FigureState, updateDock: () => void) {
     this.#scene = scene;
     this.#figure = figure;
-    this.#place = scene.slot.parentElement!;
+    this.#place = scene.place;
+    this.#updateDock = updateDock;
   }
 
-  static async start(scene: Scene): Promise<WideOpening> {
-    return new WideOpening(scene, await startOnce(scene.mount));
+  static async start(scene: Scene, updateDock: () => void): Promise<WideOpening> {
+    return new WideOpening(scene, await startOnce(scene.mount), updateDock);
   }
 
   /** Whether the page has not been scrolled past the top of the wide figure. */
@@ -55,22 +57,23 @@ export class WideOpening {
     this.#joinedAt = window.scrollY;
     this.#scene.slot.classList.replace('wide-slot', 'figure-slot');
     this.#figure.setFollowsText(true);
-    updateDocking([this.#scene]);
-    this.#fitsWindow = accompaniesText(this.#scene);
+    this.#updateDock();
+    this.#fitsWindow = twoColumns.matches || this.#scene.cover > 0;
     if (!this.#fitsWindow) this.#widen();
   }
 
-  /** Lets the next update measure again. A phone's toolbar changes only the window's height. */
-  onResize(): void {
-    if (window.innerWidth !== this.#windowWidth || !accompaniesText(this.#scene)) this.#widen();
-    this.#windowWidth = window.innerWidth;
+  /** Lets the next update measure again, in a window of another size. */
+  reset(): void {
+    this.#widen();
     this.#fitsWindow = true;
   }
 
   get #isPassed(): boolean {
     const { top, bottom, height } = this.#place.getBoundingClientRect();
-    const scrolledOut = twoColumns.matches ? SCROLLED_SHARE * height : 0;
-    return top < -scrolledOut && bottom <= window.innerHeight - TEXT_HEIGHT_PX;
+    if (twoColumns.matches)
+      return top < -SCROLLED_SHARE * height && bottom <= window.innerHeight - TEXT_HEIGHT_PX;
+    // The dock's height is not known yet. Even the highest must not cover the start of the text.
+    return top < 0 && bottom <= getReadingLine(getWindowHeight() - LEAST_TEXT_PX);
   }
 
   /**
@@ -90,7 +93,7 @@ export class WideOpening {
   #widen(): void {
     if (isWide(this.#scene)) return;
     this.#scene.slot.classList.replace('figure-slot', 'wide-slot');
-    this.#scene.dock.removeAttribute('data-docked');
+    this.#updateDock();
     this.#figure.setFollowsText(false);
     this.#place.style.removeProperty('height');
   }

@@ -1,0 +1,145 @@
+import type { Locator, Page } from '@playwright/test';
+import { expectAccessible } from '../support/axe.ts';
+import { look, openArticle, read } from '../support/reading-probe.ts';
+import { expect, FigureView, simulateReader, test } from '../support/site.ts';
+import { PHONE } from '../support/windows.ts';
+
+/** A figure above its text in one column, and the reader's place when the window changes. */
+
+const ARTICLE = '/articles/nat-traversal/';
+const PASSAGE = '.passage[data-figure=punch][data-frame=b-sends]';
+
+test.use({ viewport: PHONE, hasTouch: true });
+
+const getBox = (element: Locator) =>
+  element.evaluate((each): DOMRect => each.getBoundingClientRect().toJSON());
+const scroll = (page: Page, distance: number) =>
+  page.evaluate((top) => {
+    scrollBy(0, top);
+    return window.reading.rest();
+  }, distance);
+const isSeen = (element: Locator) =>
+  element.evaluate((each) => {
+    const { x, y, width, height } = each.getBoundingClientRect();
+    return each.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  });
+
+test('a dock keeps the picture and a slim bar, and opens the rest under the bar', async ({
+  page,
+}) => {
+  await openArticle(page, ARTICLE);
+  const figure = new FigureView(page, 'punch');
+  const passage = page.locator(PASSAGE);
+  const part = (selector: string) => figure.root.locator(`:scope > ${selector}`);
+  const tool = (name: string) => figure.root.locator('~ .dock-tools').getByRole('button', { name });
+  const measure = () => Promise.all([part('.stage'), figure.button('Step'), passage].map(getBox));
+  await read(passage);
+  const bar = await getBox(part('footer'));
+  expect(bar.height).toBe(36);
+  expect(PHONE.height - bar.bottom).toBeGreaterThanOrEqual(168);
+  expect(await Promise.all(['.side > .state', '.caption', 'header'].map(part).map(isSeen))).toEqual(
+    [true, false, false],
+  );
+
+  await test.step('a press opens it and moves nothing, and scrolling folds it', async () => {
+    const [before, frame] = [await measure(), await figure.getFrame()];
+    const { x, y, height } = before[1]!;
+    // The edge of a target of 44 px.
+    await page.mouse.click(x + 10, y + height / 2 + 21);
+    await figure.expectFrame(frame + 1);
+    await expect(tool('Less')).toHaveAttribute('aria-expanded', 'true');
+    expect(await isSeen(part('.caption'))).toBe(true);
+    expect(await measure()).toEqual(before);
+    await figure.press('Timeline');
+    await expect(figure.root).toHaveAttribute('data-viewing');
+    await expect.poll(() => getBox(part('footer'))).toEqual(bar);
+    await figure.press('Network');
+    await scroll(page, 40);
+    await expect(tool('Less')).toBeVisible();
+    await scroll(page, 10);
+    expect(await isSeen(part('.caption'))).toBe(false);
+    expect(await figure.root.ariaSnapshot()).toContain(`Frame ${frame + 1} of`);
+    await expectAccessible(page, 'a docked figure');
+  });
+
+  await test.step('Hide leaves the bar of every figure, until a pointer is pressed', async () => {
+    await tool('Hide').tap();
+    expect((await getBox(part('footer'))).top).toBeCloseTo(0, -0.3);
+    const later = page.locator('.passage[data-figure=symmetric]:has(.points)').last();
+    await read(later);
+    await expect(page.locator('#symmetric > .stage')).not.toBeInViewport();
+    await later.locator('.points').tap();
+    await expect.poll(() => look(later)).toEqual([]);
+  });
+
+  await test.step('it leaves whole with its last passage', async () => {
+    const last = page.locator('.passage[data-figure=punch]').last();
+    await read(last);
+    await scroll(page, (await getBox(last)).bottom - 200);
+    const { top, bottom } = await getBox(part('footer'));
+    expect(bottom).toBeCloseTo(200, -0.5);
+    expect((await getBox(part('.side > .state'))).bottom).toBeLessThanOrEqual(top);
+  });
+
+  await test.step('after long prose it returns in a space of its own', async () => {
+    const resumed = page.locator('[data-resumes][data-figure=opening]');
+    await scroll(page, (await getBox(resumed)).top - PHONE.height);
+    const box = await getBox(page.locator('#opening'));
+    expect(box.top).toBeGreaterThan(
+      (await getBox(resumed.locator('xpath=preceding::p[1]'))).bottom,
+    );
+    expect(box.bottom).toBeLessThan(PHONE.height);
+  });
+});
+
+test('the reader keeps their place without scroll anchoring, as in WebKit', async ({ page }) => {
+  await page.addInitScript(() => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync('html, body { overflow-anchor: none }');
+    document.adoptedStyleSheets = [sheet];
+  });
+  await openArticle(page, `${ARTICLE}#symmetric-nats`);
+  const heading = page.locator('#symmetric-nats');
+  expect((await getBox(heading)).top).toBeCloseTo(24, -1);
+
+  const passage = page.locator(PASSAGE);
+  const resize = async (width: number, height: number) => {
+    await page.setViewportSize({ width, height });
+    await scroll(page, 0);
+  };
+  await read(passage);
+  const { top } = await getBox(passage);
+  await test.step('the browser’s bars move no text', async () => {
+    for (const height of [745, PHONE.height]) {
+      await resize(PHONE.width, height);
+      expect((await getBox(passage)).top).toBeCloseTo(top, 0);
+    }
+  });
+
+  await test.step('a rotation returns the passage to the reading line', async () => {
+    for (const [width, height] of [
+      [750, 340],
+      [820, 1106],
+      [1180, 746],
+      [390, 664],
+    ] as const) {
+      await resize(width, height);
+      await expect(passage).toHaveClass(/current/);
+      await expect.poll(() => isSeen(passage)).toBe(true);
+    }
+    await expect.poll(() => look(passage)).toEqual([]);
+  });
+
+  await test.step('prose keeps its place over a rotation and a reload', async () => {
+    await scroll(page, (await getBox(heading)).top - 200);
+    await resize(750, 340);
+    await expect(heading).toBeInViewport();
+    await resize(PHONE.width, PHONE.height);
+    await expect(heading).toBeInViewport();
+    const before = (await getBox(heading)).top;
+    await page.reload();
+    await simulateReader(page);
+    await page.waitForSelector('.narrative[data-ready]');
+    expect((await getBox(heading)).top).toBeCloseTo(before, -1);
+  });
+});
