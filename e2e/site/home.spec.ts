@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { TEXT_KINDS } from '#catalog/text-kinds.ts';
-import { expectWholeAtFirstSight, SCREENS } from '../support/first-sight.ts';
+import { expectWholeAtFirstSight } from '../support/first-sight.ts';
 import { denyStorage, expect, FigureView, sharedPageTest, test } from '../support/site.ts';
 import { shouldCheck } from '../support/thorough.ts';
 
@@ -38,7 +38,10 @@ async function isWhole(element: Locator): Promise<boolean> {
   });
 }
 
-for (const { viewport } of SCREENS) {
+for (const viewport of [
+  { width: 1280, height: 585 },
+  { width: 390, height: 664 },
+]) {
   sharedPageTest(
     `the first screen at ${viewport.width} px has the whole figure, which breaks and is fixed`,
     async ({ page }) => {
