@@ -128,6 +128,15 @@ test.describe('by touch', () => {
     await card.tap();
     await expect(figure.drawing.locator('[data-shared-id="promise 1 2"]')).toContainText('@0');
   });
+
+  apart('on a tablet, Start ballot is clear of the last acceptor’s card', async ({ page }) => {
+    await page.setViewportSize({ width: 1024, height: 690 });
+    const figure = await FigureView.open(page, '/simulators/paxos/', 'simulator');
+    await figure.press('Step');
+    const card = (await locateControl(figure, '1a-0-4').boundingBox())!;
+    const start = (await locateControl(figure, 'start-ballot').boundingBox())!;
+    expect(card.y + card.height).toBeLessThanOrEqual(start.y);
+  });
 });
 
 test('a node’s view hides what it has not received, and the whole board returns', async ({

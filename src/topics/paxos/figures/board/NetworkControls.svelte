@@ -116,8 +116,15 @@ path {
   &:hover {
     background: var(--accent-wash);
   }
+  /* Only the target grows to 44 px, since a higher button would cover the last acceptor's cards. */
   @media (pointer: coarse) {
-    height: 44px;
+    @container (width >= 560px) {
+      &::after {
+        content: '';
+        position: absolute;
+        inset: -6px -2px -10px;
+      }
+    }
   }
 }
 .start-note {
