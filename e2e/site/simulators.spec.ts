@@ -56,13 +56,24 @@ for (const { id, simulator } of topics.filter((topic) => topic.simulator)) {
   );
 }
 
-test('Step and the caption stay on screen in a comparison, in each window', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
+test('a view or a comparison keeps the scale, and Step and the caption on screen', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1920, height: 950 });
   const figure = await FigureView.open(page, getSimulatorPath('nat'), 'simulator');
   await figure.press('Step');
   await figure.takeFirstChoice();
-  await figure.press('Compare');
-  await expect(figure.root.locator('.opposite')).toBeVisible();
+  const place = await figure.button('Compare').boundingBox();
+  for (const [name, part] of [
+    ['Algorithm', '.algorithm'],
+    ['Network', '.sheet'],
+    ['Compare', '.opposite'],
+  ] as const) {
+    await figure.press(name);
+    await expect(figure.root.locator(part).first()).toBeVisible();
+    await expect(figure.button('Step')).toBeInViewport({ ratio: 0.99 });
+    expect(await figure.button('Compare').boundingBox(), name).toEqual(place);
+  }
   for (const viewport of [
     { width: 1280, height: 720 },
     { width: 1920, height: 1080 },
