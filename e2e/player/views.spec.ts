@@ -81,6 +81,7 @@ test('a rule is switched on its line, beside the picture, and the address keeps 
     await getAlgorithm(figure).boundingBox(),
   ];
   expect(picture!.x + picture!.width).toBeLessThan(view!.x);
+  expect(picture!.width).toBeGreaterThan(view!.width);
   await expect(figure.root).toBeInViewport({ ratio: 0.99 });
   await expectAccessible(page, 'the Algorithm');
 
