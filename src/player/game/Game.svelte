@@ -13,6 +13,7 @@ import { GameGuide } from './game-guide.svelte.ts';
 import type { GamePlayer } from './game-player.svelte.ts';
 import { openGame } from './open-game.ts';
 import Pegs from './Pegs.svelte';
+import { revealBoard } from './reveal-board.ts';
 
 interface Props {
   player: GamePlayer;
@@ -84,6 +85,15 @@ $effect(() => {
     storeResult(`${topic}/${challenge.id}`, { moves, helped: untrack(() => player.usedHint) });
 });
 
+/** Reveals the result of a move. A press that only selects something leaves the page still. */
+function revealAfterMove({ target }: Event): void {
+  const { frame, notice } = player;
+  const isInBar = (target as Element).closest('.foot button') !== null;
+  requestAnimationFrame(() => {
+    if (isInBar || player.frame !== frame || player.notice !== notice) revealBoard(board);
+  });
+}
+
 async function restart() {
   guide.isDemonstrating = false;
   sharedMoves = null;
@@ -114,7 +124,14 @@ onMount(async () => {
 >
   {#if !host}<p class="rules"><strong>{challenge.goal}</strong> {challenge.rules}</p>{/if}
 
-  <section class="board pale-sheet" tabindex="-1" aria-label="The board" bind:this={board}>
+  <section
+    class="board pale-sheet"
+    tabindex="-1"
+    aria-label="The board"
+    bind:this={board}
+    onclickcapture={revealAfterMove}
+    onchangecapture={revealAfterMove}
+  >
     <StageFrame
       stage={spec.stage}
       frame={player.frame}

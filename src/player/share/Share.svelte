@@ -133,10 +133,12 @@ let linkField = $state<HTMLInputElement>();
 <style>
 .panel {
   position: relative;
-  max-height: max(40vh, 240px);
+  max-height: clamp(40vh, 240px, 100vh);
   padding: 10px 14px 0;
   overflow-y: auto;
   overscroll-behavior: contain;
+  /* A focused control is scrolled clear of the status, which may have two lines. */
+  scroll-padding-bottom: 48px;
   background: var(--well);
   font-size: 14px;
   line-height: 1.35;
