@@ -16,7 +16,9 @@ function uncoverPicture(root: HTMLElement, includesState: boolean): void {
   if (!scroller) return;
   const caption = root.querySelector(':scope > .caption')!;
   const stage = root.querySelector(':scope > .stage')!;
-  const state = [...root.querySelectorAll(':scope > .side > *')].filter(
+  // In a comparison, scrolling to the state would hide the titles of the branches.
+  const rest = ':scope:not(.comparing) > .side > *, :scope > .opposite';
+  const state = [...root.querySelectorAll(rest)].filter(
     (part) => includesState && getOrder(part) <= getOrder(caption),
   );
   // The stage itself is stretched to the height of a panel beside it.
