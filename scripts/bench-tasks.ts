@@ -3,8 +3,8 @@ import { topics } from '#catalog/topics.ts';
 import { getSimulatorPath, getTopicPath } from '#core/topic.ts';
 import { withBuiltSite } from './bench-site.ts';
 
-const DESKTOP: ViewportSize = { width: 1280, height: 720 };
-const PHONE: ViewportSize = { width: 390, height: 844 };
+const DESKTOP: ViewportSize = { width: 1280, height: 585 };
+const PHONE: ViewportSize = { width: 390, height: 664 };
 const STARTED_PATHS = [
   '/simulators/paxos/',
   '/articles/lsm-compaction/',

@@ -62,6 +62,34 @@ test('a dock keeps the picture and a slim bar, and opens the rest under the bar'
     await expectAccessible(page, 'a docked figure');
   });
 
+  await test.step('a swipe that starts on the slider only scrolls', async () => {
+    const [frame, { x, y }] = [
+      await figure.getFrame(),
+      await getBox(figure.root.getByRole('slider')),
+    ];
+    const session = await page.context().newCDPSession(page);
+    const swipe = async (dx: number, dy: number) => {
+      for (const i of [0, 1, 2, 3, 4]) {
+        const touchPoints = [{ x: x + 10 + i * dx, y: y + 15 + i * dy }];
+        await session.send('Input.dispatchTouchEvent', {
+          type: i ? 'touchMove' : 'touchStart',
+          touchPoints,
+          timestamp: Date.now() / 1000 + i,
+        });
+      }
+      await session.send('Input.dispatchTouchEvent', {
+        type: 'touchEnd',
+        touchPoints: [],
+        timestamp: Date.now() / 1000 + 5,
+      });
+      await figure.expectMode(dx ? 'ended' : 'paused');
+    };
+    await swipe(0, 8);
+    expect(await figure.getFrame()).toBe(frame);
+    await swipe(30, 0);
+    expect(await figure.getFrame()).toBeGreaterThan(frame);
+  });
+
   await test.step('Hide leaves the bar of every figure, until a pointer is pressed', async () => {
     await tool('Hide').tap();
     expect((await getBox(part('footer'))).top).toBeCloseTo(0, -0.3);

@@ -59,7 +59,13 @@ function installReadingProbe(): void {
     const state = part('.side > .state');
     const { left, top } = getBox(passage);
     const dock = figure.closest('[data-docked]');
-    const parts = dock ? ['.stage', 'footer'] : ['header', '.stage', '.caption', 'footer'];
+    // In one column, the title leaves the window before the figure docks.
+    const parts = [
+      '.stage',
+      'footer',
+      ...(dock ? [] : ['.caption']),
+      ...(innerWidth < 1000 ? [] : ['header']),
+    ];
     const checks = {
       scenario: figure.dataset.scenario === pointer.dataset.scenario,
       marked: passage.matches('.current:not(.left, .waiting, .ahead, .masked)'),

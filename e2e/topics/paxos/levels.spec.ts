@@ -164,9 +164,9 @@ test('reading on plays a solution, which can be restarted, and stores no win', a
   for (const level of LEVELS) await expect(page.locator(getLevelAnchor(level))).toHaveCount(1);
   const figure = new FigureView(page, 'close');
   const lastStep = page.locator('.passage[data-scenario=late-accept][data-frame=two-winners]');
-  await expect(lastStep).toHaveCSS('color', TRANSPARENT);
+  await expect(lastStep).toHaveCSS('-webkit-text-fill-color', TRANSPARENT);
   await read(lastStep);
-  await expect(lastStep).not.toHaveCSS('color', TRANSPARENT);
+  await expect(lastStep).not.toHaveCSS('-webkit-text-fill-color', TRANSPARENT);
   await expect(locateControl(figure, 'goal')).toContainText('12 moves, par 12');
   await expect(locateControl(figure, 'result')).toHaveCount(0);
   await figure.press('Back');

@@ -29,6 +29,14 @@ const phases = $derived(
     : [],
 );
 const count = $derived(player.scenario.hidesLength ? player.index : `${player.index} / ${total}`);
+
+let indexAtPress = 0;
+/** A touch moves the slider at once, even if it then turns out to scroll the page. */
+function undoTouch(): void {
+  if (player.mode !== 'scrubbing') return;
+  player.send({ type: 'SCRUB', frame: indexAtPress });
+  player.send({ type: 'SCRUB_END' });
+}
 </script>
 
 <div class="scrubber">
@@ -62,6 +70,8 @@ const count = $derived(player.scenario.hidesLength ? player.index : `${player.in
       aria-label="Frame"
       aria-valuetext="{player.index} of {total}. {player.caption}"
       oninput={(e) => player.send({ type: 'SCRUB', frame: Number(e.currentTarget.value) })}
+      onpointerdown={() => (indexAtPress = player.index)}
+      onpointercancel={undoTouch}
       onchange={() => player.send({ type: 'SCRUB_END' })}
     />
   </div>

@@ -9,6 +9,8 @@ const GAP_PX = 16;
 const TITLE_PX = 36;
 /** A dock is at least this much lower than its whole figure, which has a title and a caption. */
 const FOLDED_PX = 80;
+/** Height that a dock usually gains at most when another scenario keeps its state. */
+const GROWTH_PX = 80;
 
 /** Blocks of the text over which a figure stays. The first stretch starts with the figure's place. */
 interface Stretch {
@@ -47,7 +49,6 @@ export class Dock {
 
     const windowHeight = getWindowHeight();
     const { fits, height } = this.#figure.measure(windowHeight);
-    if (fits && !isWide(this.scene)) this.scene.cover = height;
     this.#stretches = [{ first: place, last: place }];
     for (const passage of dock.querySelectorAll('.passage')) {
       const block = passage.closest<HTMLElement>('.dock > *')!;
@@ -59,6 +60,11 @@ export class Dock {
     // The figure may return with a higher scenario than it has now.
     const highest = Math.min(place.offsetHeight - FOLDED_PX, windowHeight - LEAST_TEXT_PX);
     this.#reserved = Math.max(height, highest) + GAP_PX;
+    // A dock that grows must not cover the passage that has selected its scenario.
+    const pointers = dock.querySelectorAll<HTMLElement>('a[data-points]');
+    const mayGrow = new Set(Array.from(pointers, ({ dataset }) => dataset.scenario)).size > 1;
+    if (fits)
+      this.scene.cover = Math.max(height, mayGrow ? Math.min(highest, height + GROWTH_PX) : 0);
     for (const { first } of this.#stretches.slice(1)) {
       first.dataset.resumes = '';
       first.style.setProperty('--space-above', `${this.#reserved + GAP_PX}px`);

@@ -62,10 +62,7 @@ export class FigurePlacement {
   notePlace(mark: Mark): void {
     if (window.scrollY === this.#notedAt) return;
     this.#notedAt = window.scrollY;
-    this.#returnToPlace = notePlace(mark, () => {
-      const { top, bottom } = mark.scene.mount.getBoundingClientRect();
-      return 'docked' in mark.scene.mount.dataset && top < 1 ? Math.max(0, bottom) : 0;
-    });
+    this.#returnToPlace = notePlace(mark);
   }
 
   /** Arranges a figure whose folded section was opened or closed. */

@@ -10,6 +10,12 @@ interface Pointer {
   readonly dataset: DOMStringMap;
 }
 
+interface Pause {
+  readonly shown: HTMLElement;
+  readonly next: HTMLElement;
+  readonly timer: ReturnType<typeof setTimeout>;
+}
+
 /** Finds the first pointer after `shown` that moves forward in the same scenario. */
 export function findNextPointer<Each extends Pointer>(
   pointers: readonly Each[],
@@ -30,7 +36,7 @@ export class LaterPointers {
   #pointers: readonly HTMLElement[] = [];
   /** Pointer to whose frame the figure is on its way. */
   #awaited: HTMLElement | undefined;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #pause: Pause | undefined;
 
   constructor(show: (pointer: HTMLElement) => void) {
     this.#show = show;
@@ -43,7 +49,9 @@ export class LaterPointers {
   }
 
   cancelPause(): void {
-    clearTimeout(this.#timer);
+    clearTimeout(this.#pause?.timer);
+    this.#pause?.next.classList.remove('upcoming');
+    this.#pause = undefined;
   }
 
   stop(): void {
@@ -62,9 +70,21 @@ export class LaterPointers {
     // The reader starts with the paragraph, and not with its first pointer.
     words.setStartBefore(shown === this.#pointers[0] ? shown.closest('.passage')! : shown);
     words.setEndBefore(next);
-    this.#timer = setTimeout(() => {
-      this.#awaited = next;
-      this.#show(next);
-    }, getPauseMs(words.toString()));
+    const pauseMs = getPauseMs(words.toString());
+    this.#pause = { shown, next, timer: setTimeout(() => this.#goTo(next), pauseMs) };
+    next.style.setProperty('--pause', `${pauseMs}ms`);
+    next.classList.add('upcoming');
+  }
+
+  /** Ends the pause if the shown pointer has been scrolled above `edge`, where the text is hidden. */
+  skipAbove(edge: number): void {
+    if (this.#pause && this.#pause.shown.getBoundingClientRect().bottom < edge)
+      this.#goTo(this.#pause.next);
+  }
+
+  #goTo(pointer: HTMLElement): void {
+    this.cancelPause();
+    this.#awaited = pointer;
+    this.#show(pointer);
   }
 }

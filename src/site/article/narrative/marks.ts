@@ -41,6 +41,13 @@ const FIRST_LINE_PX = 200;
 export const getReadingLine = (cover: number): number =>
   cover + READING_LINE * (getWindowHeight() - cover);
 
+/** Returns the height of the window that a scene's dock covers at this moment. */
+export function measureCover({ mount }: Scene): number {
+  if (!('docked' in mount.dataset)) return 0;
+  const { top, bottom } = mount.getBoundingClientRect();
+  return top < 1 ? Math.max(0, bottom) : 0;
+}
+
 /** Returns the request of a pointer, or of a passage, which has the view of its first pointer. */
 export function readRequest(element: HTMLElement, { id }: Scene): FrameRequest {
   const { scenario, frame } = element.dataset;

@@ -9,6 +9,7 @@ import {
   isWide,
   listMarks,
   type Mark,
+  measureCover,
   readRequest,
   type Scene,
   scrollToLine,
@@ -54,7 +55,7 @@ export class Narrative {
   static async start(root: HTMLElement): Promise<Narrative> {
     const narrative = new Narrative(root);
     await narrative.#placement.start(narrative.#scenes[0]!);
-    // Each of these tasks restyles a part of the text.
+    // Masking restyles the text, which gets a task of its own.
     await new Promise((resume) => setTimeout(resume));
     for (const { dock } of narrative.#scenes) maskAfterQuestions(dock);
     narrative.#mutePassages();
@@ -130,7 +131,10 @@ export class Narrative {
     this.#placement.update();
     const mark = findCurrentMark(this.#marks);
     this.#placement.notePlace(mark);
-    if (mark === this.#reached) return;
+    if (mark === this.#reached) {
+      this.#laterPointers.skipAbove(measureCover(mark.scene));
+      return;
+    }
     this.#reached = mark;
     for (const [scene, { figure }] of this.#guests)
       if (!figure.follower.hasOwnRun) this.#guests.delete(scene);

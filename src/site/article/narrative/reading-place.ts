@@ -1,4 +1,4 @@
-import { getReadingLine, type Mark, scrollToLine } from './marks.ts';
+import { getReadingLine, type Mark, measureCover, scrollToLine } from './marks.ts';
 
 /** Ways to keep the reader's place while the text moves. WebKit has no scroll anchoring. */
 
@@ -28,9 +28,9 @@ export function holdText(change: () => void): void {
  * Notes what is being read: the current passage if it is in view, or else the prose at the reading
  * line. Returns the function that brings it back to that line in another layout.
  */
-export function notePlace(mark: Mark, getCover: () => number): () => void {
+export function notePlace(mark: Mark): () => void {
   if (window.scrollY === 0) return () => {};
-  const cover = getCover();
+  const cover = measureCover(mark.scene);
   if (mark.isPassage && mark.element.getBoundingClientRect().bottom > cover)
     return () => scrollToLine(mark);
   const line = getReadingLine(cover);
@@ -42,7 +42,7 @@ export function notePlace(mark: Mark, getCover: () => number): () => void {
     // Beside the text, a figure's place has no box.
     const shown = blocks.slice(0, blocks.indexOf(block) + 1).findLast((each) => each.clientHeight);
     const { top, height } = shown!.getBoundingClientRect();
-    scrollBy(top + share * height - getReadingLine(getCover()) - 2);
+    scrollBy(top + share * height - getReadingLine(measureCover(mark.scene)) - 2);
   };
 }
 
