@@ -221,6 +221,13 @@ strong {
   }
 }
 @container (--wide) {
+  /* The menu gives way when Compare appears. A second row would move the picture. */
+  .wraps {
+    flex-wrap: nowrap;
+  }
+  .presets > :global(select) {
+    min-width: 0;
+  }
   .narrow {
     display: none;
   }

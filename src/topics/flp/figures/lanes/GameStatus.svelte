@@ -100,6 +100,15 @@ b {
 .lost :is(b, .score) {
   color: var(--danger-ink);
 }
+/* Beside the Algorithm, the goal needs the width. */
+@container (660px <= width < 800px) {
+  :global([data-viewing]) .score {
+    width: 8em;
+    min-width: 0;
+    font-size: 14px;
+    white-space: normal;
+  }
+}
 @container (max-width: 659px) {
   .status {
     display: block;
