@@ -271,6 +271,7 @@ test('on a phone, a choice brings its answer into view', async ({ page }) => {
   await read(question);
   await question.locator('[data-right]').click();
   await expect(answer).toBeInViewport({ ratio: 0.99 });
+  await expect(answer).toHaveAttribute('data-choice', 'right');
   await expect.poll(() => look(answer)).toEqual([]);
 });
 

@@ -48,7 +48,7 @@ export class Dock {
     if (twoColumns.matches || !dock.checkVisibility()) return;
 
     const windowHeight = getWindowHeight();
-    const { fits, height } = this.#figure.measure(windowHeight);
+    const { fits, height, state } = this.#figure.measure(windowHeight);
     this.#stretches = [{ first: place, last: place }];
     for (const passage of dock.querySelectorAll('.passage')) {
       const block = passage.closest<HTMLElement>('.dock > *')!;
@@ -61,10 +61,8 @@ export class Dock {
     const highest = Math.min(place.offsetHeight - FOLDED_PX, windowHeight - LEAST_TEXT_PX);
     this.#reserved = Math.max(height, highest) + GAP_PX;
     // A dock that grows must not cover the passage that has selected its scenario.
-    const pointers = dock.querySelectorAll<HTMLElement>('a[data-points]');
-    const mayGrow = new Set(Array.from(pointers, ({ dataset }) => dataset.scenario)).size > 1;
-    if (fits)
-      this.scene.cover = Math.max(height, mayGrow ? Math.min(highest, height + GROWTH_PX) : 0);
+    const grown = state === 0 && this.#hasOtherStates ? Math.min(highest, height + GROWTH_PX) : 0;
+    if (fits && !isWide(this.scene)) this.scene.cover = Math.max(height, grown);
     for (const { first } of this.#stretches.slice(1)) {
       first.dataset.resumes = '';
       first.style.setProperty('--space-above', `${this.#reserved + GAP_PX}px`);
@@ -125,6 +123,14 @@ export class Dock {
     slot.style.setProperty('--track-height', `${Math.round(height)}px`);
     place.toggleAttribute('data-vacated', true);
     this.#figure.dock(fit);
+  }
+
+  /** Whether the text shows the state of several scenarios, of which a later one may fit. */
+  get #hasOtherStates(): boolean {
+    const { dock, mount } = this.scene;
+    const pointers = dock.querySelectorAll<HTMLElement>('a[data-points]');
+    const scenarios = new Set(Array.from(pointers, ({ dataset }) => dataset.scenario));
+    return scenarios.size > 1 && Boolean(mount.querySelector('.side > .state')?.clientHeight);
   }
 
   /** Whether the reader has seen the whole figure, and goes on to its text. */

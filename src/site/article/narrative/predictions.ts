@@ -26,5 +26,7 @@ export function choose(choice: HTMLElement): Element {
     if (isWrong) button.dataset.verdict = 'wrong';
     else if (button.dataset.verdict === 'wrong') delete button.dataset.verdict;
   }
-  return question.nextElementSibling!;
+  const answer = question.nextElementSibling!;
+  answer.setAttribute('data-choice', 'right' in choice.dataset ? 'right' : 'wrong');
+  return answer;
 }
