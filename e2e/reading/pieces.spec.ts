@@ -167,6 +167,8 @@ test('on a phone the field precedes the caption, and state and presets follow th
   ];
   const tops = await Promise.all(parts.map(async (part) => (await part.boundingBox())!.y));
   expect(tops).toEqual(tops.toSorted((a, b) => a - b));
+  // With this button in the middle of the window, the figure would dock.
+  await figure.button('What if…').evaluate((button) => button.scrollIntoView({ block: 'end' }));
   await figure.takeFirstChoice();
   await expect(figure.tabs).toHaveCount(2);
 });
