@@ -1,7 +1,7 @@
 <script lang="ts">
 import { flushSync, type Snippet } from 'svelte';
 import { on } from 'svelte/events';
-import { STEP_END } from './step-end.ts';
+import { STEP_START } from './step-start.ts';
 
 /** Part of a picture that is drawn once for wide figures and once for phones. CSS shows one. */
 interface Props {
@@ -10,7 +10,7 @@ interface Props {
 }
 const { children }: Props = $props();
 
-/** The hidden drawing would double the cost of a step, so it is left out after the first. */
+/** The hidden drawing would double the cost of a step, so it is left out until a resize. */
 let omitted = $state<'wide' | 'narrow' | null>(null);
 
 function drawBoth(): void {
@@ -24,7 +24,7 @@ function omitHidden(narrow: SVGGElement): (() => void) | undefined {
   if (!stage) return undefined;
   const observer = new ResizeObserver(drawBoth);
   observer.observe(stage);
-  const stop = on(stage, STEP_END, () => {
+  const stop = on(stage, STEP_START, () => {
     omitted ??= getComputedStyle(narrow).display === 'none' ? 'narrow' : 'wide';
   });
   return () => {

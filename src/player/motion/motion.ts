@@ -1,4 +1,4 @@
-import { STEP_END } from '#drawing/step-end.ts';
+import { STEP_START } from '#drawing/step-start.ts';
 import { FRAMES_PER_SECOND } from '../machine.ts';
 import { STEP_MS } from '../story.ts';
 import { createExitLayer, readStyles, reattach } from './exit-layer.ts';
@@ -84,6 +84,7 @@ export class Motion {
     this.#playback = playback;
     this.#before = measureSharedElements(this.#stage);
     this.#origin = this.#stage.getBoundingClientRect();
+    this.#stage.dispatchEvent(new Event(STEP_START));
     // In the exit layer, the old caption would cost every step a second layout.
     const words = figure.querySelector<HTMLElement>(':scope > .caption .words');
     this.#caption = words?.offsetParent ? words.closest<HTMLElement>('.caption') : null;
@@ -181,10 +182,7 @@ export class Motion {
       if (target instanceof Element) this.#animations.push(target.animate(frames, timing));
     const clock = this.#stage.animate(null, timing);
     schedules.set(clock, schedule);
-    clock.onfinish = () => {
-      this.finish();
-      this.#stage.dispatchEvent(new Event(STEP_END));
-    };
+    clock.onfinish = () => this.finish();
     const transitions = this.#transitions();
     for (const { effect } of transitions)
       effect!.updateTiming({ delay: isReverse ? duration - arrival : arrival });
