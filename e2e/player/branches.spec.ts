@@ -54,7 +54,7 @@ test('a what-if can be cancelled, nested and compared, and a preset starts anew'
     await expect(choices.getByRole('button').first()).toBeFocused();
     await page.keyboard.press('Escape');
     await expect(choices).toHaveCount(0);
-    await expect(figure.root).toBeFocused();
+    await expect(open).toBeFocused();
     await figure.expectFrame(7);
     await expect(figure.tabs).toHaveCount(0);
   });

@@ -63,8 +63,9 @@ test('the focus moves from a button that is gone to the next action, without scr
 }) => {
   await page.setViewportSize({ width: 1280, height: 500 });
   const figure = await openAssisted(page, PAXOS, 'simulator');
-  await figure.press('Start ballot 0');
-  await figure.root.locator('[data-name="1a-0-0"]').focus();
+  // The button stays, but a second press would start another ballot.
+  await figure.button('Start ballot 0').press('Enter');
+  await expect(figure.root.locator('[data-name="1a-0-0"]')).toBeFocused();
   const scrolled = await page.evaluate(() => scrollY);
   await page.keyboard.down('Enter');
   await expect(page.locator(':focus')).toHaveAccessibleName(/^Deliver promise\(0\) from R0/);
@@ -84,6 +85,29 @@ test('the focus moves from a button that is gone to the next action, without scr
   // After a click, Space has to play instead of pressing another button.
   await figure.root.locator('.card button').first().click();
   await expect(figure.root).toBeFocused();
+
+  await test.step('the last row of cards leads to the other cards', async () => {
+    await figure.root.press('Home');
+    await figure.press('Start ballot 0');
+    await figure.root.locator('[data-name="1a-0-4"]').press('Enter');
+    await page.keyboard.press('Enter');
+    await figure.expectFrame(3);
+    await expect(page.locator(':focus')).toHaveAccessibleName(/^Deliver prepare/);
+  });
+
+  await test.step('an outcome in the middle of an action is announced', async () => {
+    await figure.press('Deliver all');
+    await figure.skipConsequences();
+    await figure.press(/^Propose green/);
+    await figure.press('Deliver all');
+    await expect(figure.liveRegion).toContainText(/Green is now chosen.* Frame \d+/, {
+      timeout: 15_000,
+    });
+  });
+
+  await figure.press('Embed');
+  await figure.button('Close the panel').press('Escape');
+  await expect(figure.button('Embed')).toBeFocused();
 });
 
 test('Step and Back hand the focus on at the ends, and further presses do nothing', async ({

@@ -211,6 +211,8 @@ test('a prediction’s answer appears on a choice or by scrolling, in reserved s
   await expect.poll(() => look(answer!)).toEqual([]);
   await expect(answer!.locator('> span')).toHaveCSS('opacity', '1');
   await expect(wrong).toHaveAttribute('data-verdict', 'wrong');
+  for (const words of ['is wrong', (await question!.locator('[data-right]').textContent())!])
+    await expect(question!.locator('[aria-live]')).toContainText(words);
   await expect(question!.locator('[data-right]')).toHaveAttribute('data-verdict', 'right');
 
   const rightChoice = (await question!.locator('[data-right]').textContent())!.trim();

@@ -34,11 +34,9 @@ const { job, result, verdict, onsearch, children, extraButtons }: Props = $props
   {#if job.reports.length > 0 || result}
     <SearchMeter history={job.reports} {result} busy={job.busy} />
   {/if}
-  {#if verdict ?? job.error}
-    <p class="verdict" class:bad={result?.violation} role="status">
-      {verdict ?? job.error?.message}
-    </p>
-  {/if}
+  <p class="verdict when-set" class:bad={result?.violation} role="status">
+    {verdict ?? job.error?.message}
+  </p>
 </div>
 
 <style>

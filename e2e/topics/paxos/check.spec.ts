@@ -34,6 +34,8 @@ test.describe('every position of a small board', () => {
     const figure = await FigureView.open(page, BOARD);
 
     await test.step('three ballots are checked without a long task on the page', async () => {
+      // A screen reader announces only the changes of a status that it already knows.
+      await expect(verdict(figure)).toBeEmpty();
       await figure.press(CHECK);
       await expect(verdict(figure)).toHaveText(mentions('All', '3,921', 16, 'never'));
       await choose(figure, 'Ballots', '3');

@@ -1,5 +1,11 @@
 import { reveal } from '../frame/reveal-changes.ts';
-import { type FocusPlace, findNextAction, isShown, recordPlace } from './next-action.ts';
+import {
+  type FocusPlace,
+  findCreatedAction,
+  findNextAction,
+  isShown,
+  recordPlace,
+} from './next-action.ts';
 
 /** Presses of a playback control that follow each other within this time are one series. */
 const SERIES_PAUSE_MS = 700;
@@ -100,12 +106,14 @@ class FocusKeeper {
     const { control } = place;
     const focused = document.activeElement;
     if (focused !== control && focused !== root && focused !== document.body) return;
-    if (!this.#isLost(place)) {
+    const isLost = this.#isLost(place);
+    const created = !isLost && this.#isPressed ? findCreatedAction(root, place) : undefined;
+    if (!isLost && !created) {
       // The control was moved within its list, or is available again.
       if (focused !== control) focusInPlace(root, control);
       return;
     }
-    const next = this.#isKeyboard ? findNextAction(root, place) : undefined;
+    const next = created ?? (this.#isKeyboard ? findNextAction(root, place) : undefined);
     focusInPlace(root, next ?? root);
     if (!this.#isKeyboard) return;
     this.#heir = { element: next ?? root, isAfterSeries: control.matches('.transport *') };

@@ -5,6 +5,7 @@ const STAGE_PARTS = '.stage, .side > :not(.settings), .figure-controls';
 /** Parts after whose controls the reader goes on stepping, or in a game goes on moving. */
 const BAR_PARTS = 'footer, .anchor, .branches, .extra-controls, .tray';
 const ACTIONS = `:is(${STAGE_PARTS}) :is(button, [role=button])`;
+const TOGGLES = '[aria-pressed], [aria-expanded], [aria-checked]';
 
 /** Playback controls in order of preference. Enter does nothing on the slider. */
 const ONWARD_CONTROLS = ['.transport .step', 'footer .follow-up', '.scrubber input'];
@@ -36,6 +37,7 @@ const isAvailable = (control: Element): boolean => isEnabled(control) && isShown
 
 const getLabel = (control: Element): string => control.ariaLabel ?? control.textContent.trim();
 const getName = (control: HTMLElement): string => control.dataset.name ?? getLabel(control);
+const getClasses = (control: Element): string | null => control.getAttribute('class');
 
 const isHarmful = (control: HTMLElement): boolean =>
   control.matches('.danger') || HARMFUL.test(`${getName(control)} ${getLabel(control)}`);
@@ -75,16 +77,34 @@ function findNearest(
   return members.find((each) => !predecessor || isAfter(each, predecessor)) ?? members[0];
 }
 
+const listSafeActions = (root: HTMLElement): HTMLElement[] =>
+  [...root.querySelectorAll<HTMLElement>(ACTIONS)].filter(
+    (action) => !isHarmful(action) && isAvailable(action),
+  );
+
+/**
+ * Finds an action that a press has made possible, if the pressed button now means something else, as
+ * “Start ballot 0” does when it has sent its messages and become “Start ballot 1”.
+ */
+export function findCreatedAction(root: HTMLElement, place: FocusPlace): HTMLElement | undefined {
+  const { control, enabledActions } = place;
+  const label = enabledActions.get(control);
+  if (label === undefined || label === getLabel(control) || control.matches(TOGGLES))
+    return undefined;
+  const created = listSafeActions(root).filter(
+    (each) => !enabledActions.has(each) && !each.matches(TOGGLES) && !isInOtherGrid(each, place),
+  );
+  return findNearest(created, place);
+}
+
 /**
  * Finds the next action. After an action of the stage that is the same action again, one that has
- * become possible, or the nearest other; after a control of the bar, a playback control. It is never
- * a harmful action, a setting or a link.
+ * become possible, one of the same kind, or the nearest other; after a control of the bar, a playback
+ * control. It is never a harmful action, a setting or a link.
  */
 export function findNextAction(root: HTMLElement, place: FocusPlace): HTMLElement | undefined {
   if (place.part === 'other') return undefined;
-  const actions = [...root.querySelectorAll<HTMLElement>(ACTIONS)].filter(
-    (action) => !isHarmful(action) && isAvailable(action),
-  );
+  const actions = listSafeActions(root);
   const onward = ONWARD_CONTROLS.flatMap((selector) => [
     ...root.querySelectorAll<HTMLElement>(selector),
   ]).find(isAvailable);
@@ -97,6 +117,8 @@ export function findNextAction(root: HTMLElement, place: FocusPlace): HTMLElemen
     (action: HTMLElement) => getName(action) === place.name,
     (action: HTMLElement) => isNew(action) && isPlain(action),
     (action: HTMLElement) => isNew(action) && isInReach(action),
+    // The buttons of one component have the same classes.
+    (action: HTMLElement) => isPlain(action) && getClasses(action) === getClasses(place.control),
     isPlain,
   ];
   const preferred = preferences

@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { Player } from '../player.svelte.ts';
+import { listKeyCaptions } from './key-captions.ts';
 import { listLongestCaptions } from './longest-captions.ts';
 import StepBy from './StepBy.svelte';
 
@@ -21,6 +22,8 @@ const SCRUB_DEBOUNCE_MS = 600;
 const STEP_DEBOUNCE_MS = 80;
 let announcement = $state('');
 let isFirstRun = true;
+/** First frame of the action that is being played, until its outcome is announced. */
+let actionStart: number | null = null;
 const text = $derived(remark ?? player.story?.heldCaption ?? player.caption);
 const { notice, branch } = $derived(player);
 const note = $derived(
@@ -39,23 +42,31 @@ const longestOfBranch = $derived(ownFrames ? listLongestCaptions(scenario, ownFr
 const spacers = $derived(new Set([prompt ?? '', ...longestOfMain, ...longestOfBranch]));
 
 $effect(() => {
-  const { mode, index, last, violation, isUnannounced, story } = player;
+  const { mode, index, last, violation, isUnannounced, story, playEnd } = player;
   const caption = remark ?? player.caption;
   const isTooFast = mode === 'playing' && story?.heldCaption !== null;
   if (isFirstRun) {
     isFirstRun = false;
     return;
   }
+  if (!story && Number.isFinite(playEnd)) {
+    if (actionStart === null) announcement = caption;
+    actionStart ??= index;
+    return;
+  }
   // Clearing the live region lets the same text be announced again later.
   if (isUnannounced || isTooFast) {
     announcement = '';
+    actionStart = null;
     return;
   }
   const isContinuous = mode === 'scrubbing' || document.activeElement?.matches('textarea');
   const delay = isContinuous ? SCRUB_DEBOUNCE_MS : STEP_DEBOUNCE_MS;
   const timer = setTimeout(() => {
     const failure = violation ? ` Violation: ${violation}` : '';
-    announcement = `Frame ${index} of ${last}. ${caption}${failure}`;
+    const passed = actionStart === null ? [] : listKeyCaptions(player, actionStart);
+    actionStart = null;
+    announcement = [...passed, `Frame ${index} of ${last}. ${caption}${failure}`].join(' ');
   }, delay);
   return () => clearTimeout(timer);
 });

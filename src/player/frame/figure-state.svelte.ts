@@ -49,6 +49,8 @@ export interface FigureOptions {
   readonly onleave?: (() => void) | undefined;
 }
 
+const OPEN_TOOLS = ':scope > :is(header, footer, .extra-controls) [aria-expanded=true]';
+
 /** State of a figure apart from playback: open panels, the compared branch, and full screen. */
 export class FigureState {
   readonly options: FigureOptions;
@@ -240,13 +242,20 @@ export class FigureState {
     this.root.focus({ preventScroll: true });
   };
 
+  /** Closes the open panel or the what-if menu, and returns the focus to the tool that opened it. */
+  readonly closePanel = (): void => {
+    const opener = [...this.root.querySelectorAll<HTMLElement>(OPEN_TOOLS)].find((tool) =>
+      tool.checkVisibility(),
+    );
+    this.drawer = null;
+    if (this.player.mode === 'branching') this.player.send({ type: 'DISMISS' });
+    (opener ?? this.root).focus();
+  };
+
   /** Closes a panel or menu, or else leaves full screen. Returns whether anything was open. */
   readonly escape = (): boolean => {
-    const isBranching = this.player.mode === 'branching';
-    if (this.drawer || isBranching) {
-      this.drawer = null;
-      if (isBranching) this.player.send({ type: 'DISMISS' });
-      this.root.focus();
+    if (this.drawer || this.player.mode === 'branching') {
+      this.closePanel();
       return true;
     }
     if (!this.fullScreen.isActive) return false;

@@ -46,4 +46,4 @@ async function savePage(): Promise<void> {
 {:else}
   <button type="button" onclick={savePage}>Save a page with this text</button>
 {/if}
-{#if status}<span role="status">{status}</span>{/if}
+<span class="when-set" role="status">{status}</span>

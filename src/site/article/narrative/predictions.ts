@@ -17,7 +17,14 @@ export function revealAnswer(answer: Element): void {
   maskAfterQuestions(answer.closest('.dock')!);
 }
 
-/** Records the reader's choice, in place of an earlier one. Returns the answer's passage. */
+/** Returns an answer's text without the link at its end. */
+function readExplanation(answer: Element): string {
+  const copy = answer.cloneNode(true) as Element;
+  copy.querySelector('.to-frame')?.remove();
+  return copy.textContent.trim();
+}
+
+/** Records and announces the reader's choice, in place of an earlier one. Returns the answer's passage. */
 export function choose(choice: HTMLElement): Element {
   const question = choice.closest('[data-predict]')!;
   for (const button of question.querySelectorAll('button')) {
@@ -27,6 +34,9 @@ export function choose(choice: HTMLElement): Element {
     else if (button.dataset.verdict === 'wrong') delete button.dataset.verdict;
   }
   const answer = question.nextElementSibling!;
-  answer.setAttribute('data-choice', 'right' in choice.dataset ? 'right' : 'wrong');
+  const verdict = 'right' in choice.dataset ? 'right' : 'wrong';
+  answer.setAttribute('data-choice', verdict);
+  question.querySelector('[aria-live]')!.textContent =
+    `“${choice.textContent.trim()}” is ${verdict}. The answer: ${readExplanation(answer)}`;
   return answer;
 }

@@ -64,19 +64,17 @@ function openCounterexample({ guarantee, actions }: SearchSummary) {
     <Button onclick={search}>Find the shortest failure</Button>
     <span class="hint">for the rule: {RULE_NAMES[rule].toLowerCase()}</span>
   {/if}
-  {#if summaries.length > 0}
-    <ul role="status">
-      {#each summaries as result (result.guarantee)}
-        <li class:bad={result.actions}>
-          <span>{result.description}</span>
-          {#if result.actions}<Button onclick={() => openCounterexample(result)}>
-              Show the run
-            </Button>{/if}
-        </li>
-      {/each}
-    </ul>
-  {/if}
-  {#if job.error}<p role="status">{job.error.message}</p>{/if}
+  <ul class="when-set" aria-live="polite">
+    {#each summaries as result (result.guarantee)}
+      <li class:bad={result.actions}>
+        <span>{result.description}</span>
+        {#if result.actions}<Button onclick={() => openCounterexample(result)}>
+            Show the run
+          </Button>{/if}
+      </li>
+    {/each}
+  </ul>
+  {#if job.error}<p role="alert">{job.error.message}</p>{/if}
 </div>
 
 <style>

@@ -66,5 +66,5 @@ function onpick(event: Event & { currentTarget: HTMLInputElement }) {
       {#if job.error instanceof Cancelled}The previous trace is still open.{/if}
     </p>
   {/if}
-  {#if status}<p role="status">{status}</p>{/if}
+  <p class="when-set" role="status">{status}</p>
 </div>

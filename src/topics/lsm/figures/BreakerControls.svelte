@@ -60,5 +60,5 @@ function describeResult(result: ExploreResult<SimAction>, isRuleDisabled: boolea
     <Button onclick={() => search(true)}>Find the shortest failure</Button>
     <Button onclick={() => search(false)}>Search with the rule kept</Button>
   {/if}
-  {#if verdict ?? job.error}<p role="status">{verdict ?? job.error?.message}</p>{/if}
+  <p class="when-set" role="status">{verdict ?? job.error?.message}</p>
 </div>

@@ -134,9 +134,8 @@ describePicture(() => ({
         False positive rate: <b>{formatPercent(falsePositiveRate)}</b>, measured with 10,000 absent
         keys.
       </p>
-      {#if comparisonText}<p role="status">{comparisonText}</p>{:else}<Button onclick={compare}>
-          Compare other filters
-        </Button>{/if}
+      <p class="when-set" role="status">{comparisonText}</p>
+      {#if !comparisonText}<Button onclick={compare}>Compare other filters</Button>{/if}
     </div>
   {/snippet}
   {#snippet legend()}

@@ -63,14 +63,13 @@ onMount(() => {
     hint="A table with put, delete, get or scan, from any spreadsheet."
     onanswer={show}
   />
-  {#if summary}
-    <p role="status">{describeWorkloadResult(summary)}</p>
-  {:else if job.busy && showsProgress}
+  <p class="when-set" role="status">{summary && describeWorkloadResult(summary)}</p>
+  {#if !summary && job.busy && showsProgress}
     <p role="status">
       All of them run… {Math.round((job.progress ?? 0) * 100)} %
       <Button onclick={() => job.cancel()}>Cancel</Button>
     </p>
-  {:else if job.error && !(job.error instanceof Cancelled)}
+  {:else if !summary && job.error && !(job.error instanceof Cancelled)}
     <p class="failure" role="alert">They could not be run to their end: {job.error.message}</p>
   {/if}
 </div>

@@ -279,6 +279,12 @@ textarea:focus {
   border-radius: var(--corner);
   background: var(--own);
 }
+@media (forced-colors: active) {
+  .whole::before {
+    outline: 1px solid CanvasText;
+    forced-color-adjust: none;
+  }
+}
 .line span:not(.caret) {
   border-radius: 3px;
   background: var(--own-wash);

@@ -31,8 +31,8 @@ const dueText = $derived.by(() => {
   if (left === 0) return 'due now';
   return state.delay > 0 ? `due in ${formatCount(left, 'move')}` : 'due: the oldest';
 });
-const describeResult = ({ action, valency }: Chip): string =>
-  ` to p${action.p}${valency ? `, then ${formatValency(valency)}` : ''} `;
+const describeResult = ({ action, valency, hiddenName }: Chip): string =>
+  `${hiddenName ? `: ${hiddenName}` : ''} to p${action.p}${valency ? `, then ${formatValency(valency)}` : ''} `;
 
 /** Scrolls a full lane back to its oldest message after each step. */
 function showOldest(lane: HTMLElement): void {

@@ -13,6 +13,8 @@ export interface Chip {
   readonly id: string;
   readonly title: string;
   readonly note: string;
+  /** Message and sender for screen readers, if the title and the note do not name them. */
+  readonly hiddenName?: string;
   /** The message that a press delivers; `null` for a first step. */
   readonly message: SentMessage | null;
   readonly isLate: boolean;
@@ -42,6 +44,7 @@ export function listChips(state: FlpState, p: number, readValency: ValencyReader
       const words = {
         title: `too late${late[1] ? ` ×${late.length}` : ''}`,
         note: 'no effect',
+        hiddenName: `${title} from p${message.from}`,
       };
       return [
         complete({ id, ...words, message, isLate: true, action: toDelivery(state, message) }),
