@@ -15,6 +15,7 @@ export const MODULES = {
     'player/figure-events.ts',
     'player/game/best.ts',
     'player/page-url.ts',
+    'player/retry-load.ts',
     'site/article/reader-presence.ts',
     'site/oldest-browsers.ts',
   ],

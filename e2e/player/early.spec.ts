@@ -68,9 +68,17 @@ test('a file that is dropped on a figure before it runs is read', async ({ page 
   await expect(page.locator('.answer')).toContainText('77 times', HYDRATION_TIMEOUT);
 });
 
-test('a page whose script fails to load shows a notice', async ({ page, pageErrors }) => {
+test('a page whose script fails to load says so until a press loads it', async ({
+  page,
+  pageErrors,
+}) => {
   pageErrors.allow(/_astro/);
   await page.route(/_astro\/page\..*\.js/, (route) => route.fulfill({ status: 404 }));
   await page.goto('/yours/');
   await expect(page.getByRole('alert')).toContainText('did not load');
+  await page.locator('textarea').fill(raft!);
+  await page.unrouteAll();
+  await page.locator('h1').click();
+  await expect(page.locator('.answer')).toContainText('192.0.2.4', HYDRATION_TIMEOUT);
+  await expect(page.locator('#not-loaded')).toHaveCount(0);
 });

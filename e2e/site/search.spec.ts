@@ -1,6 +1,11 @@
 import type { Request } from '@playwright/test';
 import { articles } from '../support/runs.ts';
-import { expect, test as isolatedTest, sharedPageTest as test } from '../support/site.ts';
+import {
+  expect,
+  holdScripts,
+  test as isolatedTest,
+  sharedPageTest as test,
+} from '../support/site.ts';
 
 /** A page's first search loads the index, and the text of the best pages. */
 const FIRST_SEARCH_TIMEOUT = { timeout: 15_000 };
@@ -17,16 +22,19 @@ test('results are definitions, the exact title, other pages, and at most four fi
   const files: string[] = [];
   const countFile = (request: Request) => files.push(request.url());
   page.context().on('request', countFile);
-  await page.goto('/search/');
-  const output = page.locator('#search [aria-live]');
+  const release = await holdScripts(page);
+  await page.goto('/search/', { waitUntil: 'commit' });
+  const output = page.locator('#search .output');
   await expect(output).toBeEmpty();
   await page.getByRole('textbox').fill('two-phase commit');
+  release();
   await expect(output).not.toBeEmpty();
+  await expect(page).toHaveURL(/\?q=two-phase%20commit$/);
   const pendingMessage = (await output.textContent())!;
   indexAllowed.resolve();
   await expect(page.getByRole('heading', { name: 'Figures' })).toBeVisible(FIRST_SEARCH_TIMEOUT);
   await expect(output).not.toContainText(pendingMessage);
-  await expect(page).toHaveURL(/\?q=two-phase%20commit$/);
+  await expect(page.locator('#search [aria-live]')).toHaveText(/^[1-9]\d* results\.$/);
   page.context().off('request', countFile);
   const indexFiles = files.filter((url) => /pagefind|search-catalog/.test(url));
   expect(indexFiles.filter((url) => url.includes('/fragment/')).length).toBeGreaterThan(0);

@@ -2,6 +2,7 @@
 import type { Snippet } from 'svelte';
 import Button from '#drawing/controls/Button.svelte';
 import Switch from '#drawing/controls/Switch.svelte';
+import { retryLoad } from '#player/retry-load.ts';
 import AnnotatedLines from './AnnotatedLines.svelte';
 import { ALL_CLEAR_LEAD, isAllClear } from './all-clear.ts';
 import type { TextAnalysis } from './read-text.ts';
@@ -46,7 +47,7 @@ async function copy(text: string): Promise<void> {
 </script>
 
 {#if answer.model}
-  {#await import('./ModelEditor.svelte') then { default: ModelEditor }}
+  {#await retryLoad(() => import('./ModelEditor.svelte')) then { default: ModelEditor }}
     <ModelEditor
       model={answer.model}
       verdict={isAllClear(answer) ? 'No problem found in this model.' : heading}
@@ -54,8 +55,6 @@ async function copy(text: string): Promise<void> {
       {source}
       {onedit}
     />
-  {:catch}
-    <p role="alert">The model behind this answer could not be loaded. Reload the page to see it.</p>
   {/await}
 {/if}
 <div class="answer" class:stale={isStale} role="status" aria-busy={isStale}>

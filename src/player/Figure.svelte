@@ -15,6 +15,7 @@ import StageSide from './frame/StageSide.svelte';
 import UndoButton from './frame/UndoButton.svelte';
 import { handleKey } from './keys.ts';
 import { provideHolds } from './motion/hold.svelte.ts';
+import { retryLoad } from './retry-load.ts';
 import StageFrame from './StageFrame.svelte';
 import { provideStage, type StageSource } from './stage-context.ts';
 import { setViewOpener } from './views/view-opener.ts';
@@ -145,7 +146,7 @@ $effect(() => {
   </StageFrame>
   {#if figure.comparedBranch}
     {@const branch = figure.comparedBranch}
-    {#await import('./frame/ComparedBranch.svelte') then { default: ComparedBranch }}
+    {#await retryLoad(() => import('./frame/ComparedBranch.svelte')) then { default: ComparedBranch }}
       <ComparedBranch {figure} {branch} stage={spec.stage} pane={Pane} />
     {/await}
   {/if}
@@ -172,8 +173,8 @@ $effect(() => {
       onnext={figure.openNext}
     />
     {#if player.mode === 'branching'}
-      {#await import('./frame/WhatIf.svelte') then { default: WhatIf }}
-        <WhatIf {player} />
+      {#await retryLoad(() => import('./frame/WhatIf.svelte'), figure.closePanel) then { default: WhatIf }}
+        <WhatIf {player} oncancel={figure.closePanel} />
       {/await}
     {/if}
   {/if}
@@ -182,13 +183,13 @@ $effect(() => {
     <spec.controls open={figure.open} frame={player.frame} controller={figure.controller} />
   {/if}
   {#if figure.showsFormalView && spec.loadFormalView}
-    {#await spec.loadFormalView() then { default: Formal }}
+    {#await retryLoad(spec.loadFormalView) then { default: Formal }}
       <div class="formal"><Formal /></div>
     {/await}
   {/if}
   <!-- These come last, so that nothing moves when they appear. -->
   {#if hasBar && player.timeline.branches.length > 1 && !figure.isTeaching}
-    {#await import('./frame/Tabs.svelte') then { default: Tabs }}
+    {#await retryLoad(() => import('./frame/Tabs.svelte')) then { default: Tabs }}
       <Tabs {player} />
     {/await}
   {/if}

@@ -6,6 +6,7 @@ import { PictureDescription, setPictureDescription } from '#drawing/description.
 import { type Holds, provideHolds } from './motion/hold.svelte.ts';
 import { provideInterpolation } from './motion/interpolation.svelte.ts';
 import { Motion } from './motion/motion.ts';
+import { retryLoad } from './retry-load.ts';
 import { provideStage, type StageSource } from './stage-context.ts';
 
 interface Props extends StageSource {
@@ -80,8 +81,8 @@ onMount(() => {
 let Description = $state.raw<Component<{ stageElement: HTMLElement }>>();
 onMount(async () => {
   if (isStill || document.documentElement.dataset.view === 'slide') return;
-  // Fetched after the start. Without it, the picture's name is the caption.
-  Description = (await import('./access/StateDescription.svelte').catch(() => null))?.default;
+  // Fetched after the start. Until then, the picture's name is the caption.
+  Description = (await retryLoad(() => import('./access/StateDescription.svelte'))).default;
 });
 </script>
 

@@ -44,6 +44,14 @@ function replayInput({ type, target, value, checked, inputType, file }: EarlyInp
   }
 }
 
+/** Tests whether a field's value was replaced before a button of its form could use it. */
+function isOverwritten({ type, target }: EarlyInput, later: readonly EarlyInput[]): boolean {
+  const next = later.find((each) =>
+    each.type === 'input' ? each.target === target : each.target.closest('form button'),
+  );
+  return type === 'input' && next?.type === 'input';
+}
+
 /** Replays in order the input that `root` received before hydration, and ends its recording. */
 export function replayEarlyInput(root: HTMLElement): void {
   root.dataset.answers = '';
@@ -51,11 +59,7 @@ export function replayEarlyInput(root: HTMLElement): void {
     button.removeAttribute('data-queued');
   const inputs = window.early.filter(({ target }) => root.contains(target));
   window.early = window.early.filter((input) => !inputs.includes(input));
-  // Only a field's last input event matters.
-  const isLast = ({ type, target }: EarlyInput, i: number) =>
-    type !== 'input' ||
-    !inputs.slice(i + 1).some((next) => next.type === type && next.target === target);
-  inputs.filter(isLast).forEach(replayInput);
+  inputs.filter((input, i) => !isOverwritten(input, inputs.slice(i + 1))).forEach(replayInput);
   // A field may select its default on focus, but must not select what the reader is typing.
   if (inputs.every(({ type }) => type === 'click'))
     root.querySelector('input:focus')?.dispatchEvent(new FocusEvent('focus'));

@@ -1,4 +1,5 @@
 import type { Assisted } from './access/assist.ts';
+import { retryLoad } from './retry-load.ts';
 
 /**
  * Fetches the support for keyboards and screen readers, so that it does not delay a figure's start.
@@ -7,10 +8,9 @@ import type { Assisted } from './access/assist.ts';
 export function loadAssistance(assisted: Assisted, ready: Promise<void>): () => void {
   const life = new AbortController();
   assisted.root.dataset.legend = 'pending';
-  // The figure also works without it, for example if the network has gone.
-  const loading = import('./access/assist.ts').catch(() => null);
+  const loading = retryLoad(() => import('./access/assist.ts'));
   Promise.all([loading, ready]).then(([module]) => {
-    if (!life.signal.aborted) module?.assist(assisted, life.signal);
+    if (!life.signal.aborted) module.assist(assisted, life.signal);
   });
   return () => life.abort();
 }

@@ -1,12 +1,13 @@
 /** Messages of Chromium, Firefox, WebKit and Vite for a module that failed to load. */
-const NOT_LOADED = /dynamically imported module|importing a module script|unable to preload/i;
+export const NOT_LOADED =
+  /dynamically imported module|importing a module script|unable to preload/i;
 
 /** A part of the page could not be fetched: there is no network, or a new release. */
 class NotLoaded extends Error {
   override readonly name = 'NotLoaded';
   constructor(cause: Error) {
     const reload = 'Try again, and reload the page if that does not help.';
-    super(`A part of this page could not be loaded, so the text was not analysed. ${reload}`, {
+    super(`A part of this page could not be loaded, so there is no result. ${reload}`, {
       cause,
     });
   }

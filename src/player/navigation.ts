@@ -8,6 +8,7 @@ import {
 } from '#core/timeline.ts';
 import { isOfflinePage } from './page-url.ts';
 import type { Player } from './player.svelte.ts';
+import { retryLoad } from './retry-load.ts';
 
 interface Options {
   readonly player: Player;
@@ -35,7 +36,7 @@ export class Navigation {
     frame = 0,
   ): Promise<void> {
     const request = ++this.#requests;
-    const scenario = await loadConfig(definition);
+    const scenario = await retryLoad(() => loadConfig(definition));
     const main = await runInSlices(openTimelineSliced(scenario));
     const timeline = await runInSlices(
       openRunSliced(main, { ...createMainRun(scenario), deviations }),
@@ -54,7 +55,7 @@ export class Navigation {
     const { player } = this.#options;
     const base = scenario === player.timeline.scenario ? player.timeline : undefined;
     // Fetched only where there is a link to follow.
-    const { FILE_LIMITS, LINK_LIMITS, openLink } = await import('#core/link.ts');
+    const { FILE_LIMITS, LINK_LIMITS, openLink } = await retryLoad(() => import('#core/link.ts'));
     const limits = isOfflinePage() ? FILE_LIMITS : LINK_LIMITS;
     player.open({ scenario, opened: await openLink(scenario, link, { limits, base }) });
     player.display.readLink(link);

@@ -7,6 +7,7 @@ import type { FrameRequest } from './figure-events.ts';
 import type { Player } from './player.svelte.ts';
 import { prepareTimeline } from './prepare-timeline.ts';
 import type { Position } from './replaced-runs.svelte.ts';
+import { retryLoad } from './retry-load.ts';
 
 const prefersReducedMotion = (): boolean =>
   globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false;
@@ -108,7 +109,9 @@ export class TextFollower {
     if (known) return known;
     const scenario = this.#scenarios.find((each) => each.id === id);
     if (!scenario) return Promise.reject(new Error(`this figure has no run called “${id}”`));
-    const timeline = loadConfig(scenario).then((loaded) => runInSlices(prepareTimeline(loaded)));
+    const timeline = retryLoad(() => loadConfig(scenario)).then((loaded) =>
+      runInSlices(prepareTimeline(loaded)),
+    );
     this.#timelines.set(id, timeline);
     timeline.catch(() => this.#timelines.delete(id));
     return timeline;

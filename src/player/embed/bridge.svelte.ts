@@ -2,6 +2,7 @@ import { mount, tick } from 'svelte';
 import { resolveFrame } from '#core/timeline.ts';
 import { isOfflinePage } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
+import { retryLoad } from '../retry-load.ts';
 import { bindKeys, resolveStops, setStops } from './clicker.ts';
 import { type EmbedContext, isFramed, postToHost } from './context.ts';
 import { createHeightReporter } from './height.ts';
@@ -10,8 +11,8 @@ import { type HostCommand, parseCommand, type RevealEvent } from './messages.ts'
 
 /** Lazy layouts for iframes of fixed height, by the value of the URL parameter `view`. */
 const LAYOUTS: Readonly<Record<string, () => Promise<(context: EmbedContext) => void>>> = {
-  slide: async () => (await import('../slide/slide-view.svelte.ts')).fillFrame,
-  fit: async () => (await import('./zoom.ts')).fitFrame,
+  slide: async () => (await retryLoad(() => import('../slide/slide-view.svelte.ts'))).fillFrame,
+  fit: async () => (await retryLoad(() => import('./zoom.ts'))).fitFrame,
 };
 
 /** Connects a figure to its host page. Call after its link has been opened. */
@@ -27,11 +28,11 @@ export async function applyParameters(context: EmbedContext): Promise<void> {
   const { player, root, stage, searchParams } = context;
   applyClip(context);
   if (searchParams.get('ask') === '1')
-    (await import('../ask/start-question.ts')).startQuestion(context);
+    (await retryLoad(() => import('../ask/start-question.ts'))).startQuestion(context);
   // A host reveals the iframe at `ready`, so the layout is fetched before that.
   await LAYOUTS[searchParams.get('view') ?? '']?.();
   if (searchParams.get('print') !== 'strip') return;
-  const { default: Strip } = await import('./Strip.svelte');
+  const { default: Strip } = await retryLoad(() => import('./Strip.svelte'));
   mount(Strip, { target: root.parentElement!, props: { player, stage } });
   document.documentElement.dataset.print = 'strip';
 }

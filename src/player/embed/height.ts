@@ -1,3 +1,4 @@
+import { retryLoad } from '../retry-load.ts';
 import { isFramed, postToHost } from './context.ts';
 import { clampWordPressHeight, WORDPRESS_HEIGHT_PX } from './wordpress.ts';
 
@@ -19,7 +20,7 @@ export function createHeightReporter(root: HTMLElement): () => void {
   const measureHeight = () =>
     Math.ceil(root.parentElement!.getBoundingClientRect().bottom + window.scrollY);
   if (secret && isFramed()) {
-    void import('./zoom.ts').then(({ limitHeight }) =>
+    void retryLoad(() => import('./zoom.ts')).then(({ limitHeight }) =>
       limitHeight(root, measureHeight, WORDPRESS_HEIGHT_PX.max),
     );
   }

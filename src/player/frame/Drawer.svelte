@@ -1,25 +1,29 @@
 <script lang="ts">
+import { retryLoad } from '../retry-load.ts';
 import type { FigureState } from './figure-state.svelte.ts';
 
-/** Panel below the header that one of its tools has opened. Each is fetched on first use. */
+/**
+ * Panel below the header that one of its tools has opened. Each is fetched on first use, and is closed
+ * if that fails, so that the next press opens it.
+ */
 const { figure }: { figure: FigureState } = $props();
-const { player } = $derived(figure);
+const { player, closePanel } = $derived(figure);
 </script>
 
 {#if figure.drawer === 'share'}
-  {#await import('../share/Share.svelte') then { default: Share }}
+  {#await retryLoad(() => import('../share/Share.svelte'), closePanel) then { default: Share }}
     <Share {figure} />
   {/await}
 {:else if figure.drawer === 'more'}
-  {#await import('./More.svelte') then { default: More }}
+  {#await retryLoad(() => import('./More.svelte'), closePanel) then { default: More }}
     <More {figure} />
   {/await}
 {:else if figure.drawer === 'keys'}
-  {#await import('./KeyHelp.svelte') then { default: KeyHelp }}
+  {#await retryLoad(() => import('./KeyHelp.svelte'), closePanel) then { default: KeyHelp }}
     <KeyHelp isAlone={figure.isAlone} framed={window.parent !== window} />
   {/await}
 {:else if figure.drawer === 'list'}
-  {#await import('./FrameList.svelte') then { default: FrameList }}
+  {#await retryLoad(() => import('./FrameList.svelte'), closePanel) then { default: FrameList }}
     <FrameList {player} />
   {/await}
 {/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { SPEEDS } from '../machine.ts';
+import { retryLoad } from '../retry-load.ts';
 import BranchMenu from './BranchMenu.svelte';
 import { getBranchName } from './branch-title.ts';
 import CopyLink from './CopyLink.svelte';
@@ -124,7 +125,7 @@ async function exportAs(kind: 'svg' | 'png' | 'json') {
   </div>
   <p role="status">{status}</p>
   {#if spec.loadMoreControls}
-    {#await spec.loadMoreControls() then { default: Extra }}
+    {#await retryLoad(spec.loadMoreControls) then { default: Extra }}
       <Extra open={figure.open} />
     {/await}
   {/if}

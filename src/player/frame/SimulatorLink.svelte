@@ -2,6 +2,7 @@
 import { withBase } from '#core/base-path.ts';
 import { getSimulatorPath } from '#core/topic.ts';
 import { openFromSite } from '../page-url.ts';
+import { retryLoad } from '../retry-load.ts';
 import type { FigureState } from './figure-state.svelte.ts';
 
 /** Link that opens the current frame of a figure in its topic's simulator. */
@@ -14,7 +15,7 @@ let ownRun = $state<string>();
 $effect(() => {
   if (isMainRun) return;
   void player.frame;
-  import('../share/frame-link.ts').then(({ getFrameParameters }) => {
+  retryLoad(() => import('../share/frame-link.ts')).then(({ getFrameParameters }) => {
     ownRun = getFrameParameters(player)?.toString();
   });
 });

@@ -4,7 +4,7 @@ import type { Player } from '../player.svelte.ts';
 import { groupChoices } from './choice-groups.ts';
 import { listChoices } from './choices.ts';
 
-const { player }: { player: Player } = $props();
+const { player, oncancel }: { player: Player; oncancel: () => void } = $props();
 const choices = $derived(listChoices(player));
 let box: HTMLElement;
 
@@ -35,13 +35,7 @@ onMount(() => box.querySelector<HTMLElement>('button')?.focus());
         </div>
       {/each}
     </div>
-    <button
-      type="button"
-      class="button as-text leave"
-      onclick={() => player.send({ type: 'DISMISS' })}
-    >
-      Cancel
-    </button>
+    <button type="button" class="button as-text leave" onclick={oncancel}> Cancel </button>
   </div>
 </div>
 

@@ -3,6 +3,7 @@ import { getAbortSignal, onMount, type Snippet, tick, untrack } from 'svelte';
 import { formatMoves } from '#core/challenge.ts';
 import { keepFocus } from '../access/keep-focus.ts';
 import { replayEarlyInput } from '../early-input.ts';
+import { retryLoad } from '../retry-load.ts';
 import StageFrame from '../StageFrame.svelte';
 import type { FigureSpec } from '../stage.ts';
 import { storeResult } from './best.ts';
@@ -163,7 +164,7 @@ onMount(async () => {
   </section>
 
   {#if finished && !host}
-    {#await import('./Result.svelte') then { default: Result }}
+    {#await retryLoad(() => import('./Result.svelte')) then { default: Result }}
       <Result {player} {topic} {date} article={props.article} next={props.next} {board} />
     {/await}
   {/if}

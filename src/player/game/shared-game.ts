@@ -1,5 +1,6 @@
 import { assertWon, getGameStatus } from '#core/challenge.ts';
 import { getBranch } from '#core/timeline.ts';
+import { retryLoad } from '../retry-load.ts';
 import type { GamePlayer } from './game-player.svelte.ts';
 
 /** Opens the game of a link, and returns its number of moves. An invalid one only sets a notice. */
@@ -8,7 +9,7 @@ export async function openSharedGame(
   searchParams: URLSearchParams,
 ): Promise<number | null> {
   const { challenge } = player;
-  const { openLink } = await import('#core/link.ts');
+  const { openLink } = await retryLoad(() => import('#core/link.ts'));
   const opened = await openLink(challenge.scenario, searchParams);
   try {
     if (opened.notice) throw new Error(opened.notice);

@@ -29,23 +29,19 @@ async function createGuest(link: HTMLElement, onleave: () => void): Promise<Gues
   return { slot, figure };
 }
 
-/**
- * Starts the figure that a link's `data-guest` describes, hidden. If its scripts cannot be fetched,
- * the link is followed after all, and the result is `undefined`.
- */
+/** Starts the figure that a link's `data-guest` describes, hidden. A call after a failure tries again. */
 export async function loadGuest(
   link: HTMLAnchorElement,
   onleave: () => void = () => {},
-): Promise<Guest | undefined> {
+): Promise<Guest> {
   const guest = guests.get(link.href) ?? createGuest(link, onleave);
   guests.set(link.href, guest);
   link.ariaBusy = 'true';
   try {
     return await guest;
-  } catch {
+  } catch (error) {
     guests.delete(link.href);
-    location.assign(link.href);
-    return undefined;
+    throw error;
   } finally {
     link.ariaBusy = null;
   }

@@ -1,4 +1,5 @@
 import { type FrameChange, onFrameChange, onRequest } from '#player/figure-events.ts';
+import { retryLoad } from '#player/retry-load.ts';
 import { figuresLaidOut } from './deferred-layout.ts';
 import type { Narrative } from './narrative/narrative.ts';
 import { prefetchAllowed, readerPresent } from './reader-presence.ts';
@@ -9,7 +10,10 @@ import { shrinkToFit } from './shrink-figures.ts';
 const START_MARGIN = '600px 0px';
 
 async function loadText(narrative: HTMLElement): Promise<Narrative> {
-  const [{ Narrative }] = await Promise.all([import('./narrative/narrative.ts'), figuresLaidOut]);
+  const [{ Narrative }] = await Promise.all([
+    retryLoad(() => import('./narrative/narrative.ts')),
+    figuresLaidOut,
+  ]);
   return Narrative.start(narrative);
 }
 const narrative = document.querySelector<HTMLElement>('.narrative');
@@ -23,7 +27,10 @@ async function onClick(event: MouseEvent): Promise<void> {
   if (!text || !control || event.metaKey || event.ctrlKey || event.shiftKey || event.button !== 0)
     return;
   event.preventDefault();
-  (await text).press(control);
+  const { scrollY } = window;
+  const started = await text;
+  // The script may arrive after the reader has moved on.
+  if (Math.abs(window.scrollY - scrollY) < innerHeight) started.press(control);
 }
 
 /** Marks the sentences that point to a figure's current frame. */

@@ -2,6 +2,7 @@ import { findFigure } from '#catalog/figures.ts';
 import { type FrameRequest, requestFrame } from '#player/figure-events.ts';
 import type { FigureState } from '#player/frame/figure-state.svelte.ts';
 import { getPageUrl } from '#player/page-url.ts';
+import { retryLoad } from '#player/retry-load.ts';
 import { shrinkToFit } from './shrink-figures.ts';
 import type { MountData } from './start-figure.ts';
 
@@ -33,11 +34,13 @@ async function start(element: HTMLElement): Promise<FigureState> {
   const mount = parseMount(element);
   // The browser now lays out the picture, which `Stage.svelte` has deferred.
   element.dataset.started = '';
-  await (await import('./libraries.ts')).whenLoaded();
-  const [{ startFigure }, resolved] = await Promise.all([
-    import('./start-figure.ts'),
-    findFigure(mount.topic, mount.figure, mount.scenario, element.dataset.script),
-  ]);
+  await (await retryLoad(() => import('./libraries.ts'))).whenLoaded();
+  const [{ startFigure }, resolved] = await retryLoad(() =>
+    Promise.all([
+      import('./start-figure.ts'),
+      findFigure(mount.topic, mount.figure, mount.scenario, element.dataset.script),
+    ]),
+  );
   const figure = await startFigure(element, mount, resolved, element === linkedMount);
   // A translated figure has a new element.
   shrinkToFit(element);

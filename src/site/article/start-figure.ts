@@ -7,6 +7,7 @@ import type { FigureOptions, FigureState } from '#player/frame/figure-state.svel
 import { getPageUrl, isEmbedPage } from '#player/page-url.ts';
 import { Player } from '#player/player.svelte.ts';
 import { prepareTimeline } from '#player/prepare-timeline.ts';
+import { retryLoad } from '#player/retry-load.ts';
 import type { FigureSpec } from '#player/stage.ts';
 import { startComponent } from '#player/start-component.ts';
 import { listViews, type ViewName } from '#player/views/view.ts';
@@ -46,11 +47,13 @@ export async function startFigure(
 ): Promise<FigureState> {
   const { spec, scenario, scenarios } = resolved;
   const searchParams = getPageUrl().searchParams;
-  const loadedScenario = await loadConfig(scenario);
+  const loadedScenario = await retryLoad(() => loadConfig(scenario));
   const link = isLinked || isEmbedPage() ? getLinkParameters(searchParams, mount) : undefined;
   const inArticle = link && !isEmbedPage();
   const run: LinkedRun = inArticle
-    ? await (await import('./linked-run.ts')).resolveLinkedRun(element, mount, link, resolved)
+    ? await retryLoad(async () =>
+        (await import('./linked-run.ts')).resolveLinkedRun(element, mount, link, resolved),
+      )
     : {};
   const linkProps =
     link && !run.notice ? { link, linkedScenario: run.scenario ?? loadedScenario } : {};
@@ -102,7 +105,7 @@ const hasEmbedParameters = (searchParams: URLSearchParams) =>
 /** Creates the lazy connector between a figure and its host page. */
 function createEmbedConnector(topic: string, searchParams: URLSearchParams) {
   return async ({ player, root, outlet, exportedStage: stage }: FigureState) => {
-    const bridge = await import('#player/embed/bridge.svelte.ts');
+    const bridge = await retryLoad(() => import('#player/embed/bridge.svelte.ts'));
     const embedded = { player, root, outlet, topic, stage, searchParams };
     await bridge.applyParameters(embedded);
     return { connect: () => bridge.connectHost(embedded) };

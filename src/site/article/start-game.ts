@@ -1,6 +1,7 @@
 import { findGame } from '#catalog/games.ts';
 import Game from '#player/game/Game.svelte';
 import { GamePlayer } from '#player/game/game-player.svelte.ts';
+import { retryLoad } from '#player/retry-load.ts';
 import { startComponent } from '#player/start-component.ts';
 import { followCourseLinks } from '../navigation/place.ts';
 import { isOnSyllabus } from '../navigation/progress.ts';
@@ -13,5 +14,5 @@ if (nextOnSyllabus && isOnSyllabus()) {
   followCourseLinks(({ href }) => (href.endsWith(game.next.path) ? game.next.place : undefined));
 }
 const address = { topic: game.topic, figure, challenge: id };
-const { challenge, spec } = await findGame(address, target.dataset.script);
+const { challenge, spec } = await retryLoad(() => findGame(address, target.dataset.script));
 startComponent(Game, { target, props: { ...game, spec, player: new GamePlayer(challenge) } });

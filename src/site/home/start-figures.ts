@@ -1,3 +1,4 @@
+import { retryLoad } from '#player/retry-load.ts';
 import { prefetchAllowed, readerPresent } from '../article/reader-presence.ts';
 
 /** Margin around the viewport within which the game is loaded. */
@@ -7,11 +8,9 @@ const loadStarter = () => import('#player/start-component.ts');
 
 async function startTeaFigure(target: HTMLElement): Promise<void> {
   await prefetchAllowed;
-  const [{ startComponent }, { default: TeaFigure }] = await Promise.all([
-    loadStarter(),
-    import('./TeaFigure.svelte'),
-    readerPresent,
-  ]);
+  const [{ startComponent }, { default: TeaFigure }] = await retryLoad(() =>
+    Promise.all([loadStarter(), import('./TeaFigure.svelte'), readerPresent]),
+  );
   startComponent(TeaFigure, { target, props: {} });
 }
 
@@ -32,10 +31,9 @@ function waitUntilNear(target: Element): Promise<void> {
 async function startGame(target: HTMLElement): Promise<void> {
   await readerPresent;
   await waitUntilNear(target);
-  const [{ startComponent }, { default: HomeGame }] = await Promise.all([
-    loadStarter(),
-    import('./HomeGame.svelte'),
-  ]);
+  const [{ startComponent }, { default: HomeGame }] = await retryLoad(() =>
+    Promise.all([loadStarter(), import('./HomeGame.svelte')]),
+  );
   startComponent(HomeGame, { target, props: JSON.parse(target.dataset.loss!) });
 }
 

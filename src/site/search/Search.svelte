@@ -1,13 +1,17 @@
 <script lang="ts">
 import { onMount } from 'svelte';
 import { withBase } from '#core/base-path.ts';
+import { formatCount } from '#core/format.ts';
 import type { QueryAnswer } from './answer-query.ts';
 import Diagnosis from './Diagnosis.svelte';
 import { loadIndex } from './load-index.ts';
 import { isPastedText } from './phrase.ts';
 import ResultList from './ResultList.svelte';
-import { isEmpty } from './results.ts';
+import { countResults, isEmpty } from './results.ts';
 import UnknownError from './UnknownError.svelte';
+
+/** `earlyQuery`: what the reader has typed into the prerendered field. */
+const { earlyQuery = '' }: { earlyQuery?: string } = $props();
 
 /** Pause in typing after which the search starts. */
 const DEBOUNCE_MS = 200;
@@ -17,6 +21,14 @@ let query = $state('');
 let found = $state.raw<(QueryAnswer & { readonly query: string }) | null>(null);
 let failure = $state.raw<Error | null>(null);
 const rows = $derived(query.split('\n', MAX_ROWS).length);
+/** One line for screen readers, which would otherwise read out every result. */
+const status = $derived.by(() => {
+  if (failure) return failure.name === 'Unreadable' ? failure.message : 'The search has failed.';
+  if (found?.query !== query) return '';
+  const count = formatCount(found.results ? countResults(found.results) : 0, 'result');
+  if (found.diagnosis) return 'This text has a diagnosis.';
+  return found.unknownError ? `Unknown error message, ${count}.` : `${count}.`;
+});
 let debounceTimer: ReturnType<typeof setTimeout> | undefined;
 
 async function update(): Promise<void> {
@@ -44,13 +56,25 @@ function scheduleUpdate(): void {
   debounceTimer = setTimeout(update, DEBOUNCE_MS);
 }
 
+function retry(): void {
+  if (failure) update();
+}
+
+function onkeydown(event: KeyboardEvent): void {
+  if (event.key !== 'Enter' || event.shiftKey) return;
+  event.preventDefault();
+  retry();
+}
+
 onMount(() => {
-  query = history.state?.query ?? new URLSearchParams(location.search).get('q') ?? '';
+  query =
+    earlyQuery || (history.state?.query ?? new URLSearchParams(location.search).get('q') ?? '');
   update();
 });
 </script>
 
-<form role="search" onsubmit={(event) => event.preventDefault()}>
+<svelte:window ononline={retry} onclick={retry} />
+<form role="search">
   <h1><label for="q">What are you looking for?</label></h1>
   <!-- An input would join the lines of a pasted log. -->
   <!-- svelte-ignore a11y_autofocus -->
@@ -67,10 +91,10 @@ onMount(() => {
     placeholder="A term or an error message"
     bind:value={query}
     oninput={scheduleUpdate}
-    onkeydown={(event) => event.key === 'Enter' && !event.shiftKey && event.preventDefault()}
-  ></textarea>
+    {onkeydown}></textarea>
 </form>
-<div aria-live="polite">
+<span class="visually-hidden" aria-live="polite">{status}</span>
+<div class="output">
   {#if failure?.name === 'Unreadable'}
     <p>
       {failure.message} To analyse a long log,
@@ -78,7 +102,12 @@ onMount(() => {
     </p>
   {:else if failure}
     <p>
-      The search did not load. The <a href={withBase('/glossary/')}>glossary</a> has every term, and
+      The search did not load. Press Enter to try again, or reload the page. The <a
+        href={withBase('/glossary/')}
+      >
+        glossary
+      </a>
+      has every term, and
       <a href={withBase('/articles/')}>Topics</a> lists every page.
     </p>
   {:else if found}

@@ -179,8 +179,11 @@ async function searchAsTyped(index: SearchIndex, query: string): Promise<SearchR
   };
 }
 
-export const isEmpty = ({ gap, definitions, pages, figures }: SearchResults): boolean =>
-  gap === null && definitions.length + pages.length + figures.length === 0;
+export const countResults = ({ definitions, pages, figures }: SearchResults): number =>
+  definitions.length + pages.length + figures.length;
+
+export const isEmpty = (results: SearchResults): boolean =>
+  results.gap === null && countResults(results) === 0;
 
 /** Searches for a word or a sentence, or for the nearest known phrase if it seems misspelt. */
 export async function search(index: SearchIndex, query: string): Promise<SearchResults> {

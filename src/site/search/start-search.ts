@@ -1,8 +1,7 @@
-import { mount } from 'svelte';
-import { followTranslation } from '#player/translation.ts';
+import { startComponent } from '#player/start-component.ts';
 import Search from './Search.svelte';
 
-const target = document.querySelector('#search')!;
-target.replaceChildren();
-mount(Search, { target });
-followTranslation(target);
+const target = document.querySelector<HTMLElement>('#search')!;
+// Until now, Enter has added a line.
+const earlyQuery = target.querySelector('textarea')!.value.replace(/\n+$/, '');
+startComponent(Search, { target, props: { earlyQuery } });

@@ -110,6 +110,7 @@ ol {
   }
 }
 .scene {
+  position: relative;
   grid-area: 2 / 1;
 }
 .scene[inert] {

@@ -3,7 +3,7 @@
 import { untrack } from 'svelte';
 import type { FigureMessage } from '#player/embed/messages.ts';
 import { type SlideFigure, TALK_FRAME_NAME } from '#player/talk/talk.ts';
-import { getFigureSource } from './figure-source.ts';
+import { getFigureSource, hasFailedToLoad } from './figure-source.ts';
 
 interface Props {
   figure: SlideFigure;
@@ -22,8 +22,30 @@ const source = untrack(() => {
   const { theme = 'auto' } = document.documentElement.dataset;
   return getFigureSource(figure, { ...parameters, f: frame, steps: '1', theme });
 });
-let iframe: HTMLIFrameElement;
+const CHECK_INTERVAL_MS = 400;
+let iframe = $state() as HTMLIFrameElement;
 let isReady = $state(false);
+/** Whether the latest attempt has failed. */
+let hasFailed = $state(false);
+/** Number of the latest attempt. Each has its own iframe, and so adds no entry to the history. */
+let attempt = $state(0);
+const isCovered = $derived(!isReady && (hasFailed || attempt > 0));
+
+function retry(): void {
+  if (!hasFailed || isReady) return;
+  hasFailed = false;
+  attempt += 1;
+}
+
+// No event tells in every browser that an iframe has failed.
+$effect(() => {
+  if (isReady || hasFailed || 'srcdoc' in source) return;
+  const start = performance.now();
+  const timer = setInterval(() => {
+    hasFailed = hasFailedToLoad(iframe, performance.now() - start);
+  }, CHECK_INTERVAL_MS);
+  return () => clearInterval(timer);
+});
 
 function onmessage({ source, data }: MessageEvent<FigureMessage>): void {
   if (source !== iframe.contentWindow) return;
@@ -39,10 +61,32 @@ $effect(() => {
 });
 </script>
 
-<svelte:window {onmessage} />
-<iframe bind:this={iframe} name={TALK_FRAME_NAME} {...source} {title}></iframe>
+<svelte:window {onmessage} ononline={retry} onkeydowncapture={retry} onclickcapture={retry} />
+{#key attempt}
+  <iframe bind:this={iframe} name={TALK_FRAME_NAME} {...source} {title} inert={isCovered}></iframe>
+{/key}
+{#if isCovered}
+  <p role="alert">
+    <b>This figure did not load.</b>
+    It is requested again at the next key or press, and when the connection returns. To present without
+    a network, use “Download this talk” beforehand.
+  </p>
+{/if}
 
 <style>
+p {
+  display: grid;
+  position: absolute;
+  inset: 0;
+  align-content: center;
+  gap: 0.4em;
+  margin: 0;
+  padding: 0 12%;
+  background: var(--board);
+}
+b {
+  font-size: 1.4em;
+}
 iframe {
   display: block;
   width: 100%;

@@ -18,3 +18,16 @@ export function getFigureSource(
   const page = restorePage(storedPages, getFigurePath(figure));
   return { srcdoc: setAddress(insertBefore(page, '</head>', assets.join('')), url) };
 }
+
+/** Time after which a figure's page counts as lost if none of it has arrived. */
+const PAGE_TIMEOUT_MS = 10_000;
+
+/** Tests whether an iframe whose figure is not ready has failed, as opposed to being slow. */
+export function hasFailedToLoad(iframe: HTMLIFrameElement, elapsedMs: number): boolean {
+  const page = iframe.contentDocument;
+  // The browser's error page has another origin. In a sandbox, every page has.
+  if (!page && origin !== 'null') return true;
+  if (!page || page.URL === 'about:blank') return !navigator.onLine || elapsedMs > PAGE_TIMEOUT_MS;
+  const isErrorPage = page.readyState === 'complete' && !page.querySelector('[data-mount]');
+  return isErrorPage || page.querySelector('[data-not-loaded]') !== null;
+}

@@ -1,6 +1,7 @@
 import { findGame } from '#catalog/games.ts';
 import { withBase } from '#core/base-path.ts';
 import { formatDay, getLocalDay, pickInRotation } from '#player/game/day.ts';
+import { retryLoad } from '#player/retry-load.ts';
 import { formatIsoDay, getDayPath, getWeekday, getWeekdayIndex, selectDay } from './schedule.ts';
 import { markPlayed, showWeek } from './show-week.ts';
 
@@ -29,7 +30,9 @@ page.dataset.dated = '';
 
 const positions: readonly (readonly unknown[])[] = JSON.parse(find('[data-positions]').textContent);
 try {
-  const [{ mountDayGame }, game] = await Promise.all([import('./mount-game.ts'), findGame(kind)]);
+  const [{ mountDayGame }, game] = await retryLoad(() =>
+    Promise.all([import('./mount-game.ts'), findGame(kind)]),
+  );
   await mountDayGame(find('.day-game'), {
     ...game,
     day,

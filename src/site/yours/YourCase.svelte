@@ -10,6 +10,7 @@ import { TextInput } from '#paste/text-input.svelte.ts';
 import { replayEarlyInput } from '#player/early-input.ts';
 import Figure from '#player/Figure.svelte';
 import { getPageUrl } from '#player/page-url.ts';
+import { retryLoad } from '#player/retry-load.ts';
 import PageLinks from '../search/PageLinks.svelte';
 import { isPhrase, isPlainSentence } from '../search/phrase.ts';
 import UnknownError from '../search/UnknownError.svelte';
@@ -81,7 +82,7 @@ function onpaste(event: ClipboardEvent): void {
 
 async function openLinked(): Promise<void> {
   if (!getPageUrl().hash.includes('text=')) return;
-  const { parseTextLink } = await import('./text-link.ts');
+  const { parseTextLink } = await retryLoad(() => import('./text-link.ts'));
   try {
     const linked = parseTextLink();
     if (!linked) return;

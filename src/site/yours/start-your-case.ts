@@ -1,4 +1,5 @@
 import { getPageUrl } from '#player/page-url.ts';
+import { retryLoad } from '#player/retry-load.ts';
 import { prefetchAllowed, readerPresent } from '../article/reader-presence.ts';
 import { hasHandover } from './handover.ts';
 
@@ -6,15 +7,8 @@ import { hasHandover } from './handover.ts';
 const target = document.querySelector('[data-your-case]')!;
 const hasText = getPageUrl().hash.includes('text=') || hasHandover();
 if (!hasText) await prefetchAllowed;
-try {
-  const [{ startComponent }, { default: YourCase }] = await Promise.all([
-    import('#player/start-component.ts'),
-    import('./YourCase.svelte'),
-  ]);
-  if (!hasText) await readerPresent;
-  startComponent(YourCase, { target, props: {} });
-} catch (error) {
-  // A failed dynamic import fires no event, and `FailureNotice.astro` shows its notice on this one.
-  document.querySelector('script')!.dispatchEvent(new Event('error'));
-  console.error(error);
-}
+const [{ startComponent }, { default: YourCase }] = await retryLoad(() =>
+  Promise.all([import('#player/start-component.ts'), import('./YourCase.svelte')]),
+);
+if (!hasText) await readerPresent;
+startComponent(YourCase, { target, props: {} });

@@ -1,4 +1,5 @@
 import { setPicturesHidden } from '#player/layout/dock-tools.ts';
+import { retryLoad } from '#player/retry-load.ts';
 import { Dock } from './docking.ts';
 import { isWide, type Mark, type Scene, twoColumns } from './marks.ts';
 import { holdText, isOffsetRestored, notePlace } from './reading-place.ts';
@@ -41,7 +42,7 @@ export class FigurePlacement {
     holdText(() => this.#arrange());
     if (isRestored) window.scrollTo({ top, behavior: 'instant' });
     if (!isWide(first)) return;
-    const { WideOpening } = await import('./wide-opening.ts');
+    const { WideOpening } = await retryLoad(() => import('./wide-opening.ts'));
     this.#opening = await WideOpening.start(first, () => this.#getDock(first.dock)?.update());
   }
 

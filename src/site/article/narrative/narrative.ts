@@ -225,7 +225,6 @@ export class Narrative {
   /** Shows a linked figure in the current figure's place, or in one column over the page. */
   async #showGuest(link: HTMLAnchorElement): Promise<void> {
     const guest = await loadGuest(link, () => this.#dismissGuest(link));
-    if (!guest) return;
     if (!twoColumns.matches || this.#scenes.some(isWide)) {
       guest.figure.fullScreen.fillWindow();
       return;

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { onMount } from 'svelte';
 import Button from '#drawing/controls/Button.svelte';
+import { retryLoad } from '#player/retry-load.ts';
 import { getStage } from '#player/stage-context.ts';
 import type { sessionEngine } from '../engine/session/engine.ts';
 import { formatAlgorithm } from '../engine/session/step-captions.ts';
@@ -115,7 +116,7 @@ onMount(() => {
   />
 </div>
 {#if invitation.pairing && sharing}
-  {#await import('./writing/PairingDialog.svelte') then { default: PairingDialog }}
+  {#await retryLoad(() => import('./writing/PairingDialog.svelte')) then { default: PairingDialog }}
     <PairingDialog
       {sharing}
       offer={invitation.pairing?.offer}

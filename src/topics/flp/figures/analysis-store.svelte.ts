@@ -1,3 +1,4 @@
+import { retryLoad } from '#player/retry-load.ts';
 import type { Analysis } from '../engine/analysis.ts';
 import {
   cacheAnalysis,
@@ -42,8 +43,8 @@ export async function requestAnalysis(state: FlpState): Promise<void> {
   const key = getCacheKey(state);
   if (isCheapToAnalyse(protocol) || getCachedAnalysis(state) || startedKeys.has(key)) return;
   startedKeys.add(key);
-  const { analyseInWorker } = await import('../workers/classify-client.ts');
-  const analysis = await analyseInWorker(protocol, state.inputs);
+  const { analyseInWorker } = await retryLoad(() => import('../workers/classify-client.ts'));
+  const analysis = await retryLoad(() => analyseInWorker(protocol, state.inputs));
   cacheAnalysis(state, analysis);
   finishedCount += 1;
 }

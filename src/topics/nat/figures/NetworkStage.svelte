@@ -2,6 +2,7 @@
 import type { Snippet } from 'svelte';
 import Button from '#drawing/controls/Button.svelte';
 import Toggle from '#drawing/controls/Toggle.svelte';
+import { retryLoad } from '#player/retry-load.ts';
 import { getStage } from '#player/stage-context.ts';
 import { needsRemedy } from '../engine/connect.ts';
 import { PEER_IDS } from '../engine/pair.ts';
@@ -85,7 +86,7 @@ const onpress = (action: TraversalAction): void => press(controller!, stage, act
   {@render editorPanel?.()}
   {#if controller}
     {#if report}
-      {#await import('./network/Fixes.svelte') then { default: Fixes }}
+      {#await retryLoad(() => import('./network/Fixes.svelte')) then { default: Fixes }}
         <div data-fixes {@attach scrollIntoView}>
           <Fixes
             advice={report}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import Button from '#drawing/controls/Button.svelte';
+import { retryLoad } from '#player/retry-load.ts';
 import { getStage } from '#player/stage-context.ts';
 import type { boardEngine } from '../engine/board/board-engine.ts';
 import { boardScenarios } from '../scenarios/board.ts';
@@ -19,7 +20,7 @@ const canSearch = $derived(
 
 {#snippet search()}
   {#if isSearchOpen}
-    {#await import('./SearchPanel.svelte') then { default: SearchPanel }}
+    {#await retryLoad(() => import('./SearchPanel.svelte')) then { default: SearchPanel }}
       <SearchPanel
         initialRule={getDisabledRule(stage.scenario.config)}
         open={stage.controller!.open}

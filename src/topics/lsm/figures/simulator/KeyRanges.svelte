@@ -5,6 +5,7 @@ let Loaded = $state.raw<typeof KeyMapStage>();
 </script>
 
 <script lang="ts">
+import { retryLoad } from '#player/retry-load.ts';
 import { onMount } from 'svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
@@ -15,11 +16,9 @@ import type { simEngine } from '../../engine/sim/engine.ts';
 /** The picture of a store with many keys. Few runs of the simulator need it, so it is fetched late. */
 const { parts }: { parts: StageParts } = $props();
 const stage = getStage<typeof simEngine>();
-let hasFailed = $state(false);
 
 onMount(async () => {
-  Loaded ??= (await import('../KeyMapStage.svelte').catch(() => null))?.default;
-  hasFailed = !Loaded;
+  Loaded ??= (await retryLoad(() => import('../KeyMapStage.svelte'))).default;
 });
 
 describePicture(() => ({
@@ -33,9 +32,7 @@ describePicture(() => ({
 {:else}
   <Stage height={332} {...parts}>
     {#snippet picture()}
-      <text class="small" y="20" aria-busy={!hasFailed}>
-        {hasFailed ? 'The picture could not be loaded.' : 'Loading the picture…'}
-      </text>
+      <text class="small" y="20" aria-busy="true"> Loading the picture… </text>
     {/snippet}
   </Stage>
 {/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { tick } from 'svelte';
+import { retryLoad } from '#player/retry-load.ts';
 import type { TraversalAction } from '../../engine/traversal/engine.ts';
 import { boxAround } from '../picture/geometry.ts';
 import { type Both, forBoth, placeOver } from '../picture/scene.ts';
@@ -49,7 +50,7 @@ function act(action: TraversalAction): void {
 </div>
 {#if picked && packets.wide.includes(picked)}
   {@const { key, name } = picked}
-  {#await import('./PacketMenu.svelte') then { default: PacketMenu }}
+  {#await retryLoad(() => import('./PacketMenu.svelte')) then { default: PacketMenu }}
     <PacketMenu packet={key!} {name} place={getPlace(picked)} onact={act} onleave={closeMenu} />
   {/await}
 {/if}

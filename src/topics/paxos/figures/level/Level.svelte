@@ -3,6 +3,7 @@ import { type Component, type Snippet, untrack } from 'svelte';
 import Button from '#drawing/controls/Button.svelte';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import { loadBestResults } from '#player/game/best.ts';
+import { retryLoad } from '#player/retry-load.ts';
 import type { AnyStageController } from '#player/stage.ts';
 import { getStage, provideStage } from '#player/stage-context.ts';
 import { STEP_MS } from '#player/story.ts';
@@ -65,7 +66,7 @@ $effect(() => {
   {/snippet}
   {#snippet cover()}
     {#if givenUpAt === stage.frame}
-      {#await import('./GiveUp.svelte') then { default: GiveUp }}
+      {#await retryLoad(() => import('./GiveUp.svelte')) then { default: GiveUp }}
         <GiveUp {level} onclose={() => (givenUpAt = undefined)} />
       {/await}
     {:else if game.isPlaying && game.isWon}
