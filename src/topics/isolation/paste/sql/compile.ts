@@ -10,6 +10,7 @@ import type { InitialRow } from '../../engine/statements.ts';
 import { findSystem } from '../../engine/systems/levels.ts';
 import type { Value } from '../../engine/values.ts';
 import { isLoneRead, listSecondRequest, withoutAutocommit } from './boundaries.ts';
+import { collectLiterals } from './column-values.ts';
 import type { SqlCorrections } from './corrections.ts';
 import { addForeignKeys } from './foreign-keys.ts';
 import { groupRows, identifyRows } from './given-rows.ts';
@@ -189,7 +190,12 @@ export function* compileVariant(
     notes: new Set<string>(),
     initialValues: new Map<string, Value>(),
     observedValues: new Map<string, Value>(),
-    values: new ValueChooser(variant, findSystem(system)!.ignoresCase ?? false, corrections),
+    values: new ValueChooser(
+      variant,
+      findSystem(system)!.ignoresCase ?? false,
+      corrections,
+      collectLiterals(listQueries(original?.transactions ?? both), tables),
+    ),
     opaqueColumns: new Set<string>(),
     guessedLimits: new Set<string>(),
   };

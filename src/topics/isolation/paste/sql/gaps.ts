@@ -1,12 +1,14 @@
 import { getQuery } from '../../engine/format-sql.ts';
 import type { Query } from '../../engine/statements.ts';
 import { listEqualities, walkExpression } from '../../engine/walk.ts';
+import { listMixedRanges } from './column-values.ts';
 import { type CompiledSql, parsePair, type SqlInput } from './compile.ts';
 import type { ForeignKey, UniqueKey } from './declared-keys.ts';
 import { toReference } from './foreign-keys.ts';
 import { isRowId } from './inserted-keys.ts';
 import { hasSeveralSessions } from './other-texts.ts';
-import { isColumnName } from './tables.ts';
+import { isColumnName, listQueries } from './tables.ts';
+import { listCombinations, MAX_COMBINATIONS } from './variants.ts';
 
 /** Statements that are accepted, although a part of their effect is not simulated. */
 const PARTLY_SIMULATED: readonly (readonly [RegExp, string])[] = [
@@ -131,6 +133,15 @@ export function listGaps(input: SqlInput, compiled: CompiledSql): readonly strin
       ...atLine(line, describeScanGap(query, compiled)),
       ...atLine(line, describeDefaultGap(query, withSubqueries)),
     ]),
+    ...listMixedRanges(listQueries(both)).map(
+      (column) =>
+        `The range and the values of ${column} mix literals and parameters, so a value inside the range may not have been tried. Write all of them as literals.`,
+    ),
+    ...(listCombinations(compiled.parameters).length > MAX_COMBINATIONS
+      ? [
+          `Only ${MAX_COMBINATIONS} combinations of the parameters with the literals of their columns were tried. Enter the parameters’ values.`,
+        ]
+      : []),
     ...omitted.flatMap(({ statements: [first] }) =>
       atLine(first!.line, 'is a read outside the transactions that write'),
     ),

@@ -115,7 +115,7 @@ export class QueryResolver {
         return value(this.#assumptions.values.chooseAmount());
       if (/^[<>]=?$/.test(sign)) return value(values.chooseBound(column, sign));
       const label = this.#labels.get(name, column, query, this.#statementIndex);
-      return value(values.choose(site, label, isSearch));
+      return value(values.choose(site, label, isSearch, this.#hasSameText));
     });
   }
 

@@ -109,11 +109,10 @@ function describeLockOrder({
   transactions,
   parameters,
 }: CompiledSql): Diagnosis | null {
-  if (
-    transactions[0] !== transactions[1] ||
-    [...parameters.chosen[0]!.keys()].filter((label) => !label.startsWith(NEW_KEY)).length > 1
-  )
-    return null;
+  const labels = [...parameters.chosen[0]!.keys()].filter((label) => !label.startsWith(NEW_KEY));
+  // The swapped variant tries the opposite order of parameters, but not of a literal among them.
+  const isTried = labels.length > 1 && parameters.alternatives.size === 0;
+  if (transactions[0] !== transactions[1] || isTried) return null;
   const locks = lines!.flatMap((line) => {
     const query = getLineQuery(line);
     const isLocking = query?.kind === 'change' || (query?.kind === 'select' && query.lock);
@@ -183,7 +182,7 @@ export function* findSuspicion(
     runs.map(describeStaleRead).find(Boolean) ??
     runs.map(describeOpenAmount).find(Boolean) ??
     describeOverwrite(compiled) ??
-    describeLockOrder(compiled) ??
+    runs.map((run) => describeLockOrder(run.compiled)).find(Boolean) ??
     (yield* describeSelfRace(input, compiled))
   );
 }

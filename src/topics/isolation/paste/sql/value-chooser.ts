@@ -1,6 +1,7 @@
 import { toCanonicalText } from '../../engine/canonical-text.ts';
 import type { Query } from '../../engine/statements.ts';
 import type { Value } from '../../engine/values.ts';
+import type { ColumnLiterals } from './column-values.ts';
 import type { SqlCorrections } from './corrections.ts';
 import type { SqlTransaction } from './transactions.ts';
 import type { Variant } from './variants.ts';
@@ -11,6 +12,8 @@ export interface ParameterSummary {
   readonly searched: readonly string[];
   /** Whether a column is compared with several parameters. */
   readonly canSwap: boolean;
+  /** Values to try for each parameter whose column also has literals, the default first. */
+  readonly alternatives: ReadonlyMap<string, readonly Value[]>;
   /** Value of the parameters that are added or subtracted; `null` if there are none. */
   readonly amount: number | null;
   /** Values of the other parameters in each transaction. */
@@ -29,6 +32,12 @@ const DEFAULT_AMOUNT = 10;
 
 const getOther = (value: Value, distance: number): Value =>
   typeof value === 'number' ? value + distance : `other than ${value}`;
+
+/** Returns the positive integer at a position among those that are not literals. */
+const getUnusedValue = (literals: readonly Value[], position: number): number =>
+  Array.from({ length: literals.length + position }, (_, i) => i + 1).filter(
+    (number) => !literals.some((literal) => Number(literal) === number),
+  )[position - 1]!;
 
 /** Start of the label of an inserted key. */
 export const NEW_KEY = 'new ';
@@ -54,9 +63,17 @@ export class ValueChooser {
 
   readonly #searched = new Set<string>();
   readonly #corrections: SqlCorrections;
+  readonly #literals: ColumnLiterals;
+  readonly #alternatives = new Map<string, readonly Value[]>();
   #amount: number | null = null;
 
-  constructor(variant: Variant, ignoresCase: boolean, corrections: SqlCorrections) {
+  constructor(
+    variant: Variant,
+    ignoresCase: boolean,
+    corrections: SqlCorrections,
+    literals: ColumnLiterals,
+  ) {
+    this.#literals = literals;
     this.#corrections = corrections;
     this.#variant = variant;
     this.#ignoresCase = ignoresCase;
@@ -65,6 +82,7 @@ export class ValueChooser {
   get summary(): ParameterSummary {
     return {
       searched: [...this.#searched].filter((label) => this.#getGiven(label, 1) === undefined),
+      alternatives: this.#alternatives,
       amount: this.#amount,
       canSwap: [...this.#labels.values()].some(
         (labels) =>
@@ -89,7 +107,24 @@ export class ValueChooser {
     return sign.startsWith('<') ? 3 : 1;
   }
 
-  choose({ txn, table, column }: ValueSite, label: string, isSearched: boolean): Value {
+  /** Picks one of the column's literals or a value that is none of them, as the variant says. */
+  #pickValue(column: string, position: number, txn: number, hasSameText: boolean): Value {
+    const literals = this.#literals.get(column) ?? [];
+    const unused = getUnusedValue(literals, position);
+    if (literals.length === 0) return unused;
+    // Within one text, a parameter most likely names the row that the literal names.
+    const preferred = hasSameText ? (literals[position - 1] ?? unused) : position;
+    const id = `${hasSameText ? 'both' : txn} ${column} ${position}`;
+    this.#alternatives.set(id, [...new Set([preferred, ...literals, unused])]);
+    return this.#variant.picked[id] ?? preferred;
+  }
+
+  choose(
+    { txn, table, column }: ValueSite,
+    label: string,
+    isSearched: boolean,
+    hasSameText: boolean,
+  ): Value {
     if (this.#rangeColumns.has(column)) return 2;
     const labels = this.#labels.get(`${table}.${column}`) ?? [];
     if (!labels.includes(label)) labels.push(label);
@@ -97,11 +132,15 @@ export class ValueChooser {
     const { differing, isSwapped } = this.#variant;
     const at = labels.indexOf(label);
     const position = txn === 1 && isSwapped ? labels.length - at : at + 1;
-    const first = this.#getGiven(labels[position - 1]!, 0) ?? position;
+    const first =
+      this.#getGiven(labels[position - 1]!, 0) ??
+      this.#pickValue(`${table}.${column}`, position, txn, hasSameText);
     const tried = txn === 1 && differing.includes(label) ? getOther(first, labels.length) : first;
     const value = this.unify({ txn, table, column }, this.#getGiven(label, txn) ?? tried);
     if (isSearched) this.#searched.add(label);
-    this.#chosen[txn]!.set(label, value);
+    // A label such as `id` can occur in several tables, and shows the value that meets a literal.
+    if (!this.#chosen[txn]!.has(label) || this.#literals.get(`${table}.${column}`)?.length)
+      this.#chosen[txn]!.set(label, value);
     return value;
   }
 

@@ -1,8 +1,11 @@
 import { formatList } from '#core/format.ts';
+import type { Value } from '../../engine/values.ts';
 import type { CompiledSql } from './compile.ts';
 
 /** Choice of the parameters, keys and rows that the text leaves open. */
 export interface Variant {
+  /** Values picked from the parameters' `alternatives`; a missing one has its default. */
+  readonly picked: Readonly<Record<string, Value>>;
   /** Parameters for which the second transaction gets other values than the first. */
   readonly differing: readonly string[];
   /** Whether the second transaction gets each column's parameters in reverse order. */
@@ -16,12 +19,28 @@ export interface Variant {
 }
 
 export const BASE_VARIANT: Variant = {
+  picked: {},
   differing: [],
   isSwapped: false,
   assumesKeys: true,
   assumesForeignKeys: false,
   startsEmpty: false,
 };
+
+/** Combinations of the parameters' alternatives that are run. */
+export const MAX_COMBINATIONS = 16;
+
+/** Lists the combinations of alternatives, the defaults first, up to one more than are run. */
+export function listCombinations({
+  alternatives,
+}: CompiledSql['parameters']): readonly Variant['picked'][] {
+  let combinations: readonly Variant['picked'][] = [{}];
+  for (const [id, values] of alternatives)
+    combinations = values
+      .flatMap((value) => combinations.map((each) => ({ ...each, [id]: value })))
+      .slice(0, MAX_COMBINATIONS + 1);
+  return combinations;
+}
 
 /** Lists the variants that can behave differently from `base`, which is the first. */
 export function listVariants({
@@ -31,12 +50,15 @@ export function listVariants({
   isViable,
 }: CompiledSql): readonly Variant[] {
   const { searched, canSwap } = parameters;
-  const byParameters: readonly Variant[] = [
+  const byDifference: readonly Variant[] = [
     BASE_VARIANT,
     ...(canSwap ? [{ ...BASE_VARIANT, isSwapped: true }] : []),
     ...searched.map((name) => ({ ...BASE_VARIANT, differing: [name] })),
     ...(searched.length > 1 ? [{ ...BASE_VARIANT, differing: searched }] : []),
   ];
+  const byParameters = listCombinations(parameters)
+    .slice(0, MAX_COMBINATIONS)
+    .flatMap((picked) => byDifference.map((each): Variant => ({ ...each, picked })));
   const byKeys = tables.some(({ isKeyDoubtful }) => isKeyDoubtful)
     ? byParameters.flatMap((each) => [each, { ...each, assumesKeys: false }])
     : byParameters;
