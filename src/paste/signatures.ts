@@ -74,7 +74,7 @@ export function applyErrors(answer: Answer, found: readonly ErrorMatch[]): Answe
     ],
     checked: ['every line for known error messages', ...(answer.checked ?? [])],
     assumptions: [
-      'The quoted error belongs to the problem that you are investigating.',
+      'The quoted line belongs to the problem that you are investigating.',
       ...(answer.assumptions ?? []),
     ],
     // Without a conclusion, the grammar asks about the lines that have now been explained.

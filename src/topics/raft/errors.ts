@@ -249,4 +249,21 @@ export default [
       'at least 2 nodes (including leader) should be alive to proceed commit',
     ],
   },
+  {
+    id: 'etcd-latency-metric',
+    pattern:
+      /etcd_(?:disk_wal_fsync_duration|network_peer_round_trip_time)_seconds_(?:bucket|sum|count)/,
+    isMinor: true,
+    verdict: 'This is a latency histogram of etcd.',
+    cause:
+      'Its values are not analysed here. Each bucket counts the operations that took at most “le” seconds since the member started.',
+    remedy:
+      'Divide a bucket by the one with le="+Inf". 99% of the fsyncs should take less than about 10 ms, so the disk is too slow if the result for le="0.016" is below 0.99. A round trip to a peer should take less than the heartbeat interval (default: 100 ms).',
+    source: 'etcd documentation, FAQ and Tuning',
+    section: 'in-practice-etcd',
+    examples: [
+      'etcd_disk_wal_fsync_duration_seconds_bucket{le="0.016"} 52',
+      'etcd_network_peer_round_trip_time_seconds_bucket{To="c2d40a8e17f9b653",le="0.0256"} 9',
+    ],
+  },
 ] satisfies readonly KnownError[];

@@ -33,6 +33,8 @@ const certainFindings = (findings: Findings, { rows, serious }: Evidence['unknow
 /** Request for more input, used if nothing was recognised. */
 const STATUS_REQUEST =
   'What the members report: etcdctl --endpoints=A,B,C endpoint status -w table, with the addresses of all of them. It needs no leader.';
+const LOG_REQUEST =
+  'From etcd’s log, the lines on elections, slow disks, peers and alarms: grep -E "leader|election|slow|too long|peer|alarm".';
 const MAX_QUOTED_LINES = 3;
 
 /** Merges reports into one answer, most severe finding first. `causes` are line numbers. */
@@ -59,7 +61,7 @@ export function composeAnswer(
   ];
   const [first] = findings;
   if (!first) {
-    const asked = missing.length > 0 ? missing : [STATUS_REQUEST];
+    const asked = missing.length > 0 ? missing : [STATUS_REQUEST, LOG_REQUEST];
     return { summary: null, advice: [], facts, missing: asked, causes: [] };
   }
   const main = findings.filter(

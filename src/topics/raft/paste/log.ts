@@ -9,7 +9,7 @@ import {
 /*
  * Lines of an etcd server’s log. Up to 3.4 they are text by default, “… W | etcdserver: message”; since
  * then JSON of zap, with the values in fields of their own. Whatever stands before them (journald, a
- * container’s name) does not matter.
+ * container’s name) does not matter. In any other form, only etcd’s own wordings are read.
  */
 
 type Values = Readonly<Record<string, string>>;
@@ -28,11 +28,11 @@ const RULES: readonly Rule[] = [
     'slow-fsync',
     /slow fdatasync|sync duration of (?<took>[\w.µ]+), expected less than/,
     { took: DISK },
-    ({ took }) => `the disk took ${took} for one fsync`,
+    ({ took }) => `the disk took ${took ?? 'too long'} for one fsync`,
   ],
   [
     'late-heartbeat',
-    /failed to send out heartbeat on time(?: \(exceeded the (?<interval>[\w.µ]+) timeout for (?<late>[\w.µ]+)\))?/i,
+    /failed to send out heartbeat on time(?: \(exceeded the (?<interval>[\w.µ]+) timeout for (?<late>[\w.µ]+)[,)])?/i,
     { interval: 'heartbeat-interval', late: 'exceeded-duration' },
     ({ late }) => `a heartbeat was ${late ?? 'some time'} late`,
   ],
@@ -56,13 +56,13 @@ const RULES: readonly Rule[] = [
     'clock',
     /prober found high clock drift|clock difference against peer (?<peer>[\da-f]+) is too high \[(?<difference>[\w.µ-]+)/,
     { peer: 'remote-peer-id', difference: 'clock-drift' },
-    ({ peer, difference }) => `the clock of ${peer} is ${difference} off`,
+    ({ peer, difference }) => `the clock of ${peer ?? 'a peer'} is ${difference ?? 'far'} off`,
   ],
   [
     'unreachable',
     /prober detected unhealthy status|health check for peer (?<peer>[\da-f]+) could not connect: (?<error>.*)/,
     { peer: 'remote-peer-id', error: 'error' },
-    ({ peer }) => `${peer} cannot be reached`,
+    ({ peer }) => `${peer ?? 'a peer'} cannot be reached`,
   ],
   [
     'unreachable',
@@ -78,9 +78,15 @@ const RULES: readonly Rule[] = [
   ],
   [
     'election',
-    /(?<member>[\da-f]+) is starting a new election at term (?<term>\d+)/,
+    /(?<member>[\da-f]+) (?:is starting a new election|became pre-candidate) at term (?<term>\d+)/,
     {},
     ({ member, term }) => `${member} wants to be elected, after term ${term}`,
+  ],
+  [
+    'term',
+    /(?:became (?:follower|candidate)|no leader) at term (?<term>\d+)/,
+    {},
+    ({ term }) => `this member is in term ${term}`,
   ],
   [
     'elected',
@@ -138,10 +144,36 @@ export function parseZapFields(text: string): Values | null {
 }
 
 /** Log format before zap: a level between the time and the package name. */
-const PLAIN = /\b([DINWECF]) \| ([\w/.-]+): (.*)$/;
+const PLAIN = /\b([DINWECF]) \| [\w/.-]+: (.*)$/;
+/** Format of the Raft library’s own logger, which etcd 3.4 uses by default. */
+const RAFT_LOGGER = /\braft\d{4}\/\d\d\/\d\d [\d:.]+ ([DIWEFP])[A-Z]+: (.*)$/;
 const JOURNAL = /\betcd(?:\[\d+\]|-\S+)?: (.*)$/;
 const LOGIN = /\bauthenticate:</;
-const SERIOUS = /^(?:error|fatal|panic|dpanic|E|C|F)$/;
+const ROUTINE_LEVEL = /^(?:debug|info|[DIN])$/;
+/** Parts of a prefix that name etcd. Other programs use the same loggers. */
+const OWN_PREFIX =
+  /(?:"caller":"|\| )(?:etcdserver|etcdmain|rafthttp)\b|\betcd\[\d+\]: |\braft\d{4}\/\d\d\//;
+/** Wordings that identify etcd anywhere in a line. Its member IDs have up to 16 hex digits. */
+const OWN_MESSAGES: readonly RegExp[] = [
+  /slow fdatasync|sync duration of \S+ expected less than|failed to send out heartbeat on time/,
+  /apply (?:request|entries) took too long|took too long \(\S+\) to execute/,
+  /request cluster ID mismatch|request sent was ignored.{0,30}cluster ID mismatch/,
+  /prober (?:found high clock drift|detected unhealthy status)|TCP streaming connection with/,
+  /\bpeer [\da-f]{12,16} (?:is too high|could not connect|became inactive)|raised by peer [\da-f]/,
+  /\b[\da-f]{12,16} (?:is starting|became|received|\[logterm:|\w+ leader) .{0,120}at term \d/,
+  /tocommit\(\d+\) is out of range|walpb: crc mismatch|permanently removed from the cluster/,
+];
+/** Docker Swarm uses the same Raft library, and IDs of the same form. */
+const SWARM = /\bmodule=raft\b|\bdockerd\b/;
+
+const hasOwnMessage = (text: string): boolean =>
+  !SWARM.test(text) && OWN_MESSAGES.some((each) => each.test(text));
+
+/** Whether a line is from etcd’s log, even if it reports nothing. */
+export function isEtcdLogLine(text: string): boolean {
+  const start = text.slice(0, MAX_LINE_LENGTH);
+  return OWN_PREFIX.test(start) || hasOwnMessage(start);
+}
 
 function matchEvent(message: string, fields: Values): { fact: Fact; meaning: string } | null {
   for (const [kind, pattern, names, meaning] of RULES) {
@@ -166,20 +198,22 @@ export const isLogLine = (text: string): boolean =>
   /\{"level":|\b[DINWECF] \| [\w/.-]+: |\betcd\[\d+\]: /.test(text.slice(0, 500));
 
 /**
- * Parses a server log line. Returns `unknown` for an unrecognised serious one, and `null` for other
- * text.
+ * Parses a server log line. Returns `unknown` for an unrecognized one that may be a warning or an
+ * error, and `null` for other text.
  */
 export function parseLogLine(text: string): ParsedLine | 'unknown' | null {
   const fields = parseZapFields(text);
-  const [, plainLevel, , plain] = PLAIN.exec(text.slice(0, MAX_LINE_LENGTH)) ?? [];
-  const journal = plain ?? JOURNAL.exec(text.slice(0, MAX_LINE_LENGTH))?.[1];
-  const message = fields ? (fields.msg ?? '') : journal;
+  const start = text.slice(0, MAX_LINE_LENGTH);
+  const [, plainLevel, plain] = PLAIN.exec(start) ?? RAFT_LOGGER.exec(start) ?? [];
+  const message = fields
+    ? (fields.msg ?? '')
+    : (plain ?? JOURNAL.exec(start)?.[1] ?? (hasOwnMessage(start) ? start : undefined));
   if (message === undefined) return null;
   const event = matchEvent(message, fields ?? {}) ?? matchEvent(fields?.error ?? '', fields ?? {});
   if (event) return { meaning: event.meaning, facts: [event.fact] };
-  return SERIOUS.test(fields?.level ?? plainLevel ?? '')
-    ? 'unknown'
-    : createIdleLine('a notice of the server');
+  const level = fields?.level ?? plainLevel;
+  const isRoutine = level ? ROUTINE_LEVEL.test(level) : hasOwnMessage(start);
+  return isRoutine ? createIdleLine('a notice of the server') : 'unknown';
 }
 
 /** Distinct values kept per field. */

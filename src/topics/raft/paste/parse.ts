@@ -11,7 +11,7 @@ import {
   type LocatedFact,
   type ParsedLine,
 } from './evidence.ts';
-import { addEvent, isLogLine, parseLogLine } from './log.ts';
+import { addEvent, isEtcdLogLine, isLogLine, parseLogLine } from './log.ts';
 import { parsePhrase } from './phrases.ts';
 import { isEtcdField, parseField, parseRecord, readJson } from './records.ts';
 
@@ -63,7 +63,7 @@ function* normalizeLines(lines: readonly Line[]): SlicedTask<number, readonly Li
 /** Whether a line is one of etcd’s or of another Raft server’s, by itself. */
 export function isRaftLine(line: Line): boolean {
   const { text } = normalizeLine(line);
-  if (parseHeader(text.slice(0, MAX_ROW_LENGTH))) return true;
+  if (isEtcdLogLine(text) || parseHeader(text.slice(0, MAX_ROW_LENGTH))) return true;
   const field = parseField(text.slice(0, MAX_ROW_LENGTH));
   if (field) return isEtcdField(field.key);
   if (JSON_START.test(text))

@@ -56,40 +56,43 @@ const checkLogins: LogCheck = (events) => {
 };
 
 const checkDisk: LogCheck = (events) => {
-  const fsync = events('slow-fsync')?.longest.took;
+  const slowFsync = events('slow-fsync');
+  const fsync = slowFsync?.longest.took;
   const heartbeats = events('late-heartbeat');
   const late = heartbeats?.longest.late;
   const request = events('slow-request')?.longest.took;
-  if (!fsync && !heartbeats && !request) return null;
+  if (!slowFsync && !heartbeats && !events('slow-request')) return null;
   const isLong = late !== undefined && parseDurationMs(late) >= TIMEOUT_MS;
   const election = isLong
     ? 'with the usual timeout of 1 s the others then elect a new leader for nothing'
-    : 'with the usual timeout of 1 s that alone starts no election, but it is the warning before one';
-  const message = fsync
-    ? `The disk took ${formatSeconds(fsync)} for one fsync${late ? `, so the leader’s heartbeats came ${formatSeconds(late)} late: ${election}` : ', and etcd wants 10 ms for most of them'}.`
+    : late
+      ? 'with the usual timeout of 1 s that alone starts no election, but it is the warning before one'
+      : 'a delay beyond the usual timeout of 1 s starts an election';
+  const message = slowFsync
+    ? `The disk took ${fsync ? formatSeconds(fsync) : 'more than 1 s'} for one fsync${late ? `, so the leader’s heartbeats came ${formatSeconds(late)} late: ${election}` : ', and etcd wants 10 ms for most of them'}.`
     : heartbeats
       ? `The leader sent heartbeats ${late ? `up to ${formatSeconds(late)} ` : ''}late, most often because its disk is slow: ${election}.`
-      : `Requests took up to ${formatSeconds(request!)}. A slow disk does that, or requests that read or write very much at once.`;
+      : `Requests took ${request ? `up to ${formatSeconds(request)}` : 'too long'}. A slow disk does that, or requests that read or write very much at once.`;
   const heartbeat = heartbeats?.longest.interval;
   return {
     findings: [
       {
-        ...{ id: 'slow-disk', tone: isLong || fsync ? 'bad' : 'watch', message },
-        help: fsync ? DISK_HELP : SLOWNESS_HELP,
-        verdict: fsync
+        ...{ id: 'slow-disk', tone: isLong || slowFsync ? 'bad' : 'watch', message },
+        help: slowFsync ? DISK_HELP : SLOWNESS_HELP,
+        verdict: slowFsync
           ? 'The disk is too slow.'
           : heartbeats
-            ? `The leader is ${isLong ? '' : 'nearly '}too slow.`
+            ? `The leader is ${isLong || !late ? '' : 'nearly '}too slow.`
             : 'Requests take too long.',
         lines: linesOfEvents(events, 'slow-fsync', 'late-heartbeat', 'slow-request').slice(0, 2),
       },
     ],
-    facts: fsync
+    facts: slowFsync
       ? { fsync, ...(late ? { heartbeatLate: late } : {}), cause: 'disk' }
       : late
         ? { late, ...(heartbeat ? { heartbeat } : {}) }
         : { slowest: request },
-    missing: [fsync ? DISK_MISSING : `How long the disk takes. ${DISK_MISSING}`],
+    missing: [slowFsync ? DISK_MISSING : `How long the disk takes. ${DISK_MISSING}`],
   };
 };
 
@@ -152,7 +155,7 @@ const checkClocks: LogCheck = (events) => {
   const summary = events('clock');
   if (!summary) return null;
   const difference = summary.longest.difference;
-  const names = formatList(listValues(summary, 'peer'));
+  const names = formatList(listValues(summary, 'peer')) || 'a peer';
   return {
     findings: [
       {
@@ -168,30 +171,48 @@ const checkClocks: LogCheck = (events) => {
 };
 
 const checkElections: LogCheck = (events) => {
-  const count = (events('leader-lost')?.count ?? 0) + (events('election')?.count ?? 0);
-  const last = events('elected')?.last;
-  if (count === 0 && !last) return null;
-  const term = last?.term ?? last?.ownTerm;
-  const leader = last?.leader ?? last?.own;
-  const lost = events('leader-lost') ?? events('election');
-  const isOpen = !last || (events('leader-lost')?.lastLine ?? 0) > events('elected')!.lastLine;
+  const [lost, election, elected, latest] = ['leader-lost', 'election', 'elected', 'term'].map(
+    events,
+  );
+  if (!lost && !election && !elected) return null;
+  const term = elected?.last.term ?? elected?.last.ownTerm;
+  const leader = elected?.last.leader ?? elected?.last.own;
+  const follows = (event: EventSummary | undefined, minTerm: number): boolean =>
+    (event?.lastLine ?? 0) > (elected?.lastLine ?? 0) && Number(event?.last.term) >= minTerm;
+  // The start of an election is logged with the term before it.
+  const isOpen =
+    !elected ||
+    follows(lost, 0) ||
+    follows(election, Number(term)) ||
+    follows(latest, Number(term) + 1);
+  const cause = lost ?? election ?? (isOpen ? latest : undefined);
+  const opening = lost
+    ? 'The leader was lost, and a new one elected: '
+    : 'This member started an election, which is normal after a start. ';
   return {
     findings: [
       {
-        ...{ id: 'elections', tone: isOpen ? 'bad' : count > 0 ? 'watch' : 'good' },
+        ...{ id: 'elections', tone: isOpen ? 'bad' : cause ? 'watch' : 'good' },
         verdict: isOpen
           ? 'There is no leader here.'
-          : count > 0
+          : lost
             ? 'The leader has changed.'
             : 'A leader was elected.',
-        lines: lost ? [lost.lastLine] : [],
-        message: isOpen
-          ? 'This member lost its leader, and no new one is elected in these lines.'
-          : `${count > 0 ? 'The leader was lost, and a new one elected: ' : ''}${leader} has been the leader since term ${term}.`,
-        help: 'Look for the cause in the lines before it: a slow disk, a peer that is not reached, or a leader that was stopped.',
+        lines: cause ? [cause.lastLine] : [],
+        message: !isOpen
+          ? `${cause ? opening : ''}${leader} has been the leader since term ${term}.`
+          : lost
+            ? 'This member lost its leader, and no new one is elected in these lines.'
+            : `${election && election.count > 2 ? 'This member keeps starting elections' : 'An election has started'}, and no new leader is elected in these lines.`,
+        help: isOpen
+          ? 'A leader needs the votes of a majority. Check that the other members are running, and that their peer ports are reachable in both directions. Then look for a slow disk in the earlier lines.'
+          : 'Look for the cause in the lines before it: a slow disk, a peer that is not reached, or a leader that was stopped.',
       },
     ],
     checked: ['these log lines, for elections, slow disks, unreachable peers and alarms'],
+    assumptions: [
+      'The lines come from etcd. Other programs that use its Raft library log elections in the same words.',
+    ],
     facts: { ...(leader ? { leader, term: Number(term) } : { leader: null }) },
     missing: isOpen
       ? [
