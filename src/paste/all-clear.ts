@@ -20,16 +20,16 @@ const MAX_QUOTED_LINES = 3;
 const MAX_QUOTE_LENGTH = 80;
 
 /** Tests whether a recognized line has words that its grammar passed over. */
-function hasRemark(text: string, ownPhrases?: RegExp): boolean {
+function hasRemark(text: string, { ownPhrases, allowsSentences }: Grammar): boolean {
   const rest = ownPhrases ? text.replaceAll(ownPhrases, '|') : text;
-  return COMPLAINT.test(rest) || CLAUSE.test(rest);
+  return COMPLAINT.test(rest) || (!allowsSentences && CLAUSE.test(rest));
 }
 
 /** Returns the texts of the unknown lines and of those with a remark, by line number. */
 function* findUnexplained(
   { lines }: Answer,
   text: CleanText,
-  { ownPhrases }: Grammar,
+  grammar: Grammar,
 ): SlicedTask<number, ReadonlyMap<number, string>> {
   const unexplained = new Map<number, string>();
   let at = 0;
@@ -37,7 +37,7 @@ function* findUnexplained(
     if ((text.lines[at]?.number ?? Infinity) > annotation.line) at = 0;
     while (at < text.lines.length - 1 && text.lines[at]!.number < annotation.line) at += 1;
     const source = text.lines[at]?.text ?? '';
-    if (annotation.status === 'unknown' || hasRemark(source, ownPhrases))
+    if (annotation.status === 'unknown' || hasRemark(source, grammar))
       unexplained.set(annotation.line, source.trim());
     if (i % LINES_PER_SLICE === 0) yield 1;
   }

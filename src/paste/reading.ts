@@ -124,6 +124,8 @@ export interface Grammar {
   readonly maxBytes: number;
   /** Whether a text is a program whose runs are searched. No other text can get an all-clear. */
   readonly searchesRuns?: true;
+  /** Whether a recognized line may have any sentence without a complaint (`all-clear.ts`). */
+  readonly allowsSentences?: true;
   /**
    * Tests whether a line belongs to this grammar. Needs no context, since people paste excerpts.
    */

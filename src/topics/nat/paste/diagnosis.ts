@@ -18,7 +18,7 @@ const HARD = 'A hard (symmetric) NAT uses a different public port for each desti
 /** The type of NAT, as the object of “has”. */
 export function describeRouter({ findings }: NetworkReport): string {
   if (isOffline(findings)) return 'no reachable relay';
-  if (findings.udp === false) return 'a firewall that blocks UDP';
+  if (findings.udp === false) return 'no UDP connectivity';
   if (findings.open) return 'no NAT';
   if (!findings.mapping) return 'a NAT of unknown type';
   return findings.mapping === 'endpoint-independent'
@@ -138,8 +138,8 @@ const diagnoseBlockedUdp: DiagnosisRule = ({ findings }) =>
       ]
     : findings.udp === false
       ? [
-          'This network blocks outbound UDP.',
-          'No UDP request got a response, so all traffic has to use a relay.',
+          'UDP does not work from this host.',
+          'No UDP request got a response, so all traffic has to use a relay. A VPN or exit node, this host’s firewall or the network may be dropping the packets.',
           'udp',
         ]
       : null;

@@ -44,6 +44,8 @@ export interface Evidence {
   readonly warnings: readonly Located<{ readonly text: string }>[];
   /** The descriptions whose candidates say nothing about a NAT, and are in no network's report. */
   readonly descriptions: readonly SessionDescription[];
+  /** The candidates of both peers. */
+  readonly candidates: readonly Located<Candidate>[];
   readonly products: ReadonlySet<string>;
   /** Known fields with unknown values, by line. */
   readonly unclear: readonly { readonly line: number; readonly field: string }[];
@@ -239,6 +241,7 @@ export class EvidenceDraft {
       relays: this.#relays,
       warnings: this.#warnings,
       descriptions,
+      candidates: this.#descriptions.flatMap(({ candidates }) => [...candidates.values()]),
       products: this.#products,
       unclear: this.#unclear,
     };

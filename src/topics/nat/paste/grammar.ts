@@ -15,6 +15,8 @@ import { analyzeNetbirdServers } from './netbird-servers.ts';
 import { analyzeNetworks } from './networks.ts';
 import type { Candidate, Observation } from './observation.ts';
 import { canSimulate, pairNetworks, pairWithHome } from './pair.ts';
+import { EMPTY_PART } from './part.ts';
+import { analyzePeerCandidates } from './peer-candidates.ts';
 import { analyzePeerPaths, analyzeUnansweredPeers } from './peers.ts';
 import { describeScope } from './scope.ts';
 import { analyzeDescriptions } from './session-descriptions.ts';
@@ -24,12 +26,15 @@ import { analyzeTurnLog } from './turn.ts';
 
 const MAX_PROMPT_CHARS = 200;
 const MAX_MEANINGS_PER_LINE = 4;
-/** Sentences of the tools when all is well, including TURN’s first challenge and nonce renewal. */
-const OWN_PHRASES =
-  /incoming packet \w+ processed|error (?:401|438)\b:? ?\(?(?:Unauthorized|Stale Nonce)?|is redirected to internal|library test client|for more information|List of UPNP devices found on the network|Found valid IGD|Local LAN ip address|Mapped public port|to local port|(?:Public|External|WAN) IP address|Received relay addr|NAT Type|ICE candidate|pong from|\b(?:linux|windows|macOS|iOS|android|freebsd)\b|Endpoint Independent|Address and Port Dependent|\b(?:tailscale|netbird|upnpc|stunclient|natpmpc)(?: [\w-]+){1,2}/gi;
+/** TURN’s first challenge and nonce renewal. */
+const OWN_PHRASES = /error (?:401|438)\b:? ?\(?(?:Stale Nonce)?/gi;
 
 /** Labels with which programs log the candidates that they have received. */
-const REMOTE_LABEL = /remote[ _-]?(?:ice[ _-]?)?candidate|addIceCandidate|setRemoteDescription/i;
+const REMOTE_LABEL =
+  /remote[\W_]{0,3}(?:ice[ _-]?|a=)?candidate|addIceCandidate|setRemoteDescription/i;
+/** Heading of the peer’s candidates, which holds until the next heading or local label. */
+const REMOTE_HEADING = /^\W*remote(?: \w+){0,2}:$/i;
+const OTHER_HEADING = /:$|(?<![.\w])local|setLocalDescription|\b(?:on)?icecandidate\b/i;
 const observeRemote = (candidate: Candidate): Observation => ({
   kind: 'candidate',
   candidate: { ...candidate, isRemote: true },
@@ -90,9 +95,14 @@ function* buildAnswer(
 ): SlicedTask<void, Answer> {
   const { unclear, networks } = evidence;
   const network = yield* analyzeNetworks(evidence);
+  const peer = analyzePeerCandidates(evidence.candidates);
   const parts = [
     analyzeDescriptions(evidence.descriptions),
-    network,
+    // The local NAT type does not matter while the candidates form no pair.
+    peer.facts.pairs === 0 && network.causes.length === 0
+      ? { ...EMPTY_PART, facts: network.facts }
+      : network,
+    peer,
     analyzeRelays(evidence),
     analyzeNetbirdServers(evidence),
     analyzeUnansweredPeers(evidence.peers),
@@ -133,10 +143,13 @@ function* buildAnswer(
 function* read(text: CleanText): SlicedTask<number, Answer> {
   const draft = new EvidenceDraft();
   const lines: LineAnnotation[] = [];
+  let isUnderRemote = false;
   for (const [i, line] of text.lines.entries()) {
     if (line.text.trim() !== '') {
       const observations: (Observation | null)[] = [];
-      const isRemote = REMOTE_LABEL.test(line.text.slice(0, MAX_PROMPT_CHARS));
+      const start = line.text.slice(0, MAX_PROMPT_CHARS);
+      if (OTHER_HEADING.test(start)) isUnderRemote = REMOTE_HEADING.test(start);
+      const isRemote = isUnderRemote || REMOTE_LABEL.test(start);
       for (const part of splitLine(line.text)) {
         const parsed = parseLinePart(part);
         const observation =
@@ -173,6 +186,7 @@ export const reading: Grammar = {
   maxBytes: 5e6,
   signatures: SIGNATURES,
   topicErrors,
+  allowsSentences: true,
   ownPhrases: OWN_PHRASES,
   recognises: ({ text }) => isRecognizedLine(text),
   read,

@@ -1,4 +1,9 @@
-import { createIgnoreRule, type LineRule, type TurnEvent } from './observation.ts';
+import {
+  createIgnoreRule,
+  type LineRule,
+  type Observation,
+  type TurnEvent,
+} from './observation.ts';
 
 /** The log of coturn, and its client turnutils_uclient. */
 
@@ -7,40 +12,38 @@ const createObservation = (meaning: string, event: TurnEvent) =>
 
 const LATER_REQUEST = /^(?:REFRESH|CREATE_PERMISSION|CHANNEL_BIND|CONNECT|SEND)$/;
 
+/** Reads the result of a request. An excerpt may lack the session and the user before it. */
+function readRequest({ 1: method, 2: code, input = '' }: RegExpMatchArray): Observation {
+  const session = /\bsession (\d+): /.exec(input)?.[1];
+  const user = /\buser <([^>]*)>: /.exec(input)?.[1] ?? '';
+  const usesAllocation = LATER_REQUEST.test(method!);
+  if (code === '401' && !user)
+    return createObservation('a 401 challenge, which is normal for a first request', {
+      session,
+      errorCode: 401,
+      hasUsername: false,
+    });
+  if (code)
+    return createObservation(`a request of ${user || 'a client'} was rejected with ${code}`, {
+      session,
+      usesAllocation,
+      errorCode: Number(code),
+      hasUsername: user !== '',
+      ...(user && { user }),
+    });
+  if (method === 'ALLOCATE')
+    return createObservation(`${user || 'a client'} was granted an allocation`, {
+      session,
+      user,
+      allocated: true,
+    });
+  return usesAllocation
+    ? createObservation('the client uses its allocation', { session, usesAllocation })
+    : createObservation(`the server answered a ${method} request`, {});
+}
+
 export const COTURN_RULES: readonly LineRule[] = [
-  [
-    /(?:\bsession (\d+): .*)?\buser <([^>]*)>: incoming packet (message|[A-Z_]+) processed, error (\d{3})/,
-    ([, session, user, method, code]) =>
-      user === '' && code === '401'
-        ? createObservation('the normal 401 challenge to a first request', {
-            session,
-            errorCode: 401,
-            hasUsername: false,
-          })
-        : createObservation(`a request of ${user || 'a client'} was rejected with ${code}`, {
-            session,
-            usesAllocation: LATER_REQUEST.test(method!),
-            errorCode: Number(code),
-            hasUsername: user !== '',
-            ...(user && { user }),
-          }),
-  ],
-  [
-    /(?:\bsession (\d+): .*)?\buser <([^>]*)>: incoming packet ALLOCATE processed, success/,
-    ([, session, user]) =>
-      createObservation(`${user || 'a client'} was granted an allocation`, {
-        session,
-        user,
-        allocated: true,
-      }),
-  ],
-  [
-    /\bsession (\d+): .*incoming packet (\w+) processed, success/,
-    ([, session, method]) =>
-      LATER_REQUEST.test(method!)
-        ? createObservation('the client uses its allocation', { session, usesAllocation: true })
-        : null,
-  ],
+  [/\bincoming packet (\w+) processed, (?:success|error (\d{3}))/, readRequest],
   [
     /\bA peer IP (\S+) denied\b/,
     ([, denied]) => createObservation(`the server denies the peer address ${denied}`, { denied }),
@@ -65,8 +68,8 @@ export const COTURN_RULES: readonly LineRule[] = [
     () => createObservation('allocation failed', { allocated: false }),
   ],
   createIgnoreRule(/\bsession \d+: /, 'another event of a session'),
-  createIgnoreRule(
-    /^(?:handle_udp_packet:|Local relay addr:|tcp or tls connected to:|Global turn allocation count)/,
-    'another event of the relay',
-  ),
+  [
+    /\b(?:handle_udp_packet:|Local relay addr:|tcp or tls connected to:|Global turn allocation count)/,
+    () => createObservation('a routine event of coturn', {}),
+  ],
 ];

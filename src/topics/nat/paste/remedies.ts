@@ -48,8 +48,8 @@ const ADVICE_TEMPLATES: Partial<Record<RemedyId, AdviceTemplate>> = {
       : 'Use IPv6 on both sides, if both providers offer it.',
   'let-udp-out': ({ programs }) =>
     programs.has('tailscale')
-      ? 'Ask the firewall’s administrator to allow outbound UDP to any port, including 3478. Until then, all traffic is relayed over TCP.'
-      : 'Ask the firewall’s administrator to allow outbound UDP. Until then, only a relay over TCP works.',
+      ? 'Repeat the test without any VPN or exit node, and check the host’s own firewall. If UDP still fails, ask the network’s administrator to allow outbound UDP to any port, including 3478. Until then, all traffic is relayed over TCP.'
+      : 'Repeat the test without any VPN or exit node, and check the host’s own firewall. If UDP still fails, ask the network’s administrator to allow outbound UDP. Until then, only a relay over TCP works.',
   'turn-tcp': () => TURN_ADVICE,
 };
 

@@ -31,11 +31,11 @@ export function describeScope({
   networks,
   peers,
   turn,
-  descriptions,
+  candidates,
 }: Evidence): Pick<Answer, 'checked' | 'assumptions' | 'cannotShow'> {
   const programs = new Set(networks.flatMap((network) => [...network.programs]));
-  if (descriptions.length > 0) programs.add('browser');
-  const isInferred = networks.some(({ candidates }) => candidates?.splitMappingLines.length);
+  if (candidates.length > 0) programs.add('browser');
+  const isInferred = networks.some((network) => network.candidates?.splitMappingLines.length);
   return {
     checked: [
       ...[...programs].map((program) => SUBJECTS[program]),

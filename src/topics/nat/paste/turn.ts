@@ -13,6 +13,11 @@ const CODES: Readonly<Record<number, string>> = {
   508: 'the server has no capacity left, such as free relay ports',
 };
 
+const FORBIDDEN_ADVICE =
+  'If the reason is “Forbidden IP”, find the peer’s address in coturn’s line “A peer IP … denied”. Keep the rule if that address is private or loopback, because it protects the server’s own network. If it is public, check denied-peer-ip in turnserver.conf.';
+const ALLOCATION_REQUEST =
+  'The result of a request for a relay: paste the lines of coturn’s log with “ALLOCATE” or “error”. BINDING requests are only STUN. If there are no such lines, check that the client has a turn: URL and credentials.';
+
 /** Builds the part of the answer on a TURN log. A 401 for a client's first request is normal. */
 export function analyzeTurnLog(events: readonly Located<TurnEvent>[]): AnswerPart {
   if (events.length === 0) return EMPTY_PART;
@@ -86,8 +91,11 @@ function describeOutcome(
       missing: ['Whether data flowed: check the packet counts in the lines “usage: … rp=, sp=”.'],
     };
   }
+  if (events.every(({ errorCode }) => errorCode === undefined))
+    return { ...EMPTY_PART, facts, missing: [ALLOCATION_REQUEST] };
   return {
     ...EMPTY_PART,
+    ...(code === 403 && { advice: [FORBIDDEN_ADVICE] }),
     ...describeRefusal(code, clientName),
     causes: refusal ? [refusal.line] : [],
     facts: { ...facts, ...(code && { error: code }) },
