@@ -60,8 +60,7 @@ export function addParsedLine(findings: Findings, parsed: ParsedLine, lineNumber
   else if (fact?.kind === 'option')
     addSetting(getOptions(findings, line.source), fact.name, fact.value, lineNumber);
   else {
-    const maker =
-      content.implementation ?? (fact?.kind === 'error' && line.at !== null ? 'LevelDB' : null);
+    const maker = content.implementation ?? (fact?.kind === 'error' ? 'LevelDB' : null);
     if (maker === null) return;
     const key = `${line.source}\n${maker}`;
     const store =

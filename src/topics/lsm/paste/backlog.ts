@@ -10,9 +10,11 @@ export interface Backlog {
 /** RocksDB's defaults for delaying writes, from include/rocksdb/advanced_options.h. */
 export const SLOWDOWN_FILES = 20;
 const SOFT_LIMIT_BYTES = 64 * 2 ** 30;
-const LEVEL_0_FILES = /we have (\d+) level-0 files|"lsm_state": \[(\d+)|\bfiles\[(\d+) /;
+const LEVEL_0_FILES =
+  /we have (\d+) level-0 files|"lsm_state": \[(\d+)|\bfiles\[(\d+) |\bCompact(?:ing|ed) (\d+)@0 /;
 const PENDING_BYTES = /pending compaction bytes (\d+)/;
-const FAMILY = /\[([^[\]]+)\] (?:Increasing|Level summary|compacted to)|"cf_name": "([^"]+)"/;
+const FAMILY =
+  /\[([^[\]]+)\] (?:Increasing|Level summary|compacted to|\[JOB )|"cf_name": "([^"]+)"/;
 
 /** Returns a line's backlog if it is one at which RocksDB delays writes by default. */
 function findBacklog(body: string): Pick<Backlog, 'kind' | 'amount'> | null {

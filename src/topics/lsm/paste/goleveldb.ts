@@ -5,6 +5,7 @@ import { createContent, type LineContent } from './line-content.ts';
 /** Time of the day, and the part of goleveldb that writes. */
 const LINE =
   /(?:^|[ :])(\d\d):(\d\d):(\d\d\.\d{6}) ((?:db|journal|log|manifest|memdb|session|table|version)@\w+ .*)$/;
+const BARE_MESSAGE = /\b(?:db@write was delayed|(?:memdb|table)@\w+ error) .*/;
 const DATE_HEADER = /^=+ \w{3} \d{1,2}, \d{4} \(\w+\) =+$/;
 const PAUSED =
   /(?:DelayN|WriteDelayCount):(\d+) (?:Delay|WriteDelayDuration):(\S+) (?:Write)?Paused:(true|false)/;
@@ -20,7 +21,10 @@ export function parseGoLevelDBLine(
   if (paused) return { at: null, content: parseWriteDelayStats(paused) };
   if (DATE_HEADER.test(text)) return { at: null, content: createContent('goleveldb', 'the date') };
   const [, hours, minutes, seconds, body = ''] = LINE.exec(text) ?? [];
-  if (!hours) return null;
+  if (!hours) {
+    const [message] = BARE_MESSAGE.exec(text) ?? [];
+    return message ? { at: null, content: parseBody(message) } : null;
+  }
   const at = (Number(hours) * 60 + Number(minutes)) * 6e7 + Math.round(Number(seconds) * 1e6);
   return { at, content: parseBody(body) };
 }

@@ -1,7 +1,7 @@
 import { annotateOtherLine, type Grammar, type LineAnnotation } from '#paste/reading.ts';
 import topicErrors from '../errors.ts';
 import { addParsedLine, buildAnswer, createFindings } from './answer.ts';
-import { parseLine, parseWrappedLine } from './line.ts';
+import { hasStoreFileError, parseLine, parseWrappedLine } from './line.ts';
 import { orderByTime } from './line-order.ts';
 import { parseOptionLine } from './options.ts';
 import { isLsmRelated } from './other-programs.ts';
@@ -35,7 +35,7 @@ export const reading: Grammar = {
   ownPhrases: OWN_PHRASES,
   recognises({ text }) {
     const item = parseLine(text)?.content ?? parseOptionLine(text);
-    return item !== null && isLsmRelated(item);
+    return item ? isLsmRelated(item) : hasStoreFileError(text);
   },
   *read(text) {
     const lines = yield* orderByTime(text.lines);

@@ -23,6 +23,13 @@ const OPTION = /^ {2,4}[a-z]\w+ ?: ?\S*$/;
 /** Failures that are not understood. */
 const SEVERE = /\[(?:ERROR|FATAL)\]|IO error: /;
 
+const STORE_FILE_ERROR =
+  /IO error: .{0,300}?\b(?:\d{6,}\.(?:ldb|sst)|0\d{5}\.log|MANIFEST-\d{6,})\b/;
+
+/** Whether a line has an I/O error on a table, WAL or manifest, which identifies an LSM store. */
+export const hasStoreFileError = (text: string): boolean =>
+  STORE_FILE_ERROR.test(text.slice(0, MAX_LINE_CHARS));
+
 function parseContent(line: StampedLine): Pick<ParsedLine, 'content' | 'at'> | null {
   const { body, at } = line;
   const logged =
@@ -37,9 +44,9 @@ function parseContent(line: StampedLine): Pick<ParsedLine, 'content' | 'at'> | n
   if (go) return go;
   const other = parseStatisticsLine(body) ?? parseOtherProgramLine(body);
   if (other) return { content: other, at };
-  // Without a timestamp, an error is attributed only if it has RocksDB's markers.
+  // Without a timestamp, an error is attributed only if it has RocksDB's markers or a store's file.
   const error = parseError(body);
-  return error?.implementation ? { content: error, at } : null;
+  return error && (error.implementation || hasStoreFileError(body)) ? { content: error, at } : null;
 }
 
 /** Parses a complete line; `null` if it is unrecognised or truncated. */

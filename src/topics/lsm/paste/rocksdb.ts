@@ -189,9 +189,10 @@ export function parseError(body: string): LineContent | null {
   const [text] = ERROR.exec(body) ?? [];
   if (!text) return null;
   const isDiskFull = body.includes('No space left on device');
-  const maker = /\[(?:ERROR|WARN|FATAL)\]|\.cc:\d+\]|RocksDBException/.test(body)
-    ? 'RocksDB'
-    : null;
+  const maker =
+    /\[(?:ERROR|WARN|FATAL)\]|\.cc:\d+\]|RocksDBException|IO error: (?:While |\S+\.sst)/.test(body)
+      ? 'RocksDB'
+      : null;
   return createContent(maker, isDiskFull ? 'the disk is full' : 'an error', {
     kind: 'error',
     isDiskFull,
