@@ -1,3 +1,4 @@
+import { describeExcess } from '#core/size-limit.ts';
 import type { SlicedTask, TaskOptions } from '#core/slices.ts';
 import { applyRules, findAllErrors } from '#paste/analyze.ts';
 import { type ErrorLine, findErrorLine } from '#paste/error-line.ts';
@@ -75,6 +76,17 @@ function* analyzeKind(
   return { kind, text, answer: yield* applyRules(answer, text, grammar, errors) };
 }
 
+/** Adds to an answer from the table of errors that the text was too large for its grammar. */
+function withSizeNotice(analysis: Analysis, bytes: number, { maxBytes }: Grammar): Analysis {
+  const { answer } = analysis;
+  const notice = `Only known error messages were looked up, because the text is too large for the full analysis. ${describeExcess('It', bytes, maxBytes)}`;
+  const request = 'The full analysis: use a shorter excerpt from the time of the problem.';
+  return {
+    ...analysis,
+    answer: { ...answer, summary: `${answer.summary} ${notice}`, missing: [request] },
+  };
+}
+
 function listAnswerPages({ kind, answer }: Analysis): readonly string[] {
   if (answer.errors) return answer.errors.map((row) => ERROR_PAGES.get(row)!);
   const { module, section } = TEXT_KINDS.find(({ id }) => id === kind)!;
@@ -127,7 +139,8 @@ export async function readAnyText(
   const systems = findNamedSystems(clean.lines);
   return {
     kinds,
-    analysis,
+    analysis:
+      analysis && grammar && !fits ? withSizeNotice(analysis, text.length, grammar) : analysis,
     systems: systems.map(({ name }) => name),
     pages: listPages(analysis, systems),
     unknownError: findUnknownError(clean, analysis?.answer),
