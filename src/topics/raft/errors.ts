@@ -258,7 +258,7 @@ export default [
     cause:
       'Its values are not analysed here. Each bucket counts the operations that took at most “le” seconds since the member started.',
     remedy:
-      'Divide a bucket by the one with le="+Inf". 99% of the fsyncs should take less than about 10 ms, so the disk is too slow if the result for le="0.016" is below 0.99. A round trip to a peer should take less than the heartbeat interval (default: 100 ms).',
+      'Divide a bucket by the one with le="+Inf". 99% of the fsyncs should take less than about 10 ms, so the disk is too slow if the result for le="0.016" is below 0.99. A round trip to a peer should not take much longer than the heartbeat interval (default: 100 ms).',
     source: 'etcd documentation, FAQ and Tuning',
     section: 'in-practice-etcd',
     examples: [
