@@ -42,7 +42,7 @@ sources:
   - title: Specifying and Checking File System Crash-Consistency Models
     by: James Bornholt and others, ASPLOS 2016
     url: https://github.com/uwplse/ferrite
-    note: Of six file systems, only btrfs made a rename without fsync safe.
+    note: Of six file systems, only btrfs made a rename without fsync safe. The link leads to Ferrite, the paper’s tool.
   - title: ext4 General Information
     by: The Linux kernel’s documentation
     url: https://github.com/torvalds/linux/blob/master/Documentation/admin-guide/ext4.rst

@@ -52,11 +52,11 @@ sources:
     note: Electric syncs only reads. This guide describes four ways to handle writes.
   - title: Errors and Warnings
     by: Convex’s documentation
-    url: https://docs.convex.dev/errors
+    url: https://docs.convex.dev/error#1
     note: Explains write conflicts and retries, including a mutation that reads a whole table.
   - title: Conflicts
     by: Automerge’s documentation
-    url: https://automerge.org/docs/documents/conflicts
+    url: https://automerge.org/docs/reference/documents/conflicts/
     note: Describes how one of two concurrent values wins, and how to read the other.
   - title: Collaborative text over Braid-HTTP
     by: The Braid project
