@@ -21,7 +21,7 @@ test.use({ viewport: LAPTOP });
 test('a page loads the code of a view only for its tab', async ({ page }) => {
   // Texts of the Algorithm and its source, and of the Timeline.
   const markers = {
-    algorithm: ['Show fewer rules', 'of several, take'],
+    algorithm: ['Show fewer lines', 'of several, take'],
     timeline: ['Messages by frame'],
   };
   const scripts: Promise<string>[] = [];

@@ -47,7 +47,7 @@ test('with two rules off, two values are chosen, and the address keeps the run',
   const figure = await openSimulator(page);
   await figure.press('Switch off a rule');
   await pressControl(figure, 'rule-ignore-votes');
-  await figure.press('Show 3 more rules');
+  await figure.press(/^Show \d+ more lines/);
   await pressControl(figure, 'rule-count-twice');
   for (const [ballot, colour] of ['green', 'blue'].entries()) {
     await runPhase1(figure, ballot);

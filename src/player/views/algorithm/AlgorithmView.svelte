@@ -35,9 +35,7 @@ const canSwitch = $derived(canConfigure && Boolean(source.rules?.withRule));
 const blocks = $derived(listBlocks(source, frames, frame.index));
 const recent = $derived(listRecentBlocks(source, frames, frame.index));
 const latest = $derived(recent.find((ids) => ids.length > 0) ?? [blocks[0]!.id]);
-const foldedCount = $derived(
-  blocks.flatMap(({ lines }) => lines.filter((line) => line.rule && isFoldedAway(line))).length,
-);
+const foldedCount = $derived(blocks.flatMap(({ lines }) => lines.filter(isFoldedAway)).length);
 let isUnfolded = $state(false);
 
 /** Blocks that the reader has opened or closed, until the next step. Switching a rule keeps them. */
@@ -171,8 +169,8 @@ function revealStep(listing: HTMLElement): void {
     {#if controller && (isUnfolded || foldedCount > 0)}
       <button type="button" class="unfold" onclick={() => (isUnfolded = !isUnfolded)}>
         {isUnfolded
-          ? 'Show fewer rules'
-          : `Show ${foldedCount} more ${foldedCount === 1 ? 'rule' : 'rules'}`}
+          ? 'Show fewer lines'
+          : `Show ${foldedCount} more ${foldedCount === 1 ? 'line' : 'lines'}`}
       </button>
     {/if}
   </div>
@@ -227,9 +225,6 @@ button.heading {
 button {
   cursor: pointer;
 }
-strong {
-  flex: none;
-}
 button strong::before {
   content: '';
   display: inline-block;
@@ -243,6 +238,7 @@ button strong::before {
   rotate: 90deg;
 }
 .heading span {
+  flex-shrink: 100;
   font-size: max(12px, 0.96em);
   color: var(--soft);
   text-align: right;

@@ -86,8 +86,10 @@ div {
   column-gap: 12px;
   padding-left: calc(var(--depth) * 1.1em);
 }
+/* The rest of a wrapped line is indented further than a nested line. */
 code {
-  padding: 0;
+  padding: 0 0 0 1.8em;
+  text-indent: -1.8em;
   background: none;
   font: 1em / var(--line-height) var(--mono);
   letter-spacing: -0.03em;

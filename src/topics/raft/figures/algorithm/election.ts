@@ -27,7 +27,8 @@ export function readTimeout(
   if (now > old) {
     notes.run('candidate');
     notes.run('stand', `term ${formatChange(old, now)}`);
-    notes.runOrMiss('own-vote-on-disk', null, null);
+    notes.run('term-on-disk');
+    notes.runOrMiss('vote-on-disk', null, null);
   }
   notes.run(
     'request-votes',
@@ -77,10 +78,15 @@ export function readVoteReply(notes: Notes, after: NetworkState, event: Delivery
   const voters = listServers(after.hosts[server]!.votes);
   const answer = outcome === 'denied' ? 'refused by' : 'vote of';
   notes.note('on-vote', `${formatServer(server)}, ${answer} ${formatServer(message.from)}`);
-  notes.run('count', `${formatList(voters)}: ${voters.length} of ${getQuorum(after)}`);
-  if (outcome !== 'elected') return;
+  notes.run('count', formatList(voters));
+  const tally = `${voters.length} of ${getQuorum(after)}`;
+  if (outcome !== 'elected') {
+    notes.pass('majority', tally);
+    return;
+  }
+  notes.run('majority', tally);
   const { length } = before.log;
-  notes.run('lead', `next = ${length + 1}`);
+  notes.run('lead', `nextIndex = ${length + 1}`);
   const missed = length > 0 ? 'it would have appended one' : null;
   notes.runOrMiss('no-op', length > 0 ? `at index ${length + 1}` : 'log is empty', missed);
   readBroadcast(notes, after, server, 'election');

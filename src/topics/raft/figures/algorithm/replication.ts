@@ -34,8 +34,9 @@ export function readBroadcast(
     notes.run('write', `${getCommand(after, log.at(-1)!, log.length)} at index ${log.length}`);
   const next = listPeers(after, leader).map((peer) => after.hosts[leader]!.nextIndex[peer]!);
   const distinct = new Set(next).size === 1 ? next.slice(0, 1) : next;
-  notes.run('replicate', `commit ${commit}, next ${distinct.join(', ')}`);
-  notes.run('name-previous');
+  notes.run('replicate');
+  notes.run('name-previous', `nextIndex ${distinct.join(', ')}`);
+  notes.run('name-entries', `commitIndex ${commit}`);
 }
 
 /** Reads the check of the entry before the new ones. Returns whether the request has passed it. */
@@ -74,7 +75,7 @@ export function readEntries(
   const now = getServer(after, server);
   notes.note('on-entries', `${formatServer(server)}, from ${formatServer(from)}`);
   if (outcome === 'rival-leader') {
-    notes.run('rival', `leads term ${before.term}: stops`);
+    notes.run('rival', `leads term ${before.term}: ignores it`);
     return;
   }
   notes.pass('rival');
@@ -93,14 +94,10 @@ export function readEntries(
     before.log.findIndex(
       (_, i) => i >= prevIndex && i < lastIndex && !hasSameEntry(before.log, sent, i + 1),
     ) + 1;
-  notes.run('truncate', formatCommands(truncated));
-  notes.runOrMiss(
-    'only-conflict',
-    conflict > 0 ? `at index ${conflict}` : 'no conflict',
-    conflict === 0 && truncated.length > 0
-      ? `it would have kept ${formatCommands(truncated)}`
-      : null,
-  );
+  if (conflict > 0) notes.runOrMiss('only-conflict', `at index ${conflict}`, null);
+  else if (truncated.length === 0) notes.pass('only-conflict', 'no conflict');
+  else notes.note('only-conflict', `it would have kept ${formatCommands(truncated)}`);
+  if (truncated.length > 0) notes.run('truncate', formatCommands(truncated));
   notes.run('append', formatCommands(appended));
   if (appended.length > 0) notes.runOrMiss('log-on-disk', null, 'it would have stored them first');
   notes.run('confirm', `n = ${lastIndex}`);
@@ -117,11 +114,11 @@ export function readAppendReply(
     formatChange(before.hosts[leader]![field][from]!, after.hosts[leader]![field][from]!);
   notes.note('on-reply', `${formatServer(leader)}, from ${formatServer(from)}`);
   if (outcome === 'retry') {
-    notes.run('retry', `next ${formatField('nextIndex')}`);
+    notes.run('retry', formatField('nextIndex'));
     return;
   }
   notes.pass('retry');
-  notes.run('match', `match ${formatField('matchIndex')}`);
+  notes.run('match', `matchIndex ${formatField('matchIndex')}`);
 
   const { log, term, commit } = getServer(after, leader);
   const earlier = getServer(before, leader).commit;
@@ -129,12 +126,13 @@ export function readAppendReply(
   const highest = log.findLastIndex((_, i) => countReplicas(after, leader, i + 1) >= quorum) + 1;
   if (highest <= earlier) {
     const copies = `index ${commit + 1} is on ${countReplicas(after, leader, commit + 1)} of ${quorum}`;
-    notes.run('commit', log.length > commit ? copies : `stays ${commit}`);
+    notes.run('stored', log.length > commit ? copies : 'nothing new');
     return;
   }
-  notes.run('commit', formatChange(earlier, commit));
+  notes.run('stored', `i = ${highest}`);
   const entryTerm = log[highest - 1]!.term;
   const terms = `term ${compare(entryTerm, term)}`;
   if (entryTerm === term) notes.pass('own-term', terms);
   else notes.runOrMiss('own-term', `${terms}: waits`, `${terms}: it would have waited`);
+  if (commit > earlier) notes.run('commit', formatChange(earlier, commit));
 }

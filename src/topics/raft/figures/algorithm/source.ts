@@ -11,7 +11,7 @@ import type {
   NetworkState,
 } from '../../engine/network/types.ts';
 import { readTimeout, readVoteReply, readVoteRequest } from './election.ts';
-import { compare, LINES, type Notes } from './lines.ts';
+import { ALWAYS_TRUNCATING_LINES, compare, LINES, type Notes } from './lines.ts';
 import { readAppendReply, readBroadcast, readEntries } from './replication.ts';
 
 /** Reads the checks that every message passes. Returns whether its handler runs. */
@@ -24,7 +24,7 @@ function readTerm(notes: Notes, { server, message, before, outcome }: DeliveryEv
   } else notes.pass('higher-term', terms);
   if (message.kind.endsWith('reply')) {
     const isLate = outcome === 'late' || outcome === 'newer-term';
-    if (isLate) notes.run('late', 'stops');
+    if (isLate) notes.run('late', 'ignores it');
     else notes.pass('late');
     return !isLate;
   }
@@ -74,6 +74,8 @@ function readEvent(
 /** The Algorithm view of `networkEngine`, in which one rule can be off at a time. */
 export default {
   lines: LINES,
+  selectLines: ({ config }) =>
+    config.broken === 'cut-every-time' ? ALWAYS_TRUNCATING_LINES : LINES,
   read(before, { state, events: [event] }) {
     const notes: Notes = new StepNotes(LINES, (rule) => rule === state.config.broken);
     if (event) readEvent(notes, before, state, event);
