@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { Component } from 'svelte';
+import { alignRuns } from '#core/align-runs.ts';
 import { getBranchConfig, getConfiguredScenario } from '#core/configure.ts';
 import type { Branch } from '#core/timeline.ts';
 import { PanelOutlet, setPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
@@ -22,6 +23,14 @@ const { player, comparableBranches } = $derived(figure);
 setPanelOutlet(new PanelOutlet());
 const config = $derived(getBranchConfig(player.timeline, branch));
 const scenario = $derived(getConfiguredScenario(player.timeline.scenario, config));
+const shownBranch = $derived(player.branch);
+/** Counterpart of each frame, if other settings give the reader's actions another number of frames. */
+const counterparts = $derived.by(() => {
+  const { frames, run } = shownBranch;
+  const isRepeated =
+    run.deviations.length > 0 && run.deviations.length === branch.run.deviations.length;
+  return isRepeated && !scenario.engine.isContinuous ? alignRuns(frames, branch.frames) : null;
+});
 const frame = $derived(branch.frames[findCounterpart()] ?? branch.frames.at(-1)!);
 const place = $derived.by(() => {
   if (frame.index === player.index) return '';
@@ -47,7 +56,8 @@ function getOptionTitle(option: Branch): string {
 function findCounterpart(): number {
   const { index, last, timeline, branch: shown } = player;
   if (shown.stop?.source === branch.id && player.settingNote) return shown.stop.frame;
-  if (index < last || config === getBranchConfig(timeline, shown)) return index;
+  if (config === getBranchConfig(timeline, shown)) return index;
+  if (index < last) return counterparts?.[index] ?? index;
   return shown.stop?.source === branch.id ? shown.stop.frame : branch.frames.length - 1;
 }
 </script>

@@ -1,5 +1,6 @@
 import { describeConfigChange, getBranchConfig } from '#core/configure.ts';
 import type { AnyScenario } from '#core/engine.ts';
+import { formatCount } from '#core/format.ts';
 import { type Branch, isSameValue, type Timeline } from '#core/timeline.ts';
 
 /** Lists a branch's changed settings, starting with those that no earlier branch has. */
@@ -15,7 +16,7 @@ export function getBranchName({ scenario, branches }: Timeline, branch: Branch):
   const getName = (each: Branch): string => {
     if (each.parent !== null) return scenario.branchName ?? 'Your run';
     const [first, ...others] = listSettings(branches, each);
-    return others.length > 0 ? `${first}, and ${others.length} more` : first!;
+    return others.length > 0 ? `${first} (+${formatCount(others.length, 'setting')})` : first!;
   };
   const name = getName(branch);
   const number = branches.filter((each) => each.id <= branch.id && getName(each) === name).length;
