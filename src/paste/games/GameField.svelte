@@ -1,8 +1,9 @@
 <script lang="ts">
-import { type AnyScenario, withCustomConfig } from '#core/engine.ts';
+import type { AnyScenario } from '#core/engine.ts';
 import type { OpenScenario } from '#player/stage.ts';
 import PasteField from '../PasteField.svelte';
 import type { Answer, Grammar } from '../reading.ts';
+import { showGame } from './show-game.ts';
 
 /** Field for a game as text, below a permanent example of the notation. */
 interface Props {
@@ -19,13 +20,7 @@ let latestAnswer: Answer | null = null;
 
 function show(answer: Answer | null): void {
   latestAnswer = answer;
-  if (!answer?.visualization || !isTouched) return;
-  const { config, deviations = [] } = answer.visualization;
-  open(
-    scenario.configSchema ? withCustomConfig(scenario, config) : scenario,
-    deviations,
-    deviations.length,
-  );
+  if (answer?.visualization && isTouched) showGame(open, scenario, answer.visualization);
 }
 
 function touch(): void {

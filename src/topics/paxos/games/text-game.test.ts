@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { readAnyText } from '#catalog/grammars.ts';
-import { openLink } from '#core/link.ts';
+import { changeConfig } from '#core/configure.ts';
+import { encodeRun, openLink } from '#core/link.ts';
 import { runToEnd } from '#core/slices.ts';
-import { getBranch } from '#core/timeline.ts';
+import { createMainRun, getBranch, openRun, openTimeline } from '#core/timeline.ts';
 import { createGameLink } from '#paste/games/command.ts';
 import { cleanText } from '#paste/text.ts';
 import { gameEngine } from '../engine/game/engine.ts';
+import { changeSetting } from '../engine/game/settings.ts';
+import { listChosen } from '../engine/spec/chosen.ts';
 import { BROKEN_RULES } from '../engine/spec/types.ts';
 import { checkerScenario } from '../scenarios/small.ts';
 import { reportMoves } from './notation/report.ts';
@@ -124,6 +127,40 @@ test.each([
   ['', 'The text contains no steps.'],
 ])('%j is rejected with a message', (text, message) => {
   expect(() => playText(text)).toThrow(message);
+});
+
+const THREE_OF_FIVE =
+  'board 5 members\nask 3\npromise 3: R0 R1 R4\npropose 3 red\nvote 3: R0 R1 R4';
+
+test('a link that also stores the default configuration opens, as released links do', async () => {
+  const { deviations, state } = playText(THREE_OF_FIVE);
+  const run = { ...createMainRun(checkerScenario), config: checkerScenario.config, deviations };
+  const link = new URLSearchParams({ a: encodeRun(run) });
+  const { timeline, branch } = await openLink(checkerScenario, link);
+  expect(getBranch(timeline, branch).frames.at(-1)!.state).toEqual(state);
+});
+
+test.each([
+  [2, 1],
+  [4, 0],
+])('with a phase 2 quorum of %i, three typed acceptances choose %i values', (size, count) => {
+  const { deviations, state } = playText(THREE_OF_FIVE);
+  const run = { ...createMainRun(checkerScenario), deviations };
+  const typed = openRun(openTimeline(checkerScenario), run);
+  const change = (config: typeof state.config, frame: number): typeof state => {
+    const { timeline, branch } = changeConfig(typed, {
+      config: changeSetting(config, {
+        setting: 'quorums2',
+        size: Math.min(size, config.board.acceptors),
+      }),
+      branch: typed.nextId - 1,
+      frame,
+    });
+    return getBranch(timeline, branch).frames.at(-1)!.state;
+  };
+  expect(listChosen(change(state.config, deviations.length).spec)).toHaveLength(count);
+  // Frame 0 still shows the default model, which has no ballot 3.
+  expect(listChosen(change(checkerScenario.config, 0).spec)).toEqual([]);
 });
 
 test('the link opens the game where it ended', async () => {

@@ -41,9 +41,10 @@ export function createCourse(
   };
 }
 
-/** Replaces the value or the memory in an action by one that the settings allow. */
+/** Replaces the value, memory or model in an action by one that the settings allow. */
 export function adaptAction(state: GameState, action: GameAction): GameAction | undefined {
   if ('member' in action && action.member >= state.config.board.acceptors) return undefined;
+  if (action.type === 'set-up') return { ...action, board: state.config.board };
   if (action.type === 'restart') return createRestart(state, action.member);
   if (!('value' in action) || action.value < 0) return action;
   const values =

@@ -5,7 +5,7 @@ import { BROKEN_RULES, type BrokenRule, type ModelConfig } from '../spec/types.t
 import { board, MAX_MODEL_SIZE } from './fields.ts';
 import type { GameConfig } from './types.ts';
 
-/** Schema of the configurations that the simulator's settings produce. */
+/** Schema of the configurations that the simulator's settings produce, and of the presets' own. */
 export const configSchema: v.GenericSchema<unknown, GameConfig> = v.pipe(
   v.strictObject({
     board,
@@ -13,7 +13,7 @@ export const configSchema: v.GenericSchema<unknown, GameConfig> = v.pipe(
     leaders: v.exactOptional(
       v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_MODEL_SIZE.acceptors)),
     ),
-    deliversInOrder: v.literal(true),
+    deliversInOrder: v.exactOptional(v.literal(true)),
   }),
   v.check(({ board, leaders = 1 }) => leaders <= board.acceptors, 'A proposer is not an acceptor'),
 );
