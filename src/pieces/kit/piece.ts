@@ -101,7 +101,7 @@ function expandEntry(entry: object): readonly object[] {
 /** Creates the course and the labels of a script. */
 function compileScript<State, Action>(
   script: Script<Action>,
-  scenario: Pick<AnyScenario, 'settingActions'>,
+  scenario: Pick<AnyScenario, 'settingActions' | 'config' | 'engine'>,
   branchCourse?: (state: State, context: CourseContext) => Action | null,
   settingsCourse?: typeof branchCourse,
 ) {
@@ -119,8 +119,15 @@ function compileScript<State, Action>(
     (context.hasDeviated && branchCourse ? branchCourse : scripted)(state, context);
   const courseOfOwnSettings: typeof course = (state, context) =>
     (context.hasDeviated && branchCourse ? branchCourse : withoutSettings)(state, context);
-  const selectCourse = (config: unknown) =>
-    Object(config).hasOwnSettings ? courseOfOwnSettings : null;
+  // A script is written for its preset. Under other settings it ends at the first illegal action.
+  const selectCourse = (config: unknown): typeof course | null => {
+    if (config === scenario.config) return null;
+    const selected = Object(config).hasOwnSettings ? courseOfOwnSettings : course;
+    return (state, context) => {
+      const action = selected(state, context);
+      return action && scenario.engine.refusalReason(state, action) === null ? action : null;
+    };
+  };
   return { course, selectCourse, labels };
 }
 
@@ -191,7 +198,12 @@ function defineContent<Config, State, Action, Event extends LabEvent>(
       ...('script' in run
         ? {
             ...run,
-            ...compileScript<State, Action>(run.script, run, run.branchCourse, run.settingsCourse),
+            ...compileScript<State, Action>(
+              run.script,
+              { ...run, engine },
+              run.branchCourse,
+              run.settingsCourse,
+            ),
           }
         : run),
       id,

@@ -117,6 +117,7 @@ describePicture(() =>
         label="Message loss"
         options={LOSS_PERCENTS.map((each) => [each, `${each}%`] as const)}
         value={config.lossPercent}
+        disabled={!isSingleRun}
         onchange={(lossPercent) => controller?.configure?.({ ...config, lossPercent })}
       />
     </div>

@@ -249,7 +249,8 @@ const advancedScenarios: readonly AnyScenario[] = [
     intervention: {
       // B's first probe is about to reach A's NAT.
       when: ({ net: { queue, tables } }) =>
-        tables['nat-a']!.bootedAt < 0 &&
+        tables['nat-a'] !== undefined &&
+        tables['nat-a'].bootedAt < 0 &&
         queue[0]?.kind === 'cross' &&
         queue[0].target === 'nat-a' &&
         queue[0].packet.by === 'b' &&
