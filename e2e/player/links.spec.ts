@@ -24,7 +24,7 @@ async function captureView(figure: FigureView) {
   };
 }
 
-test('a copied link opens the same frame of the same branch, on an embed page', async ({
+test('a copied link opens the same frame of the same branch, on an embed page, even if a mail has damaged it', async ({
   page,
 }) => {
   const run = await loadDefaultRun();
@@ -34,7 +34,8 @@ test('a copied link opens the same frame of the same branch, on an embed page', 
   const link = await copyLink(figure);
   const before = await captureView(figure);
   expect(before.frame).toBe(14);
-  const reopened = await FigureView.open(page, link);
+  const reopened = await FigureView.open(page, `${link.replaceAll('&', '&amp;')}).`);
+  expect(page.url()).toBe(link);
   await expect(reopened.tabs).toHaveCount(2);
   expect(await captureView(reopened)).toEqual(before);
 });

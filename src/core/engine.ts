@@ -156,6 +156,14 @@ export interface Scenario<Config, State, Action, Event extends LabEvent> {
   readonly config: Config;
   /** Schema of custom configurations; absent if readers cannot make any. */
   readonly configSchema?: GenericSchema<unknown, Config>;
+  /**
+   * Computes a custom configuration that is too large for a link, but follows from a few
+   * inputs. Such a configuration has them in its field `computedFrom`, and a link stores only those.
+   */
+  readonly configInputs?: {
+    readonly schema: GenericSchema;
+    compute(inputs: never): Promise<Config & { readonly computedFrom: unknown }>;
+  };
   /** Title, summary and optional phases for a custom configuration; `null` keeps the scenario's own. */
   describeConfig?(config: Config): Pick<AnyScenario, 'title' | 'summary' | 'phases'> | null;
   /**

@@ -8,6 +8,7 @@ import {
   type Release,
   withCustomConfig,
 } from './engine.ts';
+import { repairParameters } from './link-repair.ts';
 import { packText, unpackText } from './packed-text.ts';
 import { runInSlices } from './slices.ts';
 import {
@@ -69,10 +70,18 @@ const EncodedRunSchema = v.strictObject({
   ),
 });
 
+/** Returns what a link stores of a reader's configuration: its inputs, or else all of it. */
+export const getStoredConfig = ({ config }: Run): unknown => Object(config).computedFrom ?? config;
+
+/** The seed, the deviations and a reader's configuration as JSON. */
+export function serializeRun(run: Run): string {
+  const d = run.deviations.map(({ at, action }) => [at, action]);
+  return JSON.stringify({ s: run.seed, c: getStoredConfig(run), d });
+}
+
 /** The seed, the deviations and a reader's configuration as URL text: JSON, deflated, in base64url. */
-export function encodeRun({ seed: s, config: c, deviations }: Run): string {
-  const value = { s, c, d: deviations.map((d) => [d.at, d.action]) };
-  return packText(JSON.stringify(value));
+export function encodeRun(run: Run): string {
+  return packText(serializeRun(run));
 }
 
 /** A run as a link holds it: its scenario is in the address. */
@@ -116,7 +125,7 @@ export function createLinkParameters(branch: Branch, frame: number, seed: number
 /** Opens the target of a link. An invalid link never rejects: it opens frame 0 with a notice. */
 export async function openLink(
   scenario: AnyScenario,
-  parameters: URLSearchParams,
+  link: URLSearchParams,
   { limits = LINK_LIMITS, base: cachedBase }: OpenOptions = {},
 ): Promise<OpenedLink> {
   const base = cachedBase ?? (await runInSlices(openTimelineSliced(scenario)));
@@ -126,6 +135,7 @@ export async function openLink(
     frame: 0,
     notice: `This link could not be followed: ${reason}. Here is the first frame instead.`,
   });
+  const parameters = repairParameters(link);
   const version = parameters.get('v') ?? String(LINK_VERSION);
   if (version !== String(LINK_VERSION)) {
     return refuse(`its format is version ${version.slice(0, 20)}, and this page reads version 1`);
@@ -268,7 +278,7 @@ async function openRootBranch(
     if (seed === base.branches[0]!.run.seed) return base;
     return runInSlices(openTimelineSliced(scenario, seed));
   }
-  const customConfig = parseConfig(scenario, config);
+  const customConfig = await parseConfig(scenario, config);
   // A configuration with a title of its own replaces the main line.
   if (!scenario.describeSettings || scenario.describeConfig) {
     return runInSlices(openTimelineSliced(withCustomConfig(scenario, customConfig), seed));
@@ -278,8 +288,17 @@ async function openRootBranch(
   );
 }
 
-function parseConfig({ configSchema }: AnyScenario, config: unknown): unknown {
-  const valid = configSchema && v.safeParse(configSchema, config);
+async function parseConfig(
+  { configSchema, configInputs }: AnyScenario,
+  stored: unknown,
+): Promise<unknown> {
+  if (configInputs && v.is(configInputs.schema, stored)) {
+    // A failed import is a `TypeError`, which `openLink` would blame on the link.
+    return configInputs.compute(stored as never).catch((cause: unknown) => {
+      throw new Error('its simulation could not be loaded, so try reloading the page', { cause });
+    });
+  }
+  const valid = configSchema && v.safeParse(configSchema, stored);
   if (!valid?.success) throw new Error('its configuration is not one of this figure');
   return valid.output;
 }

@@ -1,5 +1,6 @@
 import { brotliDecompressSync } from 'node:zlib';
 import { lookup } from 'mrmime';
+import { repairParameters } from '#core/link-repair.ts';
 import { getIndexPath, type SiteFiles } from './site-files.ts';
 
 /**
@@ -18,7 +19,8 @@ export const ARCHIVE_FILE = 'site.br';
 export const FAILURE_FILE = 'site-failure.txt';
 
 /** Returns the address that shows the same as a labelled frame's page. */
-function toFrameParameter(indexPath: string, searchParams: URLSearchParams): string {
+function toFrameParameter(indexPath: string, query: URLSearchParams): string {
+  const searchParams = repairParameters(query);
   const segments = indexPath.split('/');
   if (!searchParams.has('f')) searchParams.set('f', segments.at(-2)!);
   return `${segments.slice(0, -2).join('/')}/?${searchParams}`;
