@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { topics } from '#catalog/topics.ts';
+import { FILE_LIMITS } from '#core/link.ts';
+import { unpackText } from '#core/packed-text.ts';
 import { openRunFile, parseRunFile } from '#core/run-file.ts';
 import { getCpuTimeMs } from '#core/testing/cpu-time.ts';
 import { getBranch } from '#core/timeline.ts';
@@ -82,8 +84,10 @@ describe('saved runs', () => {
     if (isCorrected) expect(actual).not.toEqual({ end, facts: shows });
     else if (shows) expect(actual).toEqual({ end, facts: shows });
     else expect(actual).toMatchObject({ end, facts: findLaterFacts(file) });
-    // Some are too long for a link.
-    expect(document.address === null).toBe((file.text as string).length > 1500);
+    // A link opens only if it has at most 1,500 characters and 200 deviations.
+    const text = file.text as string;
+    const { d: deviations } = JSON.parse(unpackText(text, FILE_LIMITS.maxJsonBytes));
+    expect(document.address === null).toBe(text.length > 1500 || deviations.length > 200);
   });
 });
 

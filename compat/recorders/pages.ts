@@ -51,7 +51,9 @@ async function recordFigure(
     location: new URL(path, 'https://lockstep.example'),
     document: { documentElement: { dataset: {} }, getElementById: () => ({ closest: () => ({}) }) },
   };
-  const { search, hash } = new URL(withGlobals(page, () => code.getFrameLink(player, topic, id))!);
+  const { search, hash } = new URL(
+    withGlobals(page, () => code.getFrameLink(player, topic, id, null, scenarios))!,
+  );
   return { scenario: `${topic}/${scenario}`, link: `${search}${hash}`, frame };
 }
 

@@ -1,5 +1,6 @@
 import { BadInput, type CliCommand, type CommandContext } from '#core/command.ts';
-import { createLinkParameters, MAX_RUN_TEXT } from '#core/link.ts';
+import { createLinkParameters } from '#core/link.ts';
+import { findLinkObstacle } from '#core/link-check.ts';
 import {
   describeMissingScenario,
   MAX_RUN_FILE_BYTES,
@@ -22,6 +23,7 @@ interface ReplayedRun {
   /** Path of the scenario's embed page, and the parameters that open the run there. */
   readonly page: string;
   readonly parameters: URLSearchParams;
+  readonly hasLink: boolean;
   readonly show: string | undefined;
 }
 
@@ -36,6 +38,7 @@ async function replayRunFile(text: string): Promise<ReplayedRun> {
   const branch = getBranch(timeline, id);
   const { state, events } = branch.frames[frame]!;
   const parameters = createLinkParameters(branch, frame, scenario.seed);
+  const hasLink = findLinkObstacle(branch.run, [scenario]) === null;
   const summary = {
     topic: topic.id,
     scenario: scenario.id,
@@ -44,7 +47,13 @@ async function replayRunFile(text: string): Promise<ReplayedRun> {
     caption: scenario.engine.caption(state, events),
     end: branch.frames.length - 1,
   };
-  return { summary, page: `/embed/${topic.id}/${scenario.id}/`, parameters, show: file.show };
+  return {
+    summary,
+    page: `/embed/${topic.id}/${scenario.id}/`,
+    parameters,
+    hasLink,
+    show: file.show,
+  };
 }
 
 /** Reads and replays an exported run. Throws `BadInput`. */
@@ -70,10 +79,12 @@ export const openCommand: CliCommand = {
     },
   ],
   async run(input, context) {
-    const { summary, page, parameters } = await readRun(input.arguments.file ?? '', context);
+    const { summary, page, parameters, hasLink } = await readRun(
+      input.arguments.file ?? '',
+      context,
+    );
     const site = String(input.options.site ?? 'http://localhost:4321').replace(/\/+$/, '');
-    const fitsInLink = (parameters.get('a')?.length ?? 0) <= MAX_RUN_TEXT;
-    const address = fitsInLink ? `${site}${page}?${parameters}` : null;
+    const address = hasLink ? `${site}${page}?${parameters}` : null;
     return { output: { ...summary, address }, passed: true };
   },
 };

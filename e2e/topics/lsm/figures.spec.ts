@@ -110,6 +110,14 @@ test('the race takes a prediction, and the reader’s operations', async ({ page
     await expect(figure.root).not.toHaveAttribute('data-frame', '60');
   });
 
+  await test.step('a race over a file is offered as a picture, without a link', async () => {
+    await figure.press('Copy link');
+    const picture = await figure.download('Download a picture');
+    expect(picture.suggestedFilename()).toMatch(/\.png$/);
+    await expect(figure.button('Add to my talk')).toHaveCount(0);
+    await figure.press('Close the panel');
+  });
+
   await test.step('the same load is given to the incremental and unified strategies', async () => {
     await figure.press('Try Incremental and Unified');
     await expect(figure.picture.getByText('Unified L10')).toBeVisible();

@@ -1,5 +1,6 @@
 import { BadInput, type CliCommand } from '#core/command.ts';
-import { createLinkParameters, MAX_RUN_TEXT } from '#core/link.ts';
+import { createLinkParameters } from '#core/link.ts';
+import { findLinkObstacle } from '#core/link-check.ts';
 import { runToEnd } from '#core/slices.ts';
 import { createMainRun, getBranch, openRun, openTimeline } from '#core/timeline.ts';
 import { readTextFile } from '../command-file.ts';
@@ -14,7 +15,7 @@ export function createGameLink(topic: string, { scenario, deviations }: Game): s
   const timeline = openRun(openTimeline(scenario), { ...createMainRun(scenario), deviations });
   const branch = getBranch(timeline, timeline.nextId - 1);
   const parameters = createLinkParameters(branch, deviations.length, scenario.seed);
-  if (parameters.get('a')!.length > MAX_RUN_TEXT) return null;
+  if (findLinkObstacle(branch.run, [scenario])) return null;
   return `/embed/${topic}/${scenario.id}/?${parameters}`;
 }
 

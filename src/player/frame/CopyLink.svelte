@@ -11,15 +11,21 @@ const isCopied = $derived(
 /** Rejects if no link can hold the run. The encoder is too large to load with every figure. */
 async function createLink(): Promise<Blob> {
   const { getFrameLink } = await import('../share/frame-link.ts');
-  const link = getFrameLink(figure.player, figure.topic, figure.id, figure.views.selected);
+  const { player, topic, id, views, scenarios } = figure;
+  const link = getFrameLink(player, topic, id, views.selected, scenarios);
   if (link === null) throw new RangeError('No link can hold this run.');
   return new Blob([link], { type: 'text/plain' });
 }
 
 async function copy(): Promise<void> {
+  const link = createLink();
+  // The clipboard may never read the promise. A run without a link is not an error of the page.
+  link.catch((error: unknown) => {
+    if (!(error instanceof RangeError)) throw error;
+  });
   try {
     // WebKit refuses a write that starts after an `await`, but accepts a promise of the content.
-    await navigator.clipboard.write([new ClipboardItem({ 'text/plain': createLink() })]);
+    await navigator.clipboard.write([new ClipboardItem({ 'text/plain': link })]);
     copied = { frame: figure.player.frame, view: figure.views.selected };
   } catch {
     // The panel names the reason, or has the link in a field.

@@ -16,10 +16,11 @@ $effect(() => {
   if (isMainRun) return;
   void player.frame;
   retryLoad(() => import('../share/frame-link.ts')).then(({ getFrameParameters }) => {
-    ownRun = getFrameParameters(player)?.toString();
+    ownRun = getFrameParameters(player, figure.scenarios)?.toString();
   });
 });
 const href = $derived.by(() => {
+  if (!figure.scenarios.some(({ id }) => id === player.scenario.id)) return getSimulatorPath(topic);
   const run = new URLSearchParams((!isMainRun && ownRun) || `f=${isMainRun ? player.index : 0}`);
   player.display.addToLink(run);
   if (views.selected) run.set('show', views.selected);

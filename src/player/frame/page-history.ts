@@ -41,9 +41,12 @@ export class PageHistory {
   }
 
   #getAddress(): string {
-    const { player, topic, id, views } = this.#figure;
+    const { player, topic, id, views, scenarios } = this.#figure;
     // Without a fragment, a reload does not scroll.
-    return getFrameLink(player, topic, id, views.selected)?.split('#')[0] ?? getPageUrl().pathname;
+    return (
+      getFrameLink(player, topic, id, views.selected, scenarios)?.split('#')[0] ??
+      getPageUrl().pathname
+    );
   }
 
   #leaveEntry(nextKey: number): void {

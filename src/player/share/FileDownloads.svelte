@@ -1,4 +1,5 @@
 <script lang="ts">
+import { saveFile } from './save-file.ts';
 import type { SharedRun } from './shared-run.svelte.ts';
 import type { RenderedSlide } from './slide-rendering.ts';
 
@@ -90,17 +91,8 @@ async function exportVideo(format: 'mp4' | 'gif'): Promise<Blob> {
   });
 }
 
-async function download(extension: string, make: () => Promise<Blob>) {
-  const name = `${player.scenario.id}.${extension}`;
-  onstatus(`Creating ${name} …`);
-  try {
-    const { downloadFile } = await import('./export.ts');
-    downloadFile(name, await make());
-    onstatus(`${name} was saved to your downloads.`);
-  } catch (error) {
-    onstatus(`${name} could not be created. ${(error as Error).message}`);
-  }
-}
+const download = (extension: string, create: () => Promise<Blob>): Promise<void> =>
+  saveFile(`${player.scenario.id}.${extension}`, create, onstatus);
 
 async function print() {
   onstatus('Rendering the pages …');
@@ -116,7 +108,7 @@ async function print() {
 
 <p class="files">Or as a file{run.hasChosenFrames ? ' with these frames' : ''}:</p>
 <dl>
-  {#if !run.isLocalFile}
+  {#if !run.isLocal}
     <dt>
       <button type="button" class="button" onclick={() => download('html', exportPage)}>
         Page

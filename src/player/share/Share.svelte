@@ -7,10 +7,12 @@ import Icon from '../Icon.svelte';
 import { getPageUrl, isOfflinePage } from '../page-url.ts';
 import AddToTalk from './AddToTalk.svelte';
 import EmbedCode from './EmbedCode.svelte';
+import { exportPng } from './export.ts';
 import FileDownloads from './FileDownloads.svelte';
 import { getFrameLink } from './frame-link.ts';
 import Moments from './Moments.svelte';
 import Questions from './Questions.svelte';
+import { saveFile } from './save-file.ts';
 import { SharedRun } from './shared-run.svelte.ts';
 
 const { figure }: { figure: FigureState } = $props();
@@ -30,12 +32,13 @@ const isInArticle = (): boolean => Boolean(document.getElementById(id)?.closest(
 
 const link = $derived.by(() => {
   const url = getPageUrl();
-  // Questions are asked on embed pages. A figure created at run time has no other address.
+  if (!run.fitsInLink) return new URL(`${url.pathname}#${id}`, url).href;
+  // Questions are asked on embed pages.
   if (isAsking) return run.getUrl(run.moments[0]!).href;
   // The first figure needs no fragment.
   if (isUnplayed)
     return new URL(/^(opening|piece)$/.test(id) ? url.pathname : `${url.pathname}#${id}`, url).href;
-  return getFrameLink(player, topic, id, run.view) ?? run.getUrl(index).href;
+  return getFrameLink(player, topic, id, run.view, figure.scenarios) ?? run.getUrl(index).href;
 });
 /** `mailto:` URL for a correction, with the link in its body. */
 const feedbackUrl = $derived.by(() => {
@@ -62,6 +65,12 @@ async function copy(subject: string, text: string, field: HTMLInputElement | HTM
     status = `${subject} selected. Press Ctrl+C or ⌘C to copy it.`;
   }
 }
+
+function savePicture(): Promise<void> {
+  const createPicture = async (): Promise<Blob> =>
+    exportPng((await run.getStill(player.index)).svg);
+  return saveFile(`${player.scenario.id}-${player.index}.png`, createPicture, onstatus);
+}
 let linkField = $state<HTMLInputElement>();
 </script>
 
@@ -69,16 +78,19 @@ let linkField = $state<HTMLInputElement>();
   <button type="button" class="close" aria-label="Close the panel" onclick={figure.escape}>
     <Icon name="close" />
   </button>
-  {#if run.isLocalFile}
+  {#if !run.fitsInLink}
     <p>
-      This run comes from a local file, so a link cannot contain it. Keep that file: it opens the
-      run again. “Export run as JSON”, under More, lists what happened.
+      {#if run.isLocal}
+        This run depends on input that a link cannot contain, so it has no link or embed code, and
+        cannot be added to your talk. You can share a picture instead.
+      {:else}
+        This run is too long for a link, or for your talk. The page download below contains the
+        whole run, and so does “Export run as JSON” under More.
+      {/if}
     </p>
-  {:else if !run.fitsInLink}
-    <p>
-      This run is too long for a link, or for your talk. The page download below contains the whole
-      run, and so does “Export run as JSON” under More.
-    </p>
+    <div class="row">
+      <button type="button" class="button" onclick={savePicture}>Download a picture</button>
+    </div>
   {:else}
     {#if !isOfflinePage()}{#key run}<AddToTalk {run} />{/key}{/if}
     <EmbedCode {run} {id} oncopy={(text, field) => copy('Embed code', text, field)} />
@@ -126,7 +138,11 @@ let linkField = $state<HTMLInputElement>();
   {#if !isOfflinePage()}
     <FileDownloads {run} {id} {onstatus} />
   {/if}
-  <p>Is something here wrong? <a href={feedbackUrl}>Tell us</a>. The message includes this link.</p>
+  <p>
+    Is something here wrong? <a href={feedbackUrl}>Tell us</a>. The message includes {run.fitsInLink
+      ? 'this link'
+      : 'the address of this page'}.
+  </p>
   <p class="done hint" role="status">{status}</p>
 </div>
 

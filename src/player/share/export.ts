@@ -1,4 +1,4 @@
-import { encodeRun, LINK_VERSION } from '#core/link.ts';
+import { encodeRun, getStoredConfig, LINK_VERSION } from '#core/link.ts';
 import { createSvgElement } from '../create-svg-element.ts';
 import type { Player } from '../player.svelte.ts';
 import type { ViewName } from '../views/view.ts';
@@ -188,7 +188,7 @@ export function exportRun(player: Player, view: ViewName | null = null): Blob {
   const document = {
     lockstep: LINK_VERSION,
     scenario: scenario.id,
-    run: branch.run,
+    run: { ...branch.run, config: getStoredConfig(branch.run) },
     text: encodeRun(branch.run),
     frame: player.index,
     ...(view && { show: view }),

@@ -1,19 +1,22 @@
-import { createLinkParameters, LINK_LIMITS, MAX_RUN_TEXT } from '#core/link.ts';
+import type { AnyScenario } from '#core/engine.ts';
+import { createLinkParameters } from '#core/link.ts';
+import { findLinkObstacle } from '#core/link-check.ts';
 import { getPageUrl, getSiteUrl, isEmbedPage } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
 import type { ViewName } from '../views/view.ts';
 
 /** Returns the link parameters of the current frame; `null` if no link can hold the run. */
-export function getFrameParameters(player: Player): URLSearchParams | null {
+export function getFrameParameters(
+  player: Player,
+  scenarios: readonly AnyScenario[],
+): URLSearchParams | null {
   const { branch, scenario } = player;
+  if (findLinkObstacle(branch.run, scenarios)) return null;
   const parameters = createLinkParameters(branch, 0, scenario.seed);
-  // A search result is not stored in links, and a reader's file has no address.
+  // A search result is not stored in links.
   parameters.set('f', player.getFrameName(scenario.isSearchResult ? 0 : player.index));
   player.display.addToLink(parameters);
-  const fits =
-    (parameters.get('a')?.length ?? 0) <= MAX_RUN_TEXT &&
-    branch.run.deviations.length <= LINK_LIMITS.maxDeviations;
-  return fits && !scenario.id.startsWith('local') ? parameters : null;
+  return parameters;
 }
 
 /** Returns the URL of the current frame in the figure `id`; `null` if no link can hold the run. */
@@ -21,9 +24,10 @@ export function getFrameLink(
   player: Player,
   topic: string,
   id: string,
-  view: ViewName | null = null,
+  view: ViewName | null,
+  scenarios: readonly AnyScenario[],
 ): string | null {
-  const parameters = getFrameParameters(player);
+  const parameters = getFrameParameters(player, scenarios);
   if (!parameters) return null;
   if (view) parameters.set('show', view);
   const scenario = player.scenario.id;

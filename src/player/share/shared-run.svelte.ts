@@ -1,12 +1,12 @@
 import type { Component } from 'svelte';
 import { createLinkParameters } from '#core/link.ts';
+import { findLinkObstacle } from '#core/link-check.ts';
 import type { Branch } from '#core/timeline.ts';
 import { createDefaultQuestion, formatQuestion, type PosedQuestion } from '../ask/question.ts';
 import type { FigureState } from '../frame/figure-state.svelte.ts';
 import { getPageUrl, getSiteUrl } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
 import type { ViewName } from '../views/view.ts';
-import { getFrameParameters } from './frame-link.ts';
 import type { StillLayout, Theme } from './off-screen.ts';
 import { loadQuestions, saveQuestions } from './saved-questions.ts';
 import { createSlideTitle } from './slide-title.ts';
@@ -43,8 +43,8 @@ export class SharedRun {
   readonly defaultTitle: string;
   /** Last frame that a link can open. A search result is not stored in links. */
   readonly last: number;
-  /** Whether the run comes from a file of the reader's, and has no address. */
-  readonly isLocalFile: boolean;
+  /** Whether the run depends on input that neither a link nor a Page can hold. */
+  readonly isLocal: boolean;
   readonly fitsInLink: boolean;
   /** Encoded deviations and configuration; `null` on the main line. */
   readonly encodedRun: string | null;
@@ -64,8 +64,9 @@ export class SharedRun {
     // A run with deviations may no longer be what its scenario's title describes.
     const isChanged = branch.run.deviations.length > 0;
     this.defaultTitle = isChanged ? subject : createSlideTitle(subject, scenario.title);
-    this.isLocalFile = scenario.id.startsWith('local');
-    this.fitsInLink = getFrameParameters(player) !== null;
+    const obstacle = findLinkObstacle(branch.run, figure.scenarios);
+    this.isLocal = obstacle === 'local';
+    this.fitsInLink = obstacle === null;
     this.#parameters = createLinkParameters(branch, 0, scenario.seed);
     this.encodedRun = this.#parameters.get('a');
     this.selection = selections.get(branch) ?? new Selection();
