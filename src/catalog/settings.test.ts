@@ -57,6 +57,7 @@ const WITHOUT_SIMPLE_SETTINGS = [
   'same-repair',
   'write-skew',
   'three-machines',
+  'answer',
   // These have only `settingActions`.
   'bank',
   'doctors',

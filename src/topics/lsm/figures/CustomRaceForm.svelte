@@ -7,28 +7,38 @@ import type { Answer } from '#paste/reading.ts';
 import { Job } from '#player/job.svelte.ts';
 import type { StageController } from '#player/stage.ts';
 import type { StoreName } from '../engine/others/stores.ts';
-import { type raceEngine, STORE_TITLES } from '../engine/race/engine.ts';
+import { type Race, type raceEngine, STORE_TITLES } from '../engine/race/engine.ts';
 import type { CsvWorkload } from '../paste/operations/csv.ts';
 import { createCustomRaceScenario } from '../scenarios/race.ts';
-import { connectRace } from '../workers/race-client.ts';
-import type { RaceService } from '../workers/race-service.ts';
 import {
   createRaceSpec,
+  type RaceInputs,
   SETTING_OPTIONS,
   type SettingName,
-  type SettingSelection,
-  STORE_GROUPS,
-} from './race-load.ts';
+} from '../scenarios/race-load.ts';
+import { connectRace } from '../workers/race-client.ts';
+import type { RaceService } from '../workers/race-service.ts';
 
-const { controller }: { controller: StageController<typeof raceEngine> } = $props();
+interface Props {
+  controller: StageController<typeof raceEngine>;
+  /** Race that the figure shows. */
+  race: Race;
+}
+const { controller, race: shown }: Props = $props();
+const shownInputs = $derived(shown.computedFrom as RaceInputs | undefined);
 
-const selection = $state<SettingSelection>({
-  record: 1,
-  order: 0,
+let selection = $state.raw<RaceInputs>({
+  record: 300,
+  order: 'uniform',
   deletes: 0,
-  disk: 0,
-  memory: 1,
-  ratio: 1,
+  disk: 1,
+  memory: 12,
+  ratio: 10,
+  stores: 'classic',
+});
+// A link, a reload or Undo brings its own choices.
+$effect(() => {
+  if (shownInputs) selection = shownInputs;
 });
 let csv = $state.raw<CsvWorkload | null>(null);
 /** First parse error of the file; empty if there is none. */
@@ -63,35 +73,33 @@ function onfile(event: Event & { currentTarget: HTMLInputElement }) {
   );
 }
 
-const start = (stores: readonly StoreName[]) =>
+function start(stores: RaceInputs['stores']): void {
+  const inputs: RaceInputs = { ...selection, stores };
+  const file = csv;
   job.start(
-    (api, report) =>
-      api.race(
-        createRaceSpec($state.snapshot(selection), csv, stores),
-        csv?.operations ?? null,
-        report,
-      ),
+    (api, report) => api.race(createRaceSpec(inputs, file), file?.operations ?? null, report),
     async (race) => {
-      await controller.open(createCustomRaceScenario(race));
+      await controller.open(createCustomRaceScenario(race, file ? null : inputs));
       controller.playToEnd('through');
     },
   );
+}
 </script>
 
 {#snippet choice(knob: SettingName, label: string)}
   <Menu
     {label}
     labelPlace="hidden"
-    options={SETTING_OPTIONS[knob].map(({ label }, i) => [i, label] as const)}
+    options={SETTING_OPTIONS[knob].map(({ value, label }) => [value, label] as const)}
     value={selection[knob]}
-    onchange={(index) => (selection[knob] = index)}
+    onchange={(value) => (selection = { ...selection, [knob]: value })}
   />
 {/snippet}
 
 <form
   onsubmit={(event) => {
     event.preventDefault();
-    start(STORE_GROUPS.classic);
+    start('classic');
   }}
 >
   <strong>Which one for you?</strong>
@@ -121,7 +129,7 @@ const start = (stores: readonly StoreName[]) =>
     <Button onclick={() => job.cancel()}>Cancel</Button>
   {:else}
     <Button type="submit">Let all eight run</Button>
-    <Button onclick={() => start(STORE_GROUPS.today)}>Try Incremental and Unified</Button>
+    <Button onclick={() => start('today')}>Try Incremental and Unified</Button>
     <label class="button">
       <input
         type="file"

@@ -15,7 +15,12 @@ import {
   isTombstoneOnly,
   type spaceGrowthEngine,
 } from '../engine/space-growth/engine.ts';
-import { createCustomGrowthScenario } from '../scenarios/space-growth.ts';
+import {
+  createCustomGrowthScenario,
+  LARGE_MEMTABLE_MB,
+  ROUND_LENGTHS,
+  SMALL_MEMTABLE_MB,
+} from '../scenarios/space-growth.ts';
 
 const stage = getStage<typeof spaceGrowthEngine>();
 const { frame, controller } = $derived(stage);
@@ -55,14 +60,11 @@ const isBelowSelection = ({ level, from, to }: GrowthTable): boolean =>
   to >= selectedFile.from;
 
 /** In megabytes, as LevelDB's documents give it. */
-const SMALL_MEMTABLE_MB = 4;
-const LARGE_MEMTABLE_MB = 16;
 const memtable = $derived(growthState.growth.writeBufferBytes / 2 ** 20);
 
 /** Simulates the run again with another round length or memtable size. */
-async function rerun(length: number, megabytes: number) {
-  const { recordGrowth } = await import('../engine/space-growth/record.ts');
-  await controller?.open(createCustomGrowthScenario(recordGrowth(length, megabytes * 2 ** 20)));
+async function rerun(records: number, megabytes: number) {
+  await controller?.open(await createCustomGrowthScenario({ records, megabytes }));
   controller?.playToEnd('through');
 }
 
@@ -228,9 +230,7 @@ describePicture(() => ({
   <div class="remedies">
     <Slider
       label="Delete after every"
-      min={100}
-      max={1000}
-      step={100}
+      {...ROUND_LENGTHS}
       value={growthState.growth.records}
       format={(records) => `${formatInteger(records)} records`}
       onchange={(records) => rerun(records, memtable)}

@@ -261,7 +261,10 @@ describePicture(() => describeRace(raceState, lanes));
   {/snippet}
 </Stage>
 
-{#snippet workload()}<CustomRaceForm controller={controller!} />{/snippet}
+{#snippet workload()}<CustomRaceForm
+    race={stage.frame.state.race}
+    controller={controller!}
+  />{/snippet}
 
 <style>
 symbol {

@@ -7,12 +7,10 @@ import type { Answer } from '#paste/reading.ts';
 import { Job } from '#player/job.svelte.ts';
 import type { FigureControlsProps } from '#player/stage.ts';
 import type { stallEngine } from '../engine/stalls/engine.ts';
-import { stallScenario } from '../scenarios/stall.ts';
+import { DISK_SLOWDOWNS, stallScenario } from '../scenarios/stall.ts';
 
 const { open }: FigureControlsProps<typeof stallEngine> = $props();
 const job = new Job();
-/** Factors relative to the disk of `MEASURED_TIMING`. */
-const DISK_SLOWDOWNS = [1, 4, 20, 60];
 /** Whether the picture shows the reader's own store. */
 let showsPastedLog = false;
 let slowdown = $state<number>();
@@ -26,7 +24,7 @@ async function slowDown(times: number) {
     (_, __, signal) => runInSlices(simulateSlowDisk(times), { isCancelled: () => signal.aborted }),
     (timeline) => {
       showsPastedLog = false;
-      open(withCustomConfig(stallScenario, timeline));
+      open(withCustomConfig(stallScenario, { ...timeline, computedFrom: { slowdown: times } }));
     },
   );
 }

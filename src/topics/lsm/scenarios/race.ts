@@ -1,6 +1,9 @@
+import { getConfiguredScenario } from '#core/configure.ts';
 import { type AnyScenario, defineScenario } from '#core/engine.ts';
+import { runInSlices } from '#core/slices.ts';
 import { focusOnAppends } from '../engine/race/appends.ts';
 import { getLaneSnapshots, type Race, raceCourse, raceEngine } from '../engine/race/engine.ts';
+import { createRaceSpec, type RaceInputs, raceInputsSchema } from './race-load.ts';
 
 type RecordingName = 'overwrites' | 'in-order' | 'small' | 'large' | 'today';
 
@@ -19,12 +22,24 @@ async function loadRecording(name: RecordingName): Promise<Race> {
   return { ...(races[name] as Race), ...COMPARISONS[name] };
 }
 
+async function computeRace(inputs: RaceInputs): Promise<Race & { computedFrom: RaceInputs }> {
+  const { runRace } = await import('../engine/race/record.ts');
+  return { ...(await runInSlices(runRace(createRaceSpec(inputs, null)))), computedFrom: inputs };
+}
+
+const describeConfig = ({ load }: Race): Pick<AnyScenario, 'title' | 'summary'> => ({
+  title: 'Your workload',
+  summary: `Each store receives ${load}.`,
+});
+
 type ScenarioOptions = Pick<AnyScenario, 'id' | 'title' | 'summary' | 'opening'> &
   Partial<Pick<AnyScenario, 'labels' | 'phases' | 'isNarrated'>> &
   ({ readonly config: Race } | { load(): Promise<Race> });
 
 const createRaceScenario = (options: ScenarioOptions): AnyScenario =>
   defineScenario(raceEngine, {
+    configInputs: { schema: raceInputsSchema, compute: computeRace },
+    describeConfig,
     course: raceCourse,
     maxFrames: 200,
     phases: { 'client writes': 0 },
@@ -59,14 +74,11 @@ const createRecordedScenario = (
     opening: { from: 0, prompt, buttonLabel: 'Run the workload' },
   });
 
-/** A race over a reader's own load. */
-export const createCustomRaceScenario = (config: Race): AnyScenario =>
-  createRaceScenario({
-    id: 'own-race',
-    title: 'Your workload',
-    summary: `${config.load}.`,
-    config,
-  });
+/** A race over a reader's own load. `inputs` is `null` for a file, which no link can hold. */
+export const createCustomRaceScenario = (race: Race, inputs: RaceInputs | null): AnyScenario =>
+  inputs
+    ? getConfiguredScenario(raceScenarios[0]!, { ...race, computedFrom: inputs })
+    : createRaceScenario({ id: 'local-race', ...describeConfig(race), config: race });
 
 export const raceScenarios: readonly AnyScenario[] = [
   createRecordedScenario(

@@ -1,3 +1,5 @@
+import * as v from 'valibot';
+import { getConfiguredScenario } from '#core/configure.ts';
 import { type AnyScenario, defineScenario } from '#core/engine.ts';
 import {
   type SpaceGrowthRun,
@@ -11,11 +13,47 @@ async function loadRecording(name: 'wide' | 'narrow'): Promise<SpaceGrowthRun> {
   return growths[name];
 }
 
-type ScenarioOptions = Pick<AnyScenario, 'id' | 'title' | 'summary' | 'opening'> &
-  ({ readonly config: SpaceGrowthRun } | { load(): Promise<SpaceGrowthRun> });
+export const SMALL_MEMTABLE_MB = 4;
+export const LARGE_MEMTABLE_MB = 16;
+/** Range of the number of records in a round. */
+export const ROUND_LENGTHS = { min: 100, max: 1000, step: 100 };
 
-const createGrowthScenario = (options: ScenarioOptions): AnyScenario =>
+const inputsSchema = v.strictObject({
+  records: v.pipe(
+    v.number(),
+    v.minValue(ROUND_LENGTHS.min),
+    v.maxValue(ROUND_LENGTHS.max),
+    v.integer(),
+  ),
+  megabytes: v.picklist<number[]>([SMALL_MEMTABLE_MB, LARGE_MEMTABLE_MB]),
+});
+type GrowthInputs = v.InferOutput<typeof inputsSchema>;
+
+async function computeGrowth(
+  inputs: GrowthInputs,
+): Promise<SpaceGrowthRun & { computedFrom: GrowthInputs }> {
+  const { recordGrowth } = await import('../engine/space-growth/record.ts');
+  return { ...recordGrowth(inputs.records, inputs.megabytes * 2 ** 20), computedFrom: inputs };
+}
+
+const createRecordedScenario = (
+  id: string,
+  title: string,
+  summary: string,
+  prompt: string,
+  name: 'wide' | 'narrow',
+): AnyScenario =>
   defineScenario(spaceGrowthEngine, {
+    id,
+    title,
+    summary,
+    load: () => loadRecording(name),
+    opening: { from: 0, prompt, buttonLabel: 'Run forty rounds' },
+    configInputs: { schema: inputsSchema, compute: computeGrowth },
+    describeConfig: ({ records }) => ({
+      title: 'Your rounds',
+      summary: `Forty rounds of ${records} records.`,
+    }),
     course: spaceGrowthCourse,
     maxFrames: 60,
     phases: { 'rounds of writes and deletes': 0 },
@@ -25,32 +63,11 @@ const createGrowthScenario = (options: ScenarioOptions): AnyScenario =>
     },
     figures: ['Growth'],
     poster: 'end',
-    ...options,
-  });
-
-const createRecordedScenario = (
-  id: string,
-  title: string,
-  summary: string,
-  prompt: string,
-  name: 'wide' | 'narrow',
-): AnyScenario =>
-  createGrowthScenario({
-    id,
-    title,
-    summary,
-    load: () => loadRecording(name),
-    opening: { from: 0, prompt, buttonLabel: 'Run forty rounds' },
   });
 
 /** Creates a scenario for a run with the reader's round length and memtable size. */
-export const createCustomGrowthScenario = (config: SpaceGrowthRun): AnyScenario =>
-  createGrowthScenario({
-    id: 'own-growth',
-    title: 'Your rounds',
-    summary: `Forty rounds of ${config.records} records.`,
-    config,
-  });
+export const createCustomGrowthScenario = async (inputs: GrowthInputs): Promise<AnyScenario> =>
+  getConfiguredScenario(spaceGrowthScenarios[0]!, await computeGrowth(inputs));
 
 export const spaceGrowthScenarios: readonly AnyScenario[] = [
   createRecordedScenario(

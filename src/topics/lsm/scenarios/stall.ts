@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { type AnyScenario, defineScenario } from '#core/engine.ts';
+import { runInSlices } from '#core/slices.ts';
 import { stallEngine } from '../engine/stalls/engine.ts';
 import type { StallTimeline } from '../engine/stalls/timeline.ts';
 
@@ -24,6 +25,9 @@ const timelineSchema = v.object({
   ),
 });
 
+/** Factors relative to the disk of `MEASURED_TIMING`. */
+export const DISK_SLOWDOWNS = [1, 4, 20, 60];
+
 export const stallScenario: AnyScenario = defineScenario(stallEngine, {
   id: 'waits',
   title: 'Write stalls in a real LevelDB',
@@ -36,6 +40,13 @@ export const stallScenario: AnyScenario = defineScenario(stallEngine, {
     buttonLabel: 'Show the first stalls',
   },
   configSchema: timelineSchema,
+  configInputs: {
+    schema: v.strictObject({ slowdown: v.picklist(DISK_SLOWDOWNS) }),
+    async compute(inputs: { readonly slowdown: number }) {
+      const { simulateSlowDisk } = await import('../engine/stalls/slow-disk.ts');
+      return { ...(await runInSlices(simulateSlowDisk(inputs.slowdown))), computedFrom: inputs };
+    },
+  },
   describeConfig: ({ maker }) => ({
     title: `Write stalls of a ${maker}`,
     summary: 'Every write stall, with its cause.',

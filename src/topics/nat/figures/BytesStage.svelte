@@ -6,7 +6,7 @@ import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { inspectorEngine } from '../engine/inspector/engine.ts';
-import { createPastedMessageScenario } from '../scenarios/inspector.ts';
+import { createPastedMessageScenario, MESSAGE_PATTERN } from '../scenarios/inspector.ts';
 import { createBytesView } from './bytes/view.ts';
 
 /** Hex dump of a STUN message, with the selected field's meaning and XOR mask. */
@@ -31,7 +31,7 @@ const y = (at: number) => Math.floor(at / BYTES_PER_ROW) * ROW_HEIGHT;
 /** Opens pasted hex, ignoring spaces, commas, colons and `0x`. */
 function openHexMessage(text: string) {
   const hex = text.replaceAll(/0x|[\s,:-]/gi, '').toLowerCase();
-  failure = /^([0-9a-f]{2}){20,}$/.test(hex)
+  failure = MESSAGE_PATTERN.test(hex)
     ? ''
     : 'A STUN message has at least 20 bytes. Enter each byte as two hexadecimal digits.';
   if (!failure) controller?.open(createPastedMessageScenario(hex));

@@ -1,4 +1,10 @@
-import { type AnyScenario, defineScenario, type ScenarioOf } from '#core/engine.ts';
+import * as v from 'valibot';
+import {
+  type AnyScenario,
+  defineScenario,
+  type ScenarioOf,
+  withCustomConfig,
+} from '#core/engine.ts';
 import { decodeMessage, inspectorEngine, listFields } from '../engine/inspector/engine.ts';
 import type { InspectorState } from '../engine/inspector/types.ts';
 
@@ -24,7 +30,18 @@ function isAddressUnmasked({ state }: { readonly state: InspectorState }): boole
   );
 }
 
+/** A STUN message in hexadecimal. Its header alone has 20 bytes. */
+export const MESSAGE_PATTERN = /^([0-9a-f]{2}){20,}$/;
+
 const scenarioDefaults = {
+  configSchema: v.strictObject({
+    message: v.pipe(v.string(), v.regex(MESSAGE_PATTERN)),
+    password: v.null(),
+  }),
+  describeConfig: () => ({
+    title: 'Your message',
+    summary: 'A pasted STUN message, decoded field by field.',
+  }),
   course: (state) =>
     inspectorEngine.refusalReason(state, { type: 'next' }) === null ? { type: 'next' } : null,
   maxFrames: MAX_FRAMES,
@@ -40,15 +57,7 @@ const end = ({ state }: { readonly state: InspectorState }): boolean =>
 
 /** Creates a scenario for a pasted message in hexadecimal, without a password. */
 export const createPastedMessageScenario = (message: string): AnyScenario =>
-  defineScenario(inspectorEngine, {
-    ...scenarioDefaults,
-    id: 'own-message',
-    title: 'Your message',
-    summary: 'A pasted STUN message, decoded field by field.',
-    config: { message, password: null },
-    labels: {},
-    poster: 0,
-  });
+  withCustomConfig(inspectorScenarios[0]!, { message, password: null });
 
 export const inspectorScenarios: readonly AnyScenario[] = [
   defineScenario(inspectorEngine, {

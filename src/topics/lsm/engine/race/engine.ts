@@ -70,6 +70,8 @@ export interface Race {
   /** Client bytes at each frame after the first, in place of equal steps; see `focusOnAppends`. */
   readonly stops?: readonly number[];
   readonly lanes: readonly Lane[];
+  /** The reader's choices, which a link stores in place of the race. */
+  readonly computedFrom?: object;
 }
 
 export interface RaceState {

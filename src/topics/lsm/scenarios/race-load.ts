@@ -1,4 +1,5 @@
 import { sum } from 'd3-array';
+import * as v from 'valibot';
 import { formatInteger } from '#core/format.ts';
 import type { StoreName } from '../engine/others/stores.ts';
 import type { RaceSpec } from '../engine/race/record.ts';
@@ -12,7 +13,7 @@ const WRITES_PER_KEY = 5;
 const KEY_BYTES = 16;
 const PUT = OPERATION_NAMES.indexOf('put');
 
-/** Options of the custom race form. The labels join into one sentence. */
+/** Options of the custom race form. The labels join into one sentence, and links store the values. */
 export const SETTING_OPTIONS = {
   record: [100, 300, 1000, 4000].map((value) => ({
     value,
@@ -42,34 +43,41 @@ export const SETTING_OPTIONS = {
 } as const;
 
 /** Stores that race together; a picture has room for eight lanes. */
-export const STORE_GROUPS = {
+const STORE_GROUPS = {
   classic: ['leveled', 'lazy', 'universal', 'size-tiered', 'fifo', 'b-tree', 'bitcask', 'jungle'],
   today: ['leveled', 'size-tiered', 'incremental', 'unified-t4', 'unified-l10'],
 } as const satisfies Readonly<Record<string, readonly StoreName[]>>;
 
 export type SettingName = keyof typeof SETTING_OPTIONS;
-/** Index of the selected option of each setting. */
-export type SettingSelection = Record<SettingName, number>;
+
+const pickOption = <Value extends string | number>(
+  options: readonly { readonly value: Value }[],
+): v.GenericSchema<Value> => v.picklist(options.map(({ value }) => value));
+
+export const raceInputsSchema = v.strictObject({
+  record: pickOption(SETTING_OPTIONS.record),
+  order: pickOption(SETTING_OPTIONS.order),
+  deletes: pickOption(SETTING_OPTIONS.deletes),
+  disk: pickOption(SETTING_OPTIONS.disk),
+  memory: pickOption(SETTING_OPTIONS.memory),
+  ratio: pickOption(SETTING_OPTIONS.ratio),
+  stores: v.picklist(['classic', 'today']),
+});
+/** Choices of the custom race form. */
+export type RaceInputs = v.InferOutput<typeof raceInputsSchema>;
 
 /** The race that a reader asked for, over the operations of a file if there is one. */
-export function createRaceSpec(
-  selection: SettingSelection,
-  csv: CsvWorkload | null,
-  stores: readonly StoreName[],
-): RaceSpec {
-  const getValue = <K extends SettingName>(setting: K) =>
-    SETTING_OPTIONS[setting][selection[setting]]!
-      .value as (typeof SETTING_OPTIONS)[K][number]['value'];
+export function createRaceSpec(inputs: RaceInputs, csv: CsvWorkload | null): RaceSpec {
   const raceWorkload = csv
     ? createCsvWorkload(csv)
-    : createGeneratedWorkload(getValue('record'), getValue('order'), getValue('deletes'));
+    : createGeneratedWorkload(inputs.record, inputs.order, inputs.deletes);
   const { aliveBytes, ...load } = raceWorkload;
   return {
     ...load,
-    memoryBytes: Math.max(1, Math.round(aliveBytes / getValue('memory'))),
-    diskSlowdown: getValue('disk'),
-    levelMultiplier: getValue('ratio'),
-    stores,
+    memoryBytes: Math.max(1, Math.round(aliveBytes / inputs.memory)),
+    diskSlowdown: inputs.disk,
+    levelMultiplier: inputs.ratio,
+    stores: STORE_GROUPS[inputs.stores],
     by: 'written',
   };
 }
