@@ -18,13 +18,13 @@ import { createSequenceView, getDiagramHeight } from './sequence-view.ts';
 /** One run, the outcome of every failure case, and all controls. */
 const stage = getStage<typeof boardEngine>();
 const boardControls = createBoardControls(stage);
-let root: HTMLElement;
+let root: HTMLElement | undefined;
 const controls: typeof boardControls = {
   ...boardControls,
   run(cuts) {
     boardControls.run(cuts);
     // On a phone, the controls that start a run are a screen below the diagram.
-    root.scrollIntoView({ block: 'nearest' });
+    root?.scrollIntoView({ block: 'nearest' });
   },
 };
 const board = $derived(stage.frame.state);
