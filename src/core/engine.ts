@@ -1,4 +1,5 @@
 import type { GenericSchema } from 'valibot';
+import type { ConfigInputs } from './config-inputs.ts';
 import type { SettingActions } from './setting-actions.ts';
 import type { SlicedTask } from './slices.ts';
 
@@ -156,14 +157,7 @@ export interface Scenario<Config, State, Action, Event extends LabEvent> {
   readonly config: Config;
   /** Schema of custom configurations; absent if readers cannot make any. */
   readonly configSchema?: GenericSchema<unknown, Config>;
-  /**
-   * Computes a custom configuration that is too large for a link, but follows from a few
-   * inputs. Such a configuration has them in its field `computedFrom`, and a link stores only those.
-   */
-  readonly configInputs?: {
-    readonly schema: GenericSchema;
-    compute(inputs: never): Promise<Config & { readonly computedFrom: unknown }>;
-  };
+  readonly configInputs?: ConfigInputs<Config>;
   /** Title, summary and optional phases for a custom configuration; `null` keeps the scenario's own. */
   describeConfig?(config: Config): Pick<AnyScenario, 'title' | 'summary' | 'phases'> | null;
   /**
