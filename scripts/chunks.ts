@@ -43,7 +43,7 @@ export const MODULES = {
   optional: [
     'core/challenge.ts',
     'core/event-queue.ts',
-    'core/link.ts',
+    'core/link',
     'core/packed-text.ts',
     'core/run-file.ts',
     'core/search/',
