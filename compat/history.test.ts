@@ -30,8 +30,7 @@ test.each(entries)('a history entry of %s restores %s', async (_, __, entry) => 
   // All that `restoreFigure` uses of a figure. A whole one needs Svelte.
   const figure = {
     scenarios: topics.find(({ id }) => id === topic)!.scenarios.map(clearCaptions),
-    player: { show: keep, replacedRuns: { adopt: keep } },
-    follower: { adoptRun: () => {} },
+    player: { show: keep, setStepSize() {}, yieldToText() {}, replacedRuns: { adopt: keep } },
   } as unknown as FigureState;
   const saved = state.figures[entry.figure]!;
   await restoreFigure(figure, {

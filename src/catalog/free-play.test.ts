@@ -7,9 +7,10 @@ import { scaleRuns } from '#core/testing/thorough.ts';
 import { closeCurrentBranch } from '#player/close-branch.ts';
 import { describeDifference } from '#player/frame/branch-title.ts';
 import { getReturnAction, isReadersTurn } from '#player/frame/figure-action.ts';
+import { FigureState } from '#player/frame/figure-state.svelte.ts';
 import { hasPhases } from '#player/frame/phases.ts';
+import { restoreFigure, saveFigure } from '#player/frame/saved-figure.ts';
 import { Player } from '#player/player.svelte.ts';
-import { loadPosition, savePosition } from '#player/saved-position.ts';
 import { TextFollower } from '#player/text-follower.svelte.ts';
 import { listSettings } from './testing/list-settings.ts';
 import { topics } from './topics.ts';
@@ -53,7 +54,7 @@ function expectUndo(player: Player, replace: () => void) {
 }
 
 test.each(figures)(
-  'random play in %s keeps one run, which Undo, a link and a reload restore',
+  'random play in %s keeps one run, which Undo and a link restore',
   async (_, presets) => {
     vi.useRealTimers();
     let ownRuns = 0;
@@ -93,11 +94,69 @@ test.each(figures)(
         () => expectUndo(player, () => closeCurrentBranch(player)),
       ];
       for (let i = 0; i < 16; i += 1) pick(moves)();
-      const { timeline } = await loadPosition(savePosition(player.position), presets);
-      expect(timeline.branches.map(listActions)).toEqual(player.timeline.branches.map(listActions));
       await expectLinkToReproduce(player, player.timeline.scenario);
     }
     expect(ownRuns).toBeGreaterThan(0);
+  },
+);
+
+function openSimulator(scenarios: readonly AnyScenario[]): FigureState {
+  const player = new Player({ scenario: scenarios[0]! });
+  const simulator = { presets: [], articlePath: '' };
+  return new FigureState({ player, scenarios, simulator, spec: {} as never, topic: '', id: '' });
+}
+
+async function reload(figure: FigureState, scenarios = figure.scenarios): Promise<FigureState> {
+  const reloaded = openSimulator(scenarios);
+  await restoreFigure(reloaded, structuredClone(saveFigure(figure)));
+  return reloaded;
+}
+
+/** Gives a figure the random command of a seed, and returns what the reader can then observe. */
+function giveCommand({ player, scenarios }: FigureState, seed: number): object {
+  const draw = createDraw(seed);
+  const pick = <T>(list: readonly T[]): T => list[draw(list.length)]!;
+  const { scenario } = player.timeline;
+  const act = (action: unknown) => action && player.act(action);
+  const pressDefault = () => act(player.frames[player.index + 1]?.action);
+  const configure = () => {
+    const setting = scenario.configSchema && pick(listSettings(scenario, scenarios));
+    if (setting) player.configure(v.parse(scenario.configSchema!, setting));
+  };
+  pick([
+    pressDefault,
+    pressDefault,
+    configure,
+    () => act(pick([null, ...scenario.engine.enabled(player.frame.state)])),
+    () => player.send({ type: 'STEP' }),
+    () => player.goto(draw(player.index + 1)),
+    () => player.setStepSize(draw(scenario.engine.stepSizes.length)),
+    () => player.showBranch(pick(player.timeline.branches).id),
+    () => player.open({ scenario: pick(scenarios) }),
+    () => closeCurrentBranch(player),
+    () => player.replacedRuns.canRestore && player.replacedRuns.restore(),
+  ])();
+  const { branchId, index, caption, playEnd, settingNote, refusedAction, timeline } = player;
+  const runs = timeline.branches.map((branch) => [branch.run, listActions(branch)]);
+  const { canUndo } = player.replacedRuns;
+  return { branchId, index, caption, playEnd, settingNote, refusedAction, canUndo, runs };
+}
+
+test.each(figures)(
+  'a reload of %s does not change what the next command does',
+  async (_, presets) => {
+    for (let seed = 1; seed <= scaleRuns(40); seed += 1) {
+      const draw = createDraw(seed);
+      const figure = openSimulator(presets);
+      for (let i = 0; i < 16; i += 1) {
+        // A reload ends the playback and the remarks on the last command.
+        figure.player.send({ type: 'PAUSE' });
+        const [reloaded, command] = [await reload(figure), draw(2 ** 30)];
+        expect(giveCommand(reloaded, command), `seed ${seed}, command ${i}`).toEqual(
+          giveCommand(figure, command),
+        );
+      }
+    }
   },
 );
 

@@ -1,3 +1,4 @@
+import { getPressesUpTo } from './line-of-play.ts';
 import { computeFrames, type Deviation, getBranch, type Run, type Timeline } from './timeline.ts';
 
 /** Changes of the actions that a branch already has. */
@@ -46,6 +47,7 @@ export function replaceDeviations(
   const title =
     branch.parent === null ? branch.title : scenario.engine.describe(fork!.state, first!.action);
   const { stop: _stop, repeats: _repeats, ...updated } = { ...branch, title, run, frames };
+  if (branch.presses) updated.presses = getPressesUpTo(branch, at);
   const branches = timeline.branches.map((b) => (b.id === branch.id ? updated : b));
   return { ...timeline, branches };
 }

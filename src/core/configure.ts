@@ -1,9 +1,8 @@
 import { type AnyScenario, withCustomConfig } from './engine.ts';
-import { listOwnFrames, type PressTest } from './line-of-play.ts';
+import { addPresses, listOwnFrames } from './line-of-play.ts';
 import { type ReplayInput, replay } from './replay.ts';
 import type { SlicedTask } from './slices.ts';
 import {
-  type AnyFrame,
   type Branch,
   type BranchSelection,
   computeFrames,
@@ -78,14 +77,11 @@ export interface ConfigChange extends SettingOptions {
   /** ID of the branch and index of the frame that the reader sees. */
   readonly branch: number;
   readonly frame: number;
-  readonly isPressed?: PressTest;
 }
 
 export interface ConfiguredTimeline extends BranchSelection {
   /** Index of the frame that corresponds to the one that the reader saw. */
   readonly frame: number;
-  /** Frames of the new branch that the reader's repeated actions have caused. */
-  readonly pressed: readonly AnyFrame[];
   /** Whether the reader had actions, and a new run has left them on the earlier branch. */
   readonly hasLeftActions: boolean;
 }
@@ -99,7 +95,7 @@ export function changeConfig(timeline: Timeline, change: ConfigChange): Configur
   const { source, frame } = findSource(timeline, change);
   const earlier = isLiteral
     ? source.frames.slice(1, frame + 1).map(({ index }) => index)
-    : listOwnFrames(timeline.scenario, source, change.isPressed);
+    : listOwnFrames(timeline.scenario, source);
   const own = startsNewRun ? [] : earlier;
 
   const isMain = isSameValue(config, timeline.scenario.config);
@@ -112,8 +108,7 @@ export function changeConfig(timeline: Timeline, change: ConfigChange): Configur
   const { id, repeats } = choosePlace(timeline, change.branch);
   // If the source is overwritten, the frame is counted from the last action of the run that it repeats.
   const whole = source.id === id ? getBranch(timeline, repeats) : source;
-  const findLastOwn = (each: Branch): number =>
-    listOwnFrames(timeline.scenario, each, change.isPressed).at(-1) ?? 0;
+  const findLastOwn = (each: Branch): number => listOwnFrames(timeline.scenario, each).at(-1) ?? 0;
   const stop = refusal && {
     ...refusal,
     source: whole.id,
@@ -150,14 +145,14 @@ export function changeConfig(timeline: Timeline, change: ConfigChange): Configur
   const isAtEnd = counterparts[frame] !== 0 && frame === source.frames.length - 1;
   const goesToEnd = isCutShort || (isAtEnd && !(scenario.isSchedule && own.length > 0));
   const counterpart = goesToEnd ? last : Math.min(counterparts[frame] ?? frame, last);
+  const origin = existing ? change.branch : repeats;
+  const stored =
+    existing?.id === change.branch ? timeline : storeBranch(timeline, { ...branch, origin });
+  const presses = { ...Object.fromEntries(repeated.map((at) => [at, false])), ...branch.presses };
   return {
-    timeline:
-      existing?.id === change.branch
-        ? timeline
-        : storeBranch(timeline, { ...branch, origin: existing ? change.branch : repeats }),
+    timeline: addPresses({ timeline: stored, branch: branch.id }, presses),
     branch: branch.id,
     frame: startsNewRun && (earlier.length > 0 || !change.keepsFrame) ? 0 : counterpart,
-    pressed: repeated.flatMap((index) => branch.frames[index] ?? []),
     hasLeftActions: startsNewRun ? earlier.length > 0 : earlier.some(isAbsorbedRestart),
   };
 }
@@ -168,15 +163,12 @@ interface Source {
 }
 
 /** Returns the run whose presses the shown one repeats, if their order has to be kept; else `null`. */
-function findPressedRun(
-  timeline: Timeline,
-  { branch, frame, isPressed }: ConfigChange,
-): Source | null {
+function findPressedRun(timeline: Timeline, { branch, frame }: ConfigChange): Source | null {
   const { scenario, branches } = timeline;
   const shown = getBranch(timeline, branch);
   const source = branches.find(({ id }) => id === shown.repeats);
   if (!scenario.keepsPressOrder || !source) return null;
-  const [from, to] = [shown, source].map((each) => listOwnFrames(scenario, each, isPressed).at(-1));
+  const [from, to] = [shown, source].map((each) => listOwnFrames(scenario, each).at(-1));
   if (!from || !to) return null;
   const last = source.frames.length - 1;
   if (frame === from) return { source, frame: to };

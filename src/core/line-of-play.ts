@@ -7,25 +7,36 @@ import {
   forkBranch,
   getBranch,
   isSameValue,
+  type Presses,
   type Timeline,
   takeAction,
 } from './timeline.ts';
 
 /** Keeps the actions that a reader takes one after another on one branch. */
 
-/** Tests whether the reader has caused a frame. Its run omits an action that equals the default one. */
-export type PressTest = (frame: AnyFrame) => boolean;
+/** Returns the presses of a branch up to a frame index. */
+export const getPressesUpTo = ({ presses = {} }: Branch, last: number): Presses =>
+  Object.fromEntries(Object.entries(presses).filter(([index]) => Number(index) <= last));
+
+/** Records presses on a branch, except for those that its run has as deviations. */
+export function addPresses({ timeline, branch: id }: BranchSelection, added: Presses): Timeline {
+  const branch = getBranch(timeline, id);
+  const presses = { ...branch.presses, ...added };
+  for (const { at } of branch.run.deviations) delete presses[at + 1];
+  if (isSameValue(presses, branch.presses ?? {})) return timeline;
+  const branches = timeline.branches.map((each) => (each === branch ? { ...each, presses } : each));
+  return { ...timeline, branches };
+}
 
 /** Lists the indices of the frames that the reader's own decisions have caused. */
 export function listOwnFrames(
   scenario: AnyScenario,
-  { run, frames }: Branch,
-  isPressed: PressTest | undefined,
+  { run, frames, presses = {} }: Branch,
 ): readonly number[] {
   const deviated = new Set(run.deviations.map(({ at }) => at + 1));
   // A button that only does what Step would do is usually no decision.
   const isChosen = (frame: AnyFrame) =>
-    isPressed?.(frame) &&
+    frame.index in presses &&
     (scenario.keepsPressOrder ||
       !isSameValue(frame.action, getConsequence(scenario, frames[frame.index - 1]!)));
   return frames
@@ -44,14 +55,14 @@ export function playAction(
   from: number,
   at: number,
   action: unknown,
-  isPressed?: PressTest,
 ): BranchSelection {
   const { stop: _stop, repeats: _repeats, ...branch } = getBranch(timeline, from);
-  if (from === 0 || listOwnFrames(timeline.scenario, branch, isPressed).some((own) => own > at))
+  if (from === 0 || listOwnFrames(timeline.scenario, branch).some((own) => own > at))
     return takeAction(timeline, from, at, action);
   const isNext = isSameValue(branch.frames[at + 1]?.action, action);
   const { run, frames } = isNext ? branch : forkBranch(timeline, from, at, action).branches.at(-1)!;
-  const extended: Branch = { ...branch, run, frames, forkAt: Math.min(branch.forkAt, at) };
+  const presses = getPressesUpTo(branch, isNext ? Infinity : at);
+  const extended: Branch = { ...branch, run, frames, presses, forkAt: Math.min(branch.forkAt, at) };
   const branches = timeline.branches.map((each) => (each.id === from ? extended : each));
   return { timeline: { ...timeline, branches }, branch: from };
 }

@@ -30,6 +30,12 @@ export interface Run<Action = unknown> {
 // biome-ignore lint/suspicious/noExplicitAny: existential types do not exist in TypeScript
 export type AnyFrame = Frame<any, any, any>;
 
+/**
+ * Frames that the reader has caused with the default action, which is no deviation. By frame index:
+ * whether a press has ended there, since one press may take several actions.
+ */
+export type Presses = Readonly<Record<number, boolean>>;
+
 /** Run with its computed frames. Frames up to `forkAt` are shared with the parent. */
 export interface Branch {
   readonly id: number;
@@ -41,6 +47,7 @@ export interface Branch {
   readonly title: string;
   readonly run: Run;
   readonly frames: readonly AnyFrame[];
+  readonly presses?: Presses;
   /** ID of the branch that the reader saw when they chose this one's settings. */
   readonly origin?: number;
   /** ID of the branch that this one repeats under other settings, until the reader acts on it. */

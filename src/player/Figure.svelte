@@ -111,7 +111,7 @@ $effect(() => {
   class:simulator={props.simulator}
   class:on-page={isOnPage}
   class:teaching={figure.isTeaching}
-  class:own-run={follower.hasOwnRun}
+  class:own-run={player.isOwnRun}
   class:headless={controls !== 'full'}
   class:barless={!hasBar && !stageBar}
   class:stage-bar={stageBar}

@@ -24,7 +24,11 @@ export interface PlayerContext {
   readonly planBeat?: (frame: number) => Beat | undefined;
 }
 
+/** What is played up to a frame: a story, the consequences of a press, or the way to the text's frame. */
+export type PlayKind = 'story' | 'consequences' | 'catch-up';
+
 interface PlayTarget extends Passage {
+  readonly kind: PlayKind;
   readonly speed: number;
   /** Frames that are shown instead of the stops. */
   readonly via?: readonly number[];
@@ -32,8 +36,12 @@ interface PlayTarget extends Passage {
 
 export type PlayerEvent =
   | { readonly type: 'STEP' | 'BACK' | 'FIRST' | 'LAST' | 'PLAY' | 'PAUSE' | 'TOGGLE' }
-  /** Plays up to a later frame. The first step is immediate unless `delayFirstStep` is set. */
-  | (Passage & { readonly type: 'PLAY_TO'; readonly delayFirstStep?: boolean })
+  /** Plays up to a later frame, by default as a story whose first step is immediate. */
+  | (Passage & {
+      readonly type: 'PLAY_TO';
+      readonly kind?: PlayKind;
+      readonly delayFirstStep?: boolean;
+    })
   /** Plays the given later frames, the first at once and each for `beatMs`. */
   | { readonly type: 'PLAY_VIA'; readonly via: readonly number[]; readonly beatMs: number }
   | { readonly type: 'GOTO'; readonly frame: number }
@@ -124,6 +132,12 @@ export const playerMachine = createMachine(
           { guard: 'hasArrived', target: 'paused' },
         ],
         on: {
+          PLAY: {
+            guard: 'followsPress',
+            target: 'playing',
+            actions: 'clearPlayTarget',
+            reenter: true,
+          },
           PAUSE: 'paused',
           TOGGLE: 'paused',
           SPEED: { target: 'playing', actions: 'setSpeed', reenter: true },
@@ -153,6 +167,7 @@ export const playerMachine = createMachine(
     },
     guards: {
       delaysFirstStep: ({ event }) => event.type === 'PLAY_TO' && event.delayFirstStep === true,
+      followsPress: ({ context }) => context.playTarget?.kind === 'consequences',
       atLast: ({ context }) => context.frame >= context.last,
       hasArrived: ({ context: { frame, playTarget } }) =>
         playTarget !== null && frame >= playTarget.frame,
@@ -162,13 +177,14 @@ export const playerMachine = createMachine(
         playTarget: ({ context, event }) => {
           if (event.type === 'PLAY_VIA') {
             const { via, beatMs } = event;
-            return { frame: via.at(-1)!, via, speed: 1000 / FRAMES_PER_SECOND / beatMs };
+            const speed = 1000 / FRAMES_PER_SECOND / beatMs;
+            return { kind: 'catch-up', frame: via.at(-1)!, via, speed };
           }
           if (event.type !== 'PLAY_TO') return null;
-          const { frame, durationsMs } = event;
-          if (durationsMs) return { frame, durationsMs, speed: 0 };
+          const { kind = 'story', frame, durationsMs } = event;
+          if (durationsMs) return { kind, frame, durationsMs, speed: 0 };
           const ahead = context.stops.filter((stop) => stop > context.frame && stop <= frame);
-          return { frame, speed: ahead.length / (FRAMES_PER_SECOND * MAX_PLAY_SECONDS) };
+          return { kind, frame, speed: ahead.length / (FRAMES_PER_SECOND * MAX_PLAY_SECONDS) };
         },
       }),
       clearPlayTarget: assign({ playTarget: null }),

@@ -3,8 +3,7 @@ import type { Player } from './player.svelte.ts';
 /** Pauses playback when the tab is hidden or `root` leaves the viewport. Returns the cleanup. */
 export function pauseWhileHidden(player: Player, root: HTMLElement): () => void {
   // A figure that follows the text must not stop short of the passage's frame.
-  const pause = () =>
-    player.mode === 'playing' && !player.isCatchingUp && player.send({ type: 'PAUSE' });
+  const pause = () => player.playEnd !== null && player.send({ type: 'PAUSE' });
   const onVisibilityChange = () => document.hidden && pause();
   document.addEventListener('visibilitychange', onVisibilityChange);
   const observer = new IntersectionObserver(([entry]) => !entry?.isIntersecting && pause());

@@ -6,10 +6,9 @@ import {
   getConfiguredScenario,
   type SettingOptions,
 } from '#core/configure.ts';
-import type { AnyEngine, AnyScenario } from '#core/engine.ts';
-import { IllegalAction } from '#core/engine.ts';
+import { type AnyScenario, IllegalAction } from '#core/engine.ts';
 import { capitalize } from '#core/format.ts';
-import { playAction } from '#core/line-of-play.ts';
+import { addPresses, getPressesUpTo, playAction } from '#core/line-of-play.ts';
 import { prepareAction } from '#core/pending.ts';
 import {
   type AnyFrame,
@@ -19,14 +18,19 @@ import {
   resolveFrame,
   type Timeline,
 } from '#core/timeline.ts';
-import { ActedFrames } from './acted-frames.ts';
 import { DisplayChoices } from './display-choices.svelte.ts';
-import { getPlaybackRate, type PlayerEvent, type PlayerMode, playerMachine } from './machine.ts';
+import {
+  getPlaybackRate,
+  type PlayerEvent,
+  type PlayerMode,
+  type PlayKind,
+  playerMachine,
+} from './machine.ts';
 import { Narrator } from './narrator.svelte.ts';
 import { openStart, type PlayerOptions } from './open-start.ts';
-import { findActionFrame, keepClockRunning } from './presses.ts';
+import { type ConfigureOptions, findActionFrame, keepClockRunning } from './presses.ts';
+import type { Remarks } from './remarks.ts';
 import { type Position, ReplacedRuns } from './replaced-runs.svelte.ts';
-import type { RefusedAction } from './stage.ts';
 import { type Bounds, listStops } from './stops.ts';
 import type { Story } from './story.ts';
 import { describeViolation } from './violation.ts';
@@ -42,36 +46,32 @@ export class Player {
   #snapshot: ReturnType<Actor<typeof playerMachine>['getSnapshot']>;
   timeline: Timeline;
   branchId: number;
-  readonly actedFrames = new ActedFrames();
   readonly display = new DisplayChoices();
   readonly replacedRuns: ReplacedRuns = new ReplacedRuns(this);
   /** Index into the engine's `stepSizes`. */
   stepSize = $state(0);
   #clip = $state.raw<(Bounds & { readonly branch: number }) | null>(null);
-  /** Message about a failed link or request, until the next step; else `null`. */
-  notice: string | null;
-  /** What a change of setting has done to the reader's actions, until the next step; else `null`. */
-  settingNote = $state<string | null>(null);
+  #remarks = $state.raw<Remarks>({});
+  readonly notice = $derived(this.#remarks.notice ?? null);
+  readonly settingNote = $derived(this.#remarks.settingNote ?? null);
+  readonly refusedAction = $derived(this.#remarks.refusedAction ?? null);
+  readonly isUnannounced = $derived(this.#remarks.isUnannounced ?? false);
+  readonly isUntouched = $derived(this.#remarks.isUntouched ?? false);
   /** Names of the settings, if the stage has supplied them with a change. */
   describeSettings: SettingOptions['describeSettings'];
-  /** True after a move caused by scrolling, which the live region does not announce. */
-  isUnannounced = $state(false);
-  /** Whether the player is still, or again, as it was created. */
-  isUntouched = $state(true);
-  /** Token that every action, setting and opened run replaces. Moving between frames keeps it. */
-  revision = $state.raw<object>({});
-  /** Illegal action that the reader tried at this frame, until the next step; else `null`. */
-  refusedAction = $state.raw<RefusedAction<AnyEngine> | null>(null);
+  #isOwnRun = $state(false);
+  /** Whether a game's hint or solution was used in this run. */
+  usedHint = $state(false);
   #selection = $state.raw<{ readonly at: AnyFrame; readonly indices: Selection } | null>(null);
   readonly narrator: Narrator = new Narrator(this, () => this.#actor.send({ type: 'PAUSE' }));
-  /** Index at which the playback of the reader's latest press ends; `null` after any other command. */
-  #consequencesEnd: number | null = null;
+  /** Latest frame of the press that is being handled. */
+  #pressedFrame: AnyFrame | null = null;
 
   constructor(start: PlayerOptions) {
     const opened = openStart(start);
     this.timeline = $state.raw(opened.timeline);
     this.branchId = $state(opened.branch);
-    this.notice = $state(opened.notice);
+    this.#remarks = { notice: opened.notice, isUntouched: true };
     const { frames } = getBranch(opened.timeline, opened.branch);
     const bounds = { first: 0, last: frames.length - 1 };
     this.stepSize = opened.timeline.scenario.engine.initialStepSize ?? 0;
@@ -106,8 +106,21 @@ export class Player {
     return this.frames[this.index]!;
   }
   get position(): Position {
-    const { timeline, branchId: branch, index: frame } = this;
-    return { timeline, branch, frame, display: this.display.values };
+    const { timeline, branchId: branch, index: frame, usedHint } = this;
+    return { timeline, branch, frame, display: this.display.values, usedHint };
+  }
+  /** Whether the timeline has an action, a setting or a text of the reader's. */
+  get hasWork(): boolean {
+    const { branches, scenario } = this.timeline;
+    return branches.length > 1 || Boolean(scenario.hasCustomConfig || branches[0]!.presses);
+  }
+  /** Whether the reader has chosen the run, by their work or with a preset or link. */
+  get isOwnRun(): boolean {
+    return this.#isOwnRun;
+  }
+  /** Counts the current run as one of the text, which scrolling may replace. */
+  yieldToText(): void {
+    this.#isOwnRun = false;
   }
   /** Range of available frame indices: the whole branch, or its clip. */
   get #bounds(): Bounds {
@@ -140,13 +153,13 @@ export class Player {
   get stops(): readonly number[] {
     return this.#snapshot.context.stops;
   }
-  /** Whether the player is on its way to the frame that the text describes. */
-  get isCatchingUp(): boolean {
-    return this.mode === 'playing' && this.#snapshot.context.playTarget?.via !== undefined;
+  /** What is being played; `play` has no target. */
+  get playback(): PlayKind | 'play' | null {
+    return this.mode === 'playing' ? (this.#snapshot.context.playTarget?.kind ?? 'play') : null;
   }
   /** Index at which the reader's playback pauses: `Infinity` during Play, and `null` without any. */
   get playEnd(): number | null {
-    if (this.mode !== 'playing' || this.isCatchingUp) return null;
+    if (!this.playback || this.playback === 'catch-up') return null;
     return this.#snapshot.context.playTarget?.frame ?? Infinity;
   }
   /** Effective playback speed. */
@@ -198,18 +211,19 @@ export class Player {
     return this.scenario.continuation?.(this.frame.state) ?? null;
   }
 
-  send(event: PlayerEvent): void {
+  send(event: PlayerEvent, remarks: Remarks = {}): void {
     if (event.type === 'STEP' && this.continuation !== null) {
       this.#take(this.continuation);
       return;
     }
-    if (event.type !== 'SPEED') this.#endPassage();
-    this.isUntouched = false;
-    this.notice = null;
-    this.settingNote = null;
-    this.refusedAction = null;
-    this.isUnannounced = false;
+    if (event.type !== 'SPEED') this.narrator.end();
+    this.#remarks = remarks;
     this.#actor.send(event);
+  }
+
+  /** Shows a message until the next command; `null` removes it. */
+  showNotice(notice: string | null): void {
+    this.#remarks = { ...this.#remarks, notice };
   }
 
   /** Goes to a frame by label or index. Sets `notice` if the branch has no such frame. */
@@ -220,7 +234,7 @@ export class Player {
         frame: resolveFrame(this.timeline, this.branchId, String(indexOrLabel)),
       });
     } catch (error) {
-      this.notice = `${capitalize((error as Error).message)}.`;
+      this.showNotice(`${capitalize((error as Error).message)}.`);
     }
   }
 
@@ -239,7 +253,7 @@ export class Player {
    * `refusedAction`.
    */
   act(action: unknown): void {
-    const frame = findActionFrame(this, action, this.#queuedIndex);
+    const frame = findActionFrame(this, action);
     if (frame !== this.index) this.send({ type: 'GOTO', frame });
     const { steps, refusal } = prepareAction(this.scenario, this.frame.state, action);
     if (refusal === null) this.actInTurn([...steps, action]);
@@ -260,29 +274,27 @@ export class Player {
   /** Plays the frames that follow from the reader's press, up to a later index or the end. */
   playConsequences(to: number, durationsMs?: Readonly<Record<number, number>>): void {
     const frame = Math.min(to, this.last);
-    if (frame <= this.index || this.playEnd === Infinity) return;
-    this.send({
-      type: 'PLAY_TO',
-      frame,
-      ...(durationsMs && { durationsMs }),
-      delayFirstStep: true,
-    });
-    this.#consequencesEnd = frame;
+    if (frame <= this.index || this.playback === 'play') return;
+    const passage = { frame, ...(durationsMs && { durationsMs }) };
+    this.send({ type: 'PLAY_TO', kind: 'consequences', ...passage, delayFirstStep: true });
   }
 
   /** End of the consequences that are playing; `null` if none are. */
-  get #queuedIndex(): number | null {
-    return this.mode === 'playing' ? this.#consequencesEnd : null;
+  get consequencesEnd(): number | null {
+    return this.playback === 'consequences' ? this.playEnd : null;
   }
 
   /** Returns whether the action was legal. */
   #take(action: unknown): boolean {
     try {
-      const { timeline, branchId, index, actedFrames } = this;
-      const result = playAction(timeline, branchId, index, action, actedFrames.isPressed);
-      this.timeline = result.timeline;
-      this.#load(result.branch, this.index + 1);
-      this.actedFrames.add(this.frame);
+      const { timeline, branch, index } = this;
+      const result = playAction(timeline, branch.id, index, action);
+      const presses = { ...getPressesUpTo(branch, index), [index + 1]: true };
+      if (this.frame === this.#pressedFrame) presses[index] = false;
+      this.timeline = addPresses(result, presses);
+      this.#load(result.branch, index + 1);
+      this.#pressedFrame = this.frame;
+      queueMicrotask(() => (this.#pressedFrame = null));
       return true;
     } catch (error) {
       if (!(error instanceof IllegalAction)) throw error;
@@ -294,22 +306,26 @@ export class Player {
 
   #refuse(action: unknown, reason: string): void {
     this.#actor.send({ type: this.mode === 'playing' ? 'PAUSE' : 'DISMISS' });
-    this.refusedAction = { action, reason };
+    this.#remarks = { ...this.#remarks, refusedAction: { action, reason } };
   }
 
   /** Repeats the reader's run under another configuration, and shows the corresponding frame. */
-  configure(config: unknown, options: SettingOptions = {}): void {
-    const { actedFrames, branchId: branch } = this;
-    const frame = this.scenario.engine.isContinuous
-      ? this.index
-      : (this.#queuedIndex ?? this.index);
-    const { isPressed } = actedFrames;
-    const result = changeConfig(this.timeline, { ...options, config, branch, frame, isPressed });
-    actedFrames.addRepeated(result.pressed);
+  configure(config: unknown, { note, play, ...options }: ConfigureOptions = {}): void {
+    const frame = (this.scenario.engine.isContinuous ? null : this.consequencesEnd) ?? this.index;
+    const result = changeConfig(this.timeline, {
+      ...options,
+      config,
+      branch: this.branchId,
+      frame,
+    });
     this.describeSettings = options.describeSettings;
     this.replacedRuns.keepIfOverwritten(result.timeline);
     keepClockRunning(this, () => this.show(result));
-    this.settingNote = result.hasLeftActions ? NEW_RUN_NOTE : (this.branch.stop?.message ?? null);
+    play?.();
+    // A literal replay shows its refusal when it gets there.
+    if (play && options.isLiteral) return;
+    const settingNote = result.hasLeftActions ? NEW_RUN_NOTE : this.branch.stop?.message;
+    this.#remarks = { settingNote: settingNote ?? note ?? null };
   }
 
   /** The reader's latest action on this branch; `null` at frames before it. */
@@ -338,22 +354,21 @@ export class Player {
   }
 
   setStepSize(stepSize: number): void {
-    const { revision } = this;
     this.stepSize = stepSize;
-    this.#load(this.branchId, this.index);
-    this.revision = revision;
+    this.#loadStops(this.index);
   }
 
   /** Starts over with another scenario. Throws nothing: its own course is always legal. */
   open(start: PlayerOptions): void {
     const opened = openStart(start);
     this.#clip = null;
-    this.replacedRuns.replaceWith(opened);
-    this.notice = opened.notice;
+    this.replacedRuns.replaceWith({ ...opened, usedHint: false });
+    this.#remarks = { notice: opened.notice };
   }
 
   /** Shows a position, without keeping the current one. */
-  show({ timeline, branch, frame, display }: Position): void {
+  show({ timeline, branch, frame, display, usedHint = this.usedHint }: Position): void {
+    this.usedHint = usedHint;
     const { engine, id } = timeline.scenario;
     if (display || id !== this.scenario.id) this.display.values = display ?? {};
     if (engine !== this.scenario.engine) this.stepSize = engine.initialStepSize ?? this.stepSize;
@@ -364,17 +379,15 @@ export class Player {
   }
 
   #load(branch: number, frame: number): void {
-    this.revision = {};
+    this.#isOwnRun = true;
     this.branchId = branch;
+    this.#loadStops(frame);
+  }
+
+  #loadStops(frame: number): void {
     const bounds = this.#bounds;
     const stops = listStops(this.scenario, this.frames, this.stepSize, bounds);
     this.send({ type: 'LOAD', frame, ...bounds, stops });
-  }
-
-  /** Forgets what was being played, since any command interrupts it. */
-  #endPassage(): void {
-    this.narrator.end();
-    this.#consequencesEnd = null;
   }
 
   destroy(): void {

@@ -1,3 +1,4 @@
+import type { SettingOptions } from '#core/configure.ts';
 import { listOwnFrames } from '#core/line-of-play.ts';
 import { prepareAction } from '#core/pending.ts';
 import { isSettingAction } from '#core/setting-actions.ts';
@@ -5,15 +6,22 @@ import type { Player } from './player.svelte.ts';
 
 /** When a press takes effect, and what it does to the playback. */
 
+export interface ConfigureOptions extends SettingOptions {
+  /** Explains the change, unless its effect on the reader's actions needs a note. */
+  readonly note?: string | null;
+  /** Starts to play the new run. */
+  readonly play?: (() => void) | undefined;
+}
+
 /**
  * Returns the index of the frame at which to take an action: the one that the reader sees. While an
- * earlier press plays up to `end`, the action follows that press's remaining actions, which it would
- * otherwise cut off, and waits for `end` if it is possible only there.
+ * earlier press plays on, the action follows that press's remaining actions, which it would
+ * otherwise cut off, and waits for its end if it is possible only there.
  */
-export function findActionFrame(player: Player, action: unknown, end: number | null): number {
-  const { scenario, branch, frames, index, actedFrames } = player;
+export function findActionFrame(player: Player, action: unknown): number {
+  const { scenario, branch, frames, index, consequencesEnd: end } = player;
   if (end === null) return index;
-  const own = listOwnFrames(scenario, branch, actedFrames.isPressed);
+  const own = listOwnFrames(scenario, branch);
   const earliest = own.findLast((each) => each > index && each <= end) ?? index;
   const isLegalAt = (at: number): boolean =>
     prepareAction(scenario, frames[at]!.state, action).refusal === null;
@@ -22,14 +30,12 @@ export function findActionFrame(player: Player, action: unknown, end: number | n
 
 /** Changes the run. If the simulation has a clock that is running, it keeps running afterwards. */
 export function keepClockRunning(player: Player, change: () => void): void {
-  const { playEnd, scenario } = player;
+  const { playback, playEnd, scenario } = player;
   const { isContinuous, hasClock } = scenario.engine;
   change();
   if (playEnd === null || player.refusedAction || player.index === player.last) return;
-  if (playEnd === Infinity && (isContinuous || hasClock)) {
-    player.send({ type: 'PAUSE' });
-    player.send({ type: 'PLAY' });
-  } else if (isContinuous) player.playConsequences(playEnd);
+  if (playback === 'play' && (isContinuous || hasClock)) player.send({ type: 'PLAY' });
+  else if (isContinuous) player.playConsequences(playEnd);
 }
 
 /** Takes an action that the reader has chosen, or changes the setting for which it stands. */
@@ -44,6 +50,6 @@ export function chooseAction(player: Player, action: unknown): void {
   }
   let { state } = frame;
   for (const step of [...prepared.steps, action]) state = engine.step(state, step).state;
-  player.configure(settingActions!.toConfig(state), { absorbsSettings: true });
-  player.settingNote ??= settingActions!.explain?.(frame.state, action) ?? null;
+  const note = settingActions!.explain?.(frame.state, action) ?? null;
+  player.configure(settingActions!.toConfig(state), { absorbsSettings: true, note });
 }

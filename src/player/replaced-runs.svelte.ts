@@ -7,6 +7,8 @@ export interface Position extends BranchSelection {
   readonly frame: number;
   /** Default: the current choices, or none in another scenario. */
   readonly display?: DisplayValues;
+  /** Default: unchanged. */
+  readonly usedHint?: boolean;
 }
 
 /** Number of runs that are kept, since each holds all its frames. */
@@ -47,19 +49,10 @@ export class ReplacedRuns {
     return this.canRestore && this.#replacement === this.#player.timeline;
   }
 
-  /** Whether the player has an action, a setting or a text of the reader's. */
-  get #hasWork(): boolean {
-    const { timeline, frames, actedFrames } = this.#player;
-    return (
-      timeline.branches.length > 1 ||
-      Boolean(timeline.scenario.hasCustomConfig) ||
-      frames.some((frame) => actedFrames.isPressed(frame))
-    );
-  }
-
   /** Keeps the current position if it has the reader's work, without offering Undo. */
   keep(): void {
-    if (this.#hasWork) this.#kept = [...this.#kept, this.#player.position].slice(-MAX_KEPT_RUNS);
+    if (this.#player.hasWork)
+      this.#kept = [...this.#kept, this.#player.position].slice(-MAX_KEPT_RUNS);
   }
 
   /** Keeps the current position if the timeline of a new setting lacks one of its runs. */
@@ -73,7 +66,7 @@ export class ReplacedRuns {
 
   /** Shows another position, and keeps the current one if it has the reader's work. */
   replaceWith(next: Position): void {
-    const hasWork = this.#hasWork;
+    const { hasWork } = this.#player;
     if (hasWork || this.canUndo) this.#replacement = next.timeline;
     if (hasWork) {
       this.onkeep?.();
@@ -85,7 +78,8 @@ export class ReplacedRuns {
   /** Shows a kept run, by default the latest. New work is kept in turn, behind the other runs. */
   restore(position: Position = this.#kept.at(-1)!): void {
     const others = this.#kept.filter(({ timeline }) => timeline !== position.timeline);
-    this.#kept = this.#hasWork && !this.canUndo ? [this.#player.position, ...others] : others;
+    this.#kept =
+      this.#player.hasWork && !this.canUndo ? [this.#player.position, ...others] : others;
     this.#replacement = undefined;
     this.#player.show(position);
   }

@@ -29,7 +29,7 @@ export async function openSavedRun(
     player.open({ scenario: opened.timeline.scenario, opened });
     await showView(saved.show);
   } catch (error) {
-    player.notice = (error as Error).message;
+    player.showNotice((error as Error).message);
   }
 }
 

@@ -4,11 +4,7 @@ import { chooseAction } from './presses.ts';
 import type { AnyStageController, OpenScenario, Pace } from './stage.ts';
 
 /** Creates the controller through which a stage operates its player. */
-export function createStageController(
-  player: Player,
-  open: OpenScenario,
-  isOwnRun: () => boolean = () => false,
-): AnyStageController {
+export function createStageController(player: Player, open: OpenScenario): AnyStageController {
   function playToEnd(pace: Pace, end = player.last): void {
     // Playing would clear the reason of a refusal, and restart a branch that is at its end.
     if (player.refusedAction !== null || player.index === end) return;
@@ -21,13 +17,11 @@ export function createStageController(
     act: (action) => chooseAction(player, action),
     actInTurn: (actions) => player.actInTurn(actions),
     configure(config, { pace, stopsAt, ...options } = {}) {
-      player.configure(config, options);
-      if (!pace) return;
-      const { settingNote } = player;
-      player.send({ type: 'FIRST' });
-      playToEnd(pace, stopsAt && player.branch.frames.find(stopsAt)?.index);
-      // A literal replay shows its refusal when it gets there.
-      if (!options.isLiteral) player.settingNote = settingNote;
+      const play = (): void => {
+        player.send({ type: 'FIRST' });
+        playToEnd(pace!, stopsAt && player.branch.frames.find(stopsAt)?.index);
+      };
+      player.configure(config, { ...options, play: pace && play });
     },
     get lastAction() {
       return player.lastAction;
@@ -38,7 +32,13 @@ export function createStageController(
       return player.refusedAction;
     },
     get isOwnRun() {
-      return isOwnRun();
+      return player.isOwnRun;
+    },
+    get usedHint() {
+      return player.usedHint;
+    },
+    set usedHint(usedHint) {
+      player.usedHint = usedHint;
     },
     get selection() {
       return player.selection;
@@ -52,7 +52,7 @@ export function createStageController(
       return player.mode === 'playing';
     },
     get isRunning() {
-      return player.playEnd === Infinity;
+      return player.playback === 'play';
     },
     goToFrame: (frame) => player.send({ type: 'GOTO', frame }),
   };

@@ -67,6 +67,8 @@ export interface StageController<E extends AnyEngine> {
   readonly refusedAction: RefusedAction<E> | null;
   /** Whether the run is the reader's own, and not one that the page or its text has opened. */
   readonly isOwnRun?: boolean;
+  /** Whether a level's hint or solution was used in this run. Undo and a reload keep it. */
+  usedHint?: boolean;
   /** Move that a game's hint suggests at this frame; `null` if the reader has asked for none. */
   readonly hintedAction?: EngineAction<E> | null;
   /** Selected index by category, such as `member`. Cleared by the figure's next move. */

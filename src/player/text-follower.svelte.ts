@@ -25,8 +25,6 @@ export class TextFollower {
   readonly #timelines = new Map<string, Promise<Timeline>>();
   /** Latest request, which an own run postpones. */
   #request: FrameRequest = { figure: '' };
-  /** Revision of the player that the text has made, or has accepted. */
-  #revision: object;
   /** Frame that the text has asked for. */
   #target = $state.raw<{ readonly timeline: Timeline; readonly index: number }>();
   #ownRun = $state.raw<Position>();
@@ -43,24 +41,18 @@ export class TextFollower {
     this.#switchScenario = switchScenario;
     this.#opening = { timeline: player.timeline, index: player.index };
     this.#timelines.set(player.scenario.id, Promise.resolve(player.timeline));
-    this.#revision = $state.raw(player.revision);
-  }
-
-  /** Whether the figure shows the result of the reader's action, setting, preset or link. */
-  get hasOwnRun(): boolean {
-    return this.#player.revision !== this.#revision;
   }
 
   /** Whether the figure has left an own run to follow the text. */
   get canReturn(): boolean {
-    return this.#ownRun !== undefined && !this.hasOwnRun;
+    return this.#ownRun !== undefined && !this.#player.isOwnRun;
   }
 
   /** Whether the figure neither shows the frame that the text has asked for, nor is on its way. */
   get isAway(): boolean {
-    const { timeline, index, isCatchingUp } = this.#player;
-    if (this.isLoading || isCatchingUp) return false;
-    return this.hasOwnRun || timeline !== this.#target?.timeline || index !== this.#target.index;
+    const { timeline, index, playback, isOwnRun } = this.#player;
+    if (this.isLoading || playback === 'catch-up') return false;
+    return isOwnRun || timeline !== this.#target?.timeline || index !== this.#target.index;
   }
 
   get isInOpeningScenario(): boolean {
@@ -76,7 +68,7 @@ export class TextFollower {
       return;
     }
     this.#request = request;
-    const isPostponed = (): boolean => request.cause === 'scroll' && this.hasOwnRun;
+    const isPostponed = (): boolean => request.cause === 'scroll' && this.#player.isOwnRun;
     this.isLoading = !isPostponed();
     try {
       await ready;
@@ -86,7 +78,8 @@ export class TextFollower {
       if (request === this.#request && !isPostponed()) this.#show(timeline, request);
     } catch (error) {
       const { message } = error as Error;
-      if (request === this.#request) this.#player.notice = capitalize(message).replace(/\.?$/, '.');
+      if (request === this.#request)
+        this.#player.showNotice(capitalize(message).replace(/\.?$/, '.'));
     } finally {
       if (request === this.#request) this.isLoading = false;
     }
@@ -98,11 +91,6 @@ export class TextFollower {
   readonly returnToOwnRun = (): void => {
     this.#switchScenario(() => this.#player.replacedRuns.restore(this.#ownRun));
   };
-
-  /** Counts the current run as one of the text, which scrolling may replace. */
-  adoptRun(): void {
-    this.#revision = this.#player.revision;
-  }
 
   #load(id: string): Promise<Timeline> {
     const known = this.#timelines.get(id);
@@ -123,7 +111,7 @@ export class TextFollower {
     const notice = this.#target === undefined && cause === 'scroll' ? player.notice : null;
     const opening = timeline === this.#opening.timeline ? this.#opening.index : undefined;
     const named = frame === undefined ? (opening ?? 0) : resolveFrame(timeline, 0, frame);
-    const isSameRun = timeline === player.timeline && !this.hasOwnRun;
+    const isSameRun = timeline === player.timeline && !player.isOwnRun;
     if (!isSameRun) this.#open(timeline, named);
 
     // The opening frame has the figure's question, which introduces it better than a caption.
@@ -131,23 +119,21 @@ export class TextFollower {
     const before = player.stops.findLast((stop) => stop < named) ?? named;
     const index = isOpening ? (opening ?? named) : isLeadIn ? before : named;
     this.#target = { timeline, index };
+    const remarks = { notice, isUntouched: Boolean(isOpening), isUnannounced: cause === 'scroll' };
     if (isSameRun && index > player.index && !isOpening && !prefersReducedMotion()) {
       const { isContinuous = false } = timeline.scenario.engine;
       const plan = planCatchUp(player.stops, player.index, index, isContinuous);
-      player.send({ type: 'PLAY_VIA', ...plan });
-    } else player.send({ type: 'GOTO', frame: index });
-    player.notice = notice;
-    player.isUntouched = Boolean(isOpening);
-    player.isUnannounced = cause === 'scroll';
+      player.send({ type: 'PLAY_VIA', ...plan }, remarks);
+    } else player.send({ type: 'GOTO', frame: index }, remarks);
   }
 
   #open(timeline: Timeline, frame: number): void {
     const player = this.#player;
-    if (this.hasOwnRun) {
+    if (player.isOwnRun) {
       this.#ownRun = player.position;
       player.replacedRuns.keep();
     }
     this.#switchScenario(() => player.show({ timeline, branch: 0, frame }));
-    this.adoptRun();
+    player.yieldToText();
   }
 }

@@ -11,7 +11,7 @@ function readQuestion({ player, searchParams }: EmbedContext): PosedQuestion | n
   } catch (error) {
     const { message } = error as Error;
     postToHost({ type: 'error', code: 'link', message });
-    player.notice = `This question cannot be asked: ${message}. Here is the figure without it.`;
+    player.showNotice(`This question cannot be asked: ${message}. Here is the figure without it.`);
     return null;
   }
 }

@@ -49,7 +49,7 @@ function applyClip(context: EmbedContext): void {
   } catch (error) {
     const { message } = error as Error;
     searchParams.delete('stops');
-    player.notice = `The frame range is invalid: ${message}. All frames are shown instead.`;
+    player.showNotice(`The frame range is invalid: ${message}. All frames are shown instead.`);
     postToHost({ type: 'error', code: 'frame', message });
   }
 }

@@ -20,7 +20,7 @@ interface Props {
 const { figure, number, title, tools }: Props = $props();
 const { player, follower, fullScreen, isTeaching, views } = $derived(figure);
 const { simulator, hasSimulatorLink, text, onleave } = $derived(figure.options);
-const isAway = $derived(isTeaching && (follower.hasOwnRun || onleave));
+const isAway = $derived(isTeaching && (player.isOwnRun || onleave));
 const hasTabs = $derived(views.names.length > 0 && !tools);
 /** Whether a phone has the tabs in a row of their own. Articles and embeds have no height to spare. */
 const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive));

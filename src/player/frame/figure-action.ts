@@ -72,10 +72,10 @@ export function getTeachingAction(
 ): FigureAction {
   const isInviting = invitation && player.isUntouched && player.index < invitation.to;
   if (player.story || isInviting) return getFigureAction(player, invitation)!;
-  const isPlaying = player.mode === 'playing' && !player.isCatchingUp;
+  const isPlaying = player.playEnd !== null;
   const label = player.index === player.last ? REPLAY_LABEL : isPlaying ? 'Pause' : 'Play';
   const run = () => {
-    if (player.isCatchingUp) player.send({ type: 'PAUSE' });
+    if (player.playback === 'catch-up') player.send({ type: 'PAUSE' });
     player.narrator.togglePlayback();
   };
   return { label, isMain: false, run };

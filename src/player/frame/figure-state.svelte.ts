@@ -89,9 +89,7 @@ export class FigureState {
     this.topic = options.topic;
     this.id = options.id;
     this.#initialScenarioId = options.player.scenario.id;
-    this.views = new ViewState(this.spec, (notice) => {
-      this.player.notice = notice;
-    });
+    this.views = new ViewState(this.spec, (notice) => this.player.showNotice(notice));
     this.navigation = new Navigation({
       player: this.player,
       scenarios: () => this.scenarios,
@@ -102,7 +100,7 @@ export class FigureState {
       this.navigation.cancel();
       this.#switchScenario(open);
     });
-    this.controller = createStageController(this.player, this.open, () => this.follower.hasOwnRun);
+    this.controller = createStageController(this.player, this.open);
   }
 
   get scenarios(): readonly AnyScenario[] {
@@ -151,7 +149,7 @@ export class FigureState {
       this.views.preload(show);
       return;
     }
-    if (cause === 'scroll' && this.follower.hasOwnRun) return;
+    if (cause === 'scroll' && this.player.isOwnRun) return;
     // A view that the reader has chosen stays.
     const isLeaving = this.#viewOfText !== undefined && this.#viewOfText === this.views.selected;
     if (show || isLeaving) this.views.show(show ?? this.options.show);
@@ -211,9 +209,9 @@ export class FigureState {
   readonly openNext = async (): Promise<void> => {
     const { player } = this;
     const { scenario: id, from } = player.scenario.next!;
-    const { hasOwnRun } = this.follower;
+    const { isOwnRun } = player;
     await this.open(this.scenarios.find((scenario) => scenario.id === id)!, [], from);
-    if (!hasOwnRun) this.follower.adoptRun();
+    if (!isOwnRun) player.yieldToText();
     if (player.index < player.last) player.narrator.playStory(player.last);
   };
 

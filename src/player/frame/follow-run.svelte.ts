@@ -18,7 +18,7 @@ export function followRunInHistory(figure: FigureState): void {
     void [player.position, views.selected];
     const hasChanged = figure.options.simulator
       ? !player.isUntouched || player.display.parameter || views.selected
-      : figure.follower.hasOwnRun || player.display.parameter;
+      : figure.player.isOwnRun || player.display.parameter;
     if (player.notice || !(hasChanged || pageHistory)) return;
     pageHistory ??= import('./page-history.ts').then((module) => new module.PageHistory(figure));
     const timer = setTimeout(async () => (await pageHistory)!.update(), UPDATE_DELAY_MS);

@@ -6,22 +6,26 @@ import type { FigureState } from './figure-state.svelte.ts';
 export interface SavedFigure {
   /** All branches; `null` if the page and its address determine what is shown. */
   readonly position: string | null;
-  /** Whether only a choice of the drawing is the reader's, so that the text may move the figure. */
+  readonly stepSize?: number;
+  /** Whether the run is not the reader's own, so that the text may move the figure. */
   readonly followsText: boolean;
   /** Latest run that was replaced; `null` if none was. */
   readonly replaced: string | null;
   readonly canUndo: boolean;
 }
 
-export function saveFigure({ player, options, follower }: FigureState): SavedFigure {
-  const { branches, scenario } = player.timeline;
+/** Tests whether a figure shows anything that its page would not show by itself. */
+export const isChanged = ({ player, options }: FigureState): boolean =>
+  player.isOwnRun ||
+  Boolean(player.display.parameter || (options.simulator && !player.isUntouched));
+
+export function saveFigure(figure: FigureState): SavedFigure {
+  const { player, follower } = figure;
   const { latest, canUndo } = player.replacedRuns;
-  const isChanged = options.simulator
-    ? branches.length > 1 || scenario.hasCustomConfig || latest
-    : follower.hasOwnRun || player.display.parameter;
   return {
-    position: isChanged ? savePosition(player.position) : null,
-    followsText: !follower.hasOwnRun,
+    position: isChanged(figure) ? savePosition(player.position) : null,
+    stepSize: player.stepSize,
+    followsText: !player.isOwnRun,
     replaced: latest ? savePosition(latest) : null,
     canUndo: canUndo || follower.canReturn,
   };
@@ -29,13 +33,16 @@ export function saveFigure({ player, options, follower }: FigureState): SavedFig
 
 /** Restores a figure, and returns whether that has determined the run that it shows. */
 export async function restoreFigure(figure: FigureState, saved: SavedFigure): Promise<boolean> {
-  const { player, follower, scenarios } = figure;
+  const { player, scenarios } = figure;
   // The entry may be from another version of the site. The address then still applies.
   const load = async (json: string | null): Promise<Position | null> =>
     json ? loadPosition(json, scenarios).catch(() => null) : null;
   const [position, replaced] = await Promise.all([load(saved.position), load(saved.replaced)]);
   if (position) player.show(position);
-  if (saved.followsText) follower.adoptRun();
+  const { stepSize = Infinity } = saved;
+  if (position && stepSize < position.timeline.scenario.engine.stepSizes.length)
+    player.setStepSize(stepSize);
+  if (saved.followsText) player.yieldToText();
   if (replaced) player.replacedRuns.adopt(replaced, saved.canUndo);
   return position !== null;
 }

@@ -48,7 +48,7 @@ export class GameGuide {
     this.isSearching = true;
     await search.catch((error) => {
       if (!(error instanceof Cancelled))
-        this.#player.notice = `The search for a solution failed: ${error.message}`;
+        this.#player.showNotice(`The search for a solution failed: ${error.message}`);
     });
     this.isSearching = false;
   }

@@ -7,8 +7,6 @@ import { Player } from '../player.svelte.ts';
 /** Player for a challenge: counts moves, plays the engine's replies, and finds hints. */
 export class GamePlayer extends Player {
   readonly challenge: AnyChallenge;
-  /** Whether a hint was used in this game. */
-  usedHint = $state(false);
   /** Whether a shared game is shown, read-only. */
   isReplay = $state(false);
   /** Latest frame from which the solver found no solution. */
@@ -48,7 +46,7 @@ export class GamePlayer extends Player {
   override act(action: unknown): void {
     const reason = getMoveRefusal(this.challenge, this.frame.state, action);
     if (reason === null) this.#take(action);
-    else this.notice = reason;
+    else this.showNotice(reason);
   }
 
   #take(action: unknown): void {
@@ -76,7 +74,6 @@ export class GamePlayer extends Player {
   restart(): void {
     this.open({ scenario: this.challenge.scenario });
     if (this.#setupAction !== null) super.act(this.#setupAction);
-    this.usedHint = false;
     this.isReplay = false;
   }
 
@@ -136,7 +133,7 @@ export class GamePlayer extends Player {
     const { frame } = this;
     const solution = await this.findSolution();
     if (!solution || this.frame !== frame) return;
-    this.notice = null;
+    this.showNotice(null);
     this.#hint = { at: frame, action: solution[0] };
     this.usedHint = true;
   }

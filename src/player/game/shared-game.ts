@@ -19,7 +19,7 @@ export async function openSharedGame(
     return getGameStatus(challenge, frames).moves;
   } catch (error) {
     const reason = (error as Error).message;
-    player.notice = opened.notice ?? `The game in this link cannot be replayed. ${reason}`;
+    player.showNotice(opened.notice ?? `The game in this link cannot be replayed. ${reason}`);
     return null;
   }
 }

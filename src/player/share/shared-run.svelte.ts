@@ -95,10 +95,10 @@ export class SharedRun {
   }
   /** Indices of the frames that the reader's actions have caused, on this page or before a link. */
   get ownFrames(): readonly number[] {
-    const { branch, scenario, actedFrames } = this.player;
+    const { branch, scenario } = this.player;
     const deviated = new Set(branch.run.deviations.map(({ at }) => at + 1));
     return branch.frames
-      .filter((frame) => deviated.has(frame.index) || actedFrames.has(frame))
+      .filter((frame) => deviated.has(frame.index) || branch.presses?.[frame.index])
       .filter(({ action }) => !scenario.isAutomatic?.(action))
       .map(({ index }) => index);
   }

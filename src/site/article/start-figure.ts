@@ -83,7 +83,7 @@ export async function startFigure(
   });
   // Flushing registers the figure's listeners for frame requests.
   flushSync();
-  if (run.notice) player.notice = run.notice;
+  if (run.notice) player.showNotice(run.notice);
   return component.getState();
 }
 

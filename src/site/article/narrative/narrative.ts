@@ -137,7 +137,7 @@ export class Narrative {
     }
     this.#reached = mark;
     for (const [scene, { figure }] of this.#guests)
-      if (!figure.follower.hasOwnRun) this.#guests.delete(scene);
+      if (!figure.player.isOwnRun) this.#guests.delete(scene);
     this.#select(mark);
     this.#request(mark);
   }

@@ -23,8 +23,6 @@ export class LevelGame {
   readonly #stage: StageContext<AnyEngine>;
   readonly #scenario: AnyScenario;
   readonly #startState: unknown;
-  /** Whether this attempt has used a hint, or moves of the solution. */
-  isHelped = $state(false);
   /** Text in place of the caption at one frame, with the move that it suggests. */
   #remark = $state.raw<{ at: AnyFrame; text: string; action?: unknown }>();
   #unwinnableFrame = $state.raw<AnyFrame>();
@@ -75,6 +73,10 @@ export class LevelGame {
     return getGameStatus(game, end < 0 ? played : played.slice(0, end + 1));
   });
 
+  /** Whether this attempt has used a hint, or moves of the solution. */
+  get isHelped(): boolean {
+    return this.#stage.controller?.usedHint ?? false;
+  }
   get isWon(): boolean {
     return this.status.outcome === 'won';
   }
@@ -120,7 +122,7 @@ export class LevelGame {
   #move(action: unknown): void {
     const { game, start } = this.level;
     const { frame } = this.#stage;
-    if (!this.isPlaying) this.isHelped = frame.index > start;
+    if (!this.isPlaying) this.#controller.usedHint = frame.index > start;
     this.#controller.act(action);
     this.#reply();
     if (this.isWon)
@@ -145,10 +147,8 @@ export class LevelGame {
     if (target) this.#controller.goToFrame(target.index);
   };
 
-  readonly restart = (): Promise<void> => {
-    this.isHelped = false;
-    return this.#controller.open(this.#scenario, [], this.level.start);
-  };
+  readonly restart = (): Promise<void> =>
+    this.#controller.open(this.#scenario, [], this.level.start);
 
   /** Repeats the moves with the level's rule on, up to the one that the rule forbids or rejects. */
   readonly replayWithRule = (): void => {
@@ -192,7 +192,7 @@ export class LevelGame {
 
   /** Shows the idea of the solution first, and after that the next move. */
   readonly showHint = async (): Promise<void> => {
-    this.isHelped = true;
+    this.#controller.usedHint = true;
     if (!this.#hasShownIdea) {
       this.#hasShownIdea = true;
       this.#say(`Hint: ${this.level.idea}`);
@@ -208,7 +208,7 @@ export class LevelGame {
     if ((await this.solve()) === null) await this.restart();
     const solution = await this.solve();
     if (!solution) return;
-    this.isHelped = true;
+    this.#controller.usedHint = true;
     this.#controller.actInTurn(solution);
   };
 }
