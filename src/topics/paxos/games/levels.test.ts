@@ -51,6 +51,15 @@ test('the pars of the new games follow from the sizes of the quorums', () => {
   expect(duel.par).toBe(3 * (1 + 2 + 1) + (1 + 2));
 });
 
+test.each([
+  ['normalRun', [0]],
+  ['duel', [0, 1, 2, 3]],
+] as const)('the hints of %s start the lowest ballots', async (name, ballots) => {
+  const { scenario, loadSolver } = levelChallenges[name];
+  const moves = runToEnd((await loadSolver())(gameEngine.init(scenario.config, scenario.seed)))!;
+  expect(moves.flatMap((move) => (move.type === 'ask' ? move.ballot : []))).toEqual(ballots);
+});
+
 test('level 7 cannot be won', async () => {
   const [level] = LEVELS.filter((each) => !isWinnable(each));
   expect(getLevelNumber(level!)).toBe(7);

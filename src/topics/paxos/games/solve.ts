@@ -25,7 +25,7 @@ export function* findShortestSolution({
 /** Creates a solver that finds a shortest run to a goal. */
 export const createGoalSolver = (goal: Goal): Solver<GameState, GameAction> =>
   function* (state) {
-    return (yield* findShortestRun(state, goal)).moves;
+    return (yield* findShortestRun(state, { ...goal, prefersFirst: true })).moves;
   };
 
 /** Finds the fewest votes after which no value can reach a majority, breadth first. */

@@ -10,6 +10,8 @@ export interface Goal {
   distance(state: GameState): number;
   /** Whether a shortest run may need an action. */
   isUseful(action: GameAction): boolean;
+  /** Whether the first of equally good actions is taken, such as the lowest ballot. Default: the last. */
+  readonly prefersFirst?: boolean;
 }
 
 /** Result of a search for legal actions that lead to a goal. */
@@ -33,7 +35,7 @@ interface SearchNode {
  */
 export function* findShortestRun(
   start: GameState,
-  { isReached, distance, isUseful }: Goal,
+  { isReached, distance, isUseful, prefersFirst }: Goal,
   maxStates = Number.POSITIVE_INFINITY,
 ): SlicedTask<unknown, SearchResult> {
   const best = new Map([[getSearchKey(start), 0]]);
@@ -54,7 +56,8 @@ export function* findShortestRun(
       if (expandedCount === maxStates) return { moves: null, lowerBound: length };
       expandedCount += 1;
       yield;
-      for (const action of gameEngine.enabled(next.state)) {
+      const actions = gameEngine.enabled(next.state);
+      for (const action of prefersFirst ? actions.toReversed() : actions) {
         if (!isUseful(action)) continue;
         const { state } = gameEngine.step(next.state, action);
         const key = getSearchKey(state);
