@@ -9,12 +9,9 @@ import { projectPosition } from './position-facts.ts';
 import type { RecordedEntry } from './recorders/history.ts';
 import { listDistinctEntries } from './releases.ts';
 
-// A page discards a saved run whose caption has changed. Words are free, so neither side has any.
-const clearSavedCaption = (json: string | null): string | null =>
-  json && JSON.stringify({ ...JSON.parse(json), caption: '' });
-const clearCaptions = (scenario: AnyScenario): AnyScenario => ({
+const rewordCaptions = (scenario: AnyScenario): AnyScenario => ({
   ...scenario,
-  engine: { ...scenario.engine, caption: () => '' },
+  engine: { ...scenario.engine, caption: () => 'Other words.' },
 });
 
 const entries = listDistinctEntries<RecordedEntry>('2b10bb44', 'history').filter(
@@ -29,14 +26,9 @@ test.each(entries)('a history entry of %s restores %s', async (_, __, entry) => 
   const keep = (position: Position): number => positions.push(position);
   // All that `restoreFigure` uses of a figure. A whole one needs Svelte.
   const figure = {
-    scenarios: topics.find(({ id }) => id === topic)!.scenarios.map(clearCaptions),
+    scenarios: topics.find(({ id }) => id === topic)!.scenarios.map(rewordCaptions),
     player: { show: keep, setStepSize() {}, yieldToText() {}, replacedRuns: { adopt: keep } },
   } as unknown as FigureState;
-  const saved = state.figures[entry.figure]!;
-  await restoreFigure(figure, {
-    ...saved,
-    position: clearSavedCaption(saved.position),
-    replaced: clearSavedCaption(saved.replaced),
-  });
+  await restoreFigure(figure, state.figures[entry.figure]!);
   expect(positions.map((position) => projectPosition(topic, position))).toMatchObject(restored);
 });

@@ -80,7 +80,7 @@ export async function record(checkout: string): Promise<string> {
       const { position, replaced } = state.figures[figure]!;
       const restored: PositionFacts[] = [];
       for (const json of [position, replaced])
-        if (json) restored.push(projectPosition(topic, await loadPosition(json, scenarios)));
+        if (json) restored.push(projectPosition(topic, (await loadPosition(json, scenarios))!));
       const address = page.url().slice(origin.length);
       entries[name] = { topic, figure, address, state, frame: await view.getFrame(), restored };
     }

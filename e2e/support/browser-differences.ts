@@ -164,8 +164,8 @@ export async function checkCaret(browser: BrowserDriver, site: string): Promise<
   await expect
     .poll(() => readValue(browser, editor))
     .toBe(lines.with(1, `${lines[1]}x`).join('\n'));
-  // Leaving the page while it loads the code that saves the run would log an error.
-  await expect.poll(() => browser.evaluate(async () => history.state !== null, null)).toBe(true);
+  // Leaving the page while it loads the code for the run's address would log an error.
+  await expect.poll(() => browser.evaluate(async () => location.search !== '', null)).toBe(true);
 }
 
 export async function checkPictureBesideView(browser: BrowserDriver, site: string): Promise<void> {

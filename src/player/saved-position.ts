@@ -1,40 +1,46 @@
 import { type AnyScenario, loadConfig, withCustomConfig } from '#core/engine.ts';
-import { type Branch, computeFrames, getBranch, type Run } from '#core/timeline.ts';
+import { type Branch, computeFrames, type Run } from '#core/timeline.ts';
 import type { Position } from './replaced-runs.svelte.ts';
 
 /** All branches of a player without their frames, for a reload of the same page. */
 interface SavedPosition extends Omit<Position, 'timeline'> {
   readonly branches: readonly (Omit<Branch, 'frames'> & { readonly length: number })[];
   readonly nextId: number;
-  /** Caption of the frame, which shows whether the page still computes the same run. */
-  readonly caption: string;
-}
-
-function getCaption({ timeline, branch, frame }: Position): string {
-  const { state, events } = getBranch(timeline, branch).frames[frame]!;
-  return timeline.scenario.engine.caption(state, events);
 }
 
 /** Returns a player's position as JSON. */
-export function savePosition(position: Position): string {
-  const caption = getCaption(position);
-  const { timeline, ...selection } = position;
+export function savePosition({ timeline, ...selection }: Position): string {
   const branches = timeline.branches.map(({ frames, ...rest }) => ({
     ...rest,
     length: frames.length,
   }));
-  const saved: SavedPosition = { ...selection, branches, nextId: timeline.nextId, caption };
+  const saved: SavedPosition = { ...selection, branches, nextId: timeline.nextId };
   return JSON.stringify(saved);
 }
 
-/** Computes a saved position again. Rejects if the scenarios do not reproduce it. */
+/**
+ * Computes a saved position again; `null` if the scenarios no longer have its runs. Rejects if a
+ * scenario cannot be fetched.
+ */
 export async function loadPosition(
   json: string,
   scenarios: readonly AnyScenario[],
-): Promise<Position> {
-  const { branches: saved, nextId, caption, ...selection }: SavedPosition = JSON.parse(json);
-  const main = saved[0]!.run;
-  const preset = await loadConfig(scenarios.find(({ id }) => id === main.scenario)!);
+): Promise<Position | null> {
+  const saved: SavedPosition = JSON.parse(json);
+  const definition = scenarios.find(({ id }) => id === saved.branches[0]!.run.scenario);
+  if (!definition) return null;
+  const preset = await loadConfig(definition);
+  try {
+    return computePosition(saved, preset);
+  } catch {
+    return null;
+  }
+}
+
+function computePosition(
+  { branches: saved, nextId, ...selection }: SavedPosition,
+  preset: AnyScenario,
+): Position {
   const configure = ({ config }: Run): AnyScenario =>
     config === undefined ? preset : withCustomConfig(preset, config);
   const branches: Branch[] = [];
@@ -43,9 +49,8 @@ export async function loadPosition(
       .find(({ id }) => id === branch.parent)
       ?.frames.slice(0, branch.forkAt + 1);
     const frames = computeFrames(configure(branch.run), branch.run, shared).slice(0, length);
+    if (frames.length < length) throw new RangeError('The run has become shorter.');
     branches.push({ ...branch, frames });
   }
-  const position = { ...selection, timeline: { scenario: configure(main), branches, nextId } };
-  if (getCaption(position) !== caption) throw new Error('The saved run has changed.');
-  return position;
+  return { ...selection, timeline: { scenario: configure(saved[0]!.run), branches, nextId } };
 }

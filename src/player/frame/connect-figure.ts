@@ -5,7 +5,7 @@ import { onFigureRequest } from '../figure-events.ts';
 import { loadAssistance } from '../load-assistance.ts';
 import { pauseWhileHidden } from '../pause-while-hidden.ts';
 import type { FigureState } from './figure-state.svelte.ts';
-import { restoreFromHistory } from './follow-run.svelte.ts';
+import { hasSavedRun, restoreFromHistory } from './follow-run.svelte.ts';
 import { uncoverAfterPresses } from './uncover-picture.ts';
 
 /** Inputs of a figure that come from its page. */
@@ -45,7 +45,7 @@ async function initialize(
   const { show } = figure.options;
   figure.views.preload(show);
   try {
-    const isRestored = history.state !== null && (await restoreFromHistory(figure));
+    const isRestored = hasSavedRun(figure) && (await restoreFromHistory(figure));
     if (link && !isRestored) await navigation.followLink(linkedScenario ?? player.scenario, link);
     if (show) await figure.views.show(show);
   } finally {

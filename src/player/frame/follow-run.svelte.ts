@@ -1,36 +1,34 @@
 import type { FigureState } from './figure-state.svelte.ts';
-import type { HistoryEntry, PageHistory } from './page-history.ts';
-
-/** Browsers limit the rate of history changes. */
-const UPDATE_DELAY_MS = 300;
+import type { PageHistory } from './page-history.ts';
 
 /** Tests whether a figure has a fixed place in a simulator's page, an article or a piece. */
 const ownsHistory = ({ options }: FigureState): boolean =>
   !options.onleave && Boolean(options.simulator ?? options.text);
 
+async function loadHistory(figure: FigureState): Promise<PageHistory> {
+  const module = await import('./page-history.ts');
+  return module.getPageHistory(figure);
+}
+
 /** Keeps the page's entry in the history up to date. Call while a component is initialized. */
 export function followRunInHistory(figure: FigureState): void {
+  if (!ownsHistory(figure)) return;
   const { player, views } = figure;
-  /** Fetched when the reader first changes something. */
-  let pageHistory: Promise<PageHistory> | undefined;
+  // The code is fetched at once, since the network may be gone later. Each change tries again.
   $effect(() => {
-    if (!figure.isReady || !ownsHistory(figure)) return;
-    void [player.position, views.selected];
-    const hasChanged = figure.options.simulator
-      ? !player.isUntouched || player.display.parameter || views.selected
-      : figure.player.isOwnRun || player.display.parameter;
-    if (player.notice || !(hasChanged || pageHistory)) return;
-    pageHistory ??= import('./page-history.ts').then((module) => new module.PageHistory(figure));
-    const timer = setTimeout(async () => (await pageHistory)!.update(), UPDATE_DELAY_MS);
-    return () => clearTimeout(timer);
+    void [player.position, views.selected, figure.isReady];
+    loadHistory(figure).then(
+      (pageHistory) => figure.isReady && pageHistory.noteChange(),
+      (error) => {
+        if (player.hasWork) throw error;
+      },
+    );
   });
 }
 
+export const hasSavedRun = (figure: FigureState): boolean =>
+  ownsHistory(figure) && Boolean(history.state?.figures?.[figure.id]);
+
 /** Shows the branches that the page had before a reload. Returns whether it did. */
-export async function restoreFromHistory(figure: FigureState): Promise<boolean> {
-  const { figures }: Partial<HistoryEntry> = (ownsHistory(figure) && history.state) || {};
-  const saved = figures?.[figure.id];
-  if (!saved) return false;
-  const module = await import('./saved-figure.ts').catch(() => null);
-  return module?.restoreFigure(figure, saved) ?? false;
-}
+export const restoreFromHistory = async (figure: FigureState): Promise<boolean> =>
+  (await loadHistory(figure)).restore();

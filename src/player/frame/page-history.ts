@@ -1,14 +1,24 @@
+import type { Timeline } from '#core/timeline.ts';
 import { getPageUrl } from '../page-url.ts';
 import { MAX_KEPT_RUNS, type Position } from '../replaced-runs.svelte.ts';
-import { getFrameLink } from '../share/frame-link.ts';
 import type { FigureState } from './figure-state.svelte.ts';
-import { type SavedFigure, saveFigure } from './saved-figure.ts';
+import { isChanged, restoreFigure, type SavedFigure, saveFigure } from './saved-figure.ts';
 
 /** State of a page's entry in the browser's history. */
 export interface HistoryEntry {
   readonly key: number;
   /** The reader's branches in each figure, by its ID. An address has at most one branch. */
   readonly figures: Readonly<Record<string, SavedFigure>>;
+}
+
+/** Browsers limit the rate of history changes. */
+const UPDATE_DELAY_MS = 300;
+
+const histories = new WeakMap<FigureState, PageHistory>();
+
+export function getPageHistory(figure: FigureState): PageHistory {
+  if (!histories.has(figure)) histories.set(figure, new PageHistory(figure));
+  return histories.get(figure)!;
 }
 
 /**
@@ -20,33 +30,77 @@ export class PageHistory {
   /** Positions of the entries that the reader has left. Unlike an address, they have all branches. */
   readonly #positions = new Map<number, Position>();
   #key: number = history.state?.key ?? Math.random();
+  /** What the entry had when the page loaded, until the figure has restored it. */
+  #unrestored: SavedFigure | undefined;
+  /** Whether the entry follows the figure, as it does from the first change on. */
+  #isFollowing = false;
+  #timeline: Timeline | undefined;
+  readonly #timers = new Map<string, ReturnType<typeof setTimeout>>();
+  #links: typeof import('../share/frame-link.ts') | undefined;
 
   constructor(figure: FigureState) {
     this.#figure = figure;
+    this.#unrestored = history.state?.figures?.[figure.id];
     // A link to a heading makes a new entry, which has no state.
-    if (!figure.options.simulator) window.addEventListener('hashchange', () => this.update());
+    if (!figure.options.simulator) window.addEventListener('hashchange', () => this.noteChange());
     // A frame shares its history with the page around it.
     if (window.parent !== window || !figure.options.simulator) return;
     figure.player.replacedRuns.onkeep = () => this.#addEntry();
     window.addEventListener('popstate', ({ state }) => this.#showEntry(state));
   }
 
-  update(): void {
-    const { options, id } = this.#figure;
-    const entry: HistoryEntry = {
-      key: this.#key,
-      figures: { ...history.state?.figures, [id]: saveFigure(this.#figure) },
-    };
-    history.replaceState(entry, '', options.simulator && this.#getAddress());
+  /** Restores the figure like `restoreFigure`. If that rejects, the entry keeps the saved run. */
+  async restore(): Promise<boolean> {
+    const saved = this.#unrestored;
+    const isRestored = saved !== undefined && (await restoreFigure(this.#figure, saved));
+    this.#unrestored = undefined;
+    return isRestored;
   }
 
-  #getAddress(): string {
+  /** Updates the entry once the figure has come to rest. */
+  noteChange(): void {
+    const { player, options, views } = this.#figure;
+    // Only new work replaces a run that has failed to load, or a link that was refused.
+    this.#isFollowing ||=
+      this.#unrestored || player.notice
+        ? player.hasWork
+        : isChanged(this.#figure) || Boolean(options.simulator && views.selected);
+    if (!this.#isFollowing) return;
+    // The frames of a fast playback must not postpone the saving of an action.
+    if (this.#timeline !== player.timeline) this.#debounce('action', () => this.#save());
+    this.#timeline = player.timeline;
+    this.#debounce('frame', () => this.#save(this.#getAddress()));
+    // The code for links is large, and a reload restores the run without its address.
+    if (options.simulator && !this.#links) this.#loadLinks().catch(() => {});
+  }
+
+  async #loadLinks(): Promise<void> {
+    this.#links = await import('../share/frame-link.ts');
+    this.noteChange();
+  }
+
+  #debounce(name: string, task: () => void): void {
+    clearTimeout(this.#timers.get(name));
+    this.#timers.set(name, setTimeout(task, UPDATE_DELAY_MS));
+  }
+
+  #save(address?: string): void {
+    const saved = saveFigure(this.#figure);
+    const replaced = saved.replaced ?? this.#unrestored?.position ?? null;
+    const entry: HistoryEntry = {
+      key: this.#key,
+      figures: { ...history.state?.figures, [this.#figure.id]: { ...saved, replaced } },
+    };
+    history.replaceState(entry, '', address);
+  }
+
+  /** Returns the address of the run; `undefined` to keep the present one. */
+  #getAddress(): string | undefined {
     const { player, topic, id, views, scenarios } = this.#figure;
+    if (!this.#links || player.notice) return undefined;
+    const link = this.#links.getFrameLink(player, topic, id, views.selected, scenarios);
     // Without a fragment, a reload does not scroll.
-    return (
-      getFrameLink(player, topic, id, views.selected, scenarios)?.split('#')[0] ??
-      getPageUrl().pathname
-    );
+    return link?.split('#')[0] ?? getPageUrl().pathname;
   }
 
   #leaveEntry(nextKey: number): void {
@@ -57,7 +111,7 @@ export class PageHistory {
   }
 
   #addEntry(): void {
-    this.update();
+    this.#save(this.#getAddress());
     this.#leaveEntry(Math.random());
     history.pushState({ key: this.#key }, '');
   }

@@ -31,12 +31,15 @@ export function saveFigure(figure: FigureState): SavedFigure {
   };
 }
 
-/** Restores a figure, and returns whether that has determined the run that it shows. */
+/**
+ * Restores a figure, and returns whether that has determined the run that it shows. Rejects if a
+ * scenario cannot be fetched.
+ */
 export async function restoreFigure(figure: FigureState, saved: SavedFigure): Promise<boolean> {
   const { player, scenarios } = figure;
   // The entry may be from another version of the site. The address then still applies.
   const load = async (json: string | null): Promise<Position | null> =>
-    json ? loadPosition(json, scenarios).catch(() => null) : null;
+    json ? loadPosition(json, scenarios) : null;
   const [position, replaced] = await Promise.all([load(saved.position), load(saved.replaced)]);
   if (position) player.show(position);
   const { stepSize = Infinity } = saved;
