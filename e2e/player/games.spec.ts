@@ -74,9 +74,13 @@ test('the keyboard alone wins a game, its best is kept, and its link replays it'
   await expect(page.getByText('0 moves, par 6')).toBeVisible();
 });
 
-test('an unwinnable game is reported, and a move can be undone', async ({ page }) => {
+test('an unwinnable game is reported, and a move can be undone after a reload', async ({
+  page,
+}) => {
   await open(page, GAME);
   await play(page, ['propose-0-0', 'start-ballot', 'propose-1-0', 'start-ballot', 'propose-2-0']);
+  await expectOutcome(page, 'unwinnable');
+  await page.reload();
   await expectOutcome(page, 'unwinnable');
   await press(page, 'Undo');
   await expectOutcome(page, 'playing');

@@ -15,6 +15,7 @@ import type { GamePlayer } from './game-player.svelte.ts';
 import { openGame } from './open-game.ts';
 import Pegs from './Pegs.svelte';
 import { revealBoard } from './reveal-board.ts';
+import { keepInHistory, saveGame } from './saved-game.ts';
 
 interface Props {
   player: GamePlayer;
@@ -71,6 +72,11 @@ const outcome = $derived.by((): GameOutcome => {
 $effect(() => {
   if (!isHydrated || player.isReplay || over) return;
   return guide.scheduleNext();
+});
+$effect(() => {
+  if (!isHydrated) return;
+  // A host records each finished game, and would count a restored one again.
+  return keepInHistory(host && player.status.outcome !== 'open' ? null : saveGame(player));
 });
 // On a small screen, the last caption can cover the board, or push the buttons out of view.
 function revealEnding() {

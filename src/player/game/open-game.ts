@@ -1,5 +1,6 @@
 import { formatDay, getLocalDay, pickInRotation } from './day.ts';
 import type { GamePlayer } from './game-player.svelte.ts';
+import { restoreGame, type SavedGame } from './saved-game.ts';
 import { openSharedGame } from './shared-game.ts';
 
 interface OpenedGame {
@@ -9,7 +10,7 @@ interface OpenedGame {
   readonly date: string;
 }
 
-/** Opens the game in a link's query, or else today's position if the game has `days`. */
+/** Opens the game from before a reload, or else that of a link's query, or else today's of `days`. */
 export async function openGame(
   player: GamePlayer,
   query: string,
@@ -17,8 +18,10 @@ export async function openGame(
 ): Promise<OpenedGame> {
   const today = getLocalDay(new Date());
   if (days) player.startDailyGame(pickInRotation(days, today));
+  const saved: SavedGame | null | undefined = history.state?.game;
+  const isRestored = saved && restoreGame(player, saved);
   const searchParams = new URLSearchParams(query);
   const hasMoves = searchParams.has('a') || searchParams.has('v');
-  const sharedMoves = hasMoves ? await openSharedGame(player, searchParams) : null;
+  const sharedMoves = hasMoves && !isRestored ? await openSharedGame(player, searchParams) : null;
   return { sharedMoves, date: days && sharedMoves === null ? formatDay(today) : '' };
 }
