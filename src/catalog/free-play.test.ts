@@ -220,7 +220,7 @@ describe('a Raft cluster', () => {
 test('an overloaded service takes an action at the frame that is shown, and plays on', () => {
   const scenario = figures.find(([id]) => id === 'overload')![1][0]!;
   const player = new Player({ scenario });
-  player.playConsequences(100);
+  player.narrator.playConsequences(100);
   while (player.index < 21) vi.advanceTimersToNextTimer();
   const { index: at, frame } = player;
   const action = scenario.engine.enabled(frame.state).at(-1);

@@ -1,11 +1,22 @@
+import { FRAMES_PER_SECOND } from './machine.ts';
 import type { Player } from './player.svelte.ts';
-import { MAX_NARRATED_STEPS, planPassage, type Story, TIME_LAPSE_CAPTION } from './story.ts';
+import {
+  getDisplayMs,
+  getReadingMs,
+  MAX_NARRATED_STEPS,
+  type Passage,
+  planPassage,
+  type Story,
+  TIME_LAPSE_CAPTION,
+} from './story.ts';
 
-/** Plays a player's frames as a story: at reading pace, or as a time-lapse. */
+/** Plays a player's frames so that their text can be read: at reading pace, or under one caption. */
 export class Narrator {
   readonly #player: Player;
   readonly #pause: () => void;
   #story = $state.raw<Story | null>(null);
+  /** Text for the latest consequences, and the frames that stay long enough for their own captions. */
+  #held = $state.raw<{ readonly text: string; readonly waitsMs: ReadonlyMap<number, number> }>();
 
   /** `pause` halts the playback without ending the story. */
   constructor(player: Player, pause: () => void) {
@@ -16,6 +27,52 @@ export class Narrator {
   /** Story whose key frame is still ahead; `null` after any other command. */
   get story(): Story | null {
     return this.#story && this.#player.index < this.#story.to ? this.#story : null;
+  }
+
+  /** Text that replaces the frame's caption, which would pass too quickly; else `null`. */
+  get heldCaption(): string | null {
+    const { playback, index } = this.#player;
+    if (playback !== 'consequences') return this.story?.heldCaption ?? null;
+    return this.#held && !this.#held.waitsMs.has(index) ? this.#held.text : null;
+  }
+
+  /** Time for which playback holds the current frame for its caption; `null` if it does not. */
+  get waitMs(): number | null {
+    const player = this.#player;
+    if (player.playback === 'consequences') return this.#held?.waitsMs.get(player.index) ?? null;
+    const isWaiting = player.mode === 'playing' && this.story?.heldCaption === null;
+    return isWaiting ? getDisplayMs(player.caption) / player.speed : null;
+  }
+
+  /**
+   * Plays the frames that follow from the reader's press, up to a later index or the end. They show
+   * the first text that can be read in their time: the summary, the first caption, or the action's
+   * name. If none can, the last caption appears at once.
+   */
+  playConsequences(to: number, durationsMs?: Passage['durationsMs'], summary?: string): void {
+    const player = this.#player;
+    const { index, frames, scenario, caption } = player;
+    const frame = Math.min(to, player.last);
+    if (frame <= index || player.playback === 'play') return;
+    const passage = { frame, ...(durationsMs && { durationsMs }) };
+    player.send({ type: 'PLAY_TO', kind: 'consequences', ...passage, delayFirstStep: true });
+
+    const getMs = (at: number): number =>
+      (durationsMs?.[at] ?? 1000 / FRAMES_PER_SECOND) / player.playbackRate;
+    const getCaption = (at: number): string => player.getCaption(frames[at]!);
+    const passed = [index, ...this.#listStopsUpTo(frame).slice(0, -1)];
+    const totalMs = passed.reduce((sum, at) => sum + getMs(at), 0);
+    const name =
+      index > 0 && `${scenario.engine.describe(frames[index - 1]!.state, frames[index]!.action)}…`;
+    const readable = passed.filter(
+      (at) => durationsMs?.[at] && getMs(at) >= getReadingMs(getCaption(at)),
+    );
+    this.#held = {
+      text:
+        [summary, caption, name].find((text) => text && getReadingMs(text) <= totalMs) ||
+        getCaption(frame),
+      waitsMs: new Map(readable.map((at) => [at, getMs(at)])),
+    };
   }
 
   /**

@@ -260,23 +260,15 @@ export class Player {
     else this.#refuse(action, refusal);
   }
 
-  /** Takes several actions, and plays them frame by frame. */
-  actInTurn(actions: readonly unknown[]): void {
+  /** Takes several actions, and plays them frame by frame, under a summary if there is one. */
+  actInTurn(actions: readonly unknown[], summary?: string): void {
     keepClockRunning(this, () => {
       const first = this.index + 1;
       if (!actions.every((action) => this.#take(action)) || this.index <= first) return;
       const end = this.index;
       this.send({ type: 'GOTO', frame: first });
-      this.playConsequences(end);
+      this.narrator.playConsequences(end, undefined, summary);
     });
-  }
-
-  /** Plays the frames that follow from the reader's press, up to a later index or the end. */
-  playConsequences(to: number, durationsMs?: Readonly<Record<number, number>>): void {
-    const frame = Math.min(to, this.last);
-    if (frame <= this.index || this.playback === 'play') return;
-    const passage = { frame, ...(durationsMs && { durationsMs }) };
-    this.send({ type: 'PLAY_TO', kind: 'consequences', ...passage, delayFirstStep: true });
   }
 
   /** End of the consequences that are playing; `null` if none are. */

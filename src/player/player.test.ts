@@ -139,3 +139,57 @@ describe('on a simulated clock', () => {
     expect([player.index, player.story]).toEqual([player.last, null]);
   });
 });
+
+describe('the pace of captions', () => {
+  /** Every caption has eight words, which take 2.64 s to read. A frame is played for 0.8 s. */
+  function createPlayer(): Player {
+    vi.useFakeTimers();
+    const engine = {
+      ...scenario.engine,
+      caption: (state: unknown) =>
+        `${JSON.stringify(state).replaceAll(' ', '')}${' word'.repeat(7)}`,
+      describe: () => 'Pour the water',
+    };
+    return new Player({ scenario: { ...scenario, engine }, frame: 1 });
+  }
+  afterEach(() => vi.useRealTimers());
+
+  test.each([
+    { steps: 4, summary: 'Pouring…', held: 'Pouring…' },
+    { steps: 4, held: 1 },
+    { steps: 2, held: 'Pour the water…' },
+    { steps: 1, held: 2 },
+  ])(
+    '$steps steps after an action hold $held, and then show the outcome',
+    ({ steps, summary, held }) => {
+      const player = createPlayer();
+      const text = typeof held === 'string' ? held : player.describeFrame(held);
+      player.narrator.playConsequences(1 + steps, undefined, summary);
+      for (let step = 0; step < steps; step += 1) {
+        expect(player.narrator.heldCaption).toBe(text);
+        vi.advanceTimersByTime(800);
+      }
+      expect([player.index, player.narrator.heldCaption]).toEqual([1 + steps, null]);
+    },
+  );
+
+  test('a frame that stays long enough has its own caption, and so does a step', () => {
+    const player = createPlayer();
+    player.narrator.playConsequences(5, { 2: 3000 }, 'Pouring…');
+    vi.advanceTimersByTime(800);
+    expect(player.narrator).toMatchObject({ heldCaption: null, waitMs: 3000 });
+    player.send({ type: 'STEP' });
+    expect(player.narrator).toMatchObject({ heldCaption: null, waitMs: null });
+  });
+
+  test('a story waits for as long as it shows, and a press goes on at once', () => {
+    const player = createPlayer();
+    player.narrator.playStory(5, 'Why?');
+    vi.advanceTimersByTime(player.narrator.waitMs! - 1);
+    expect(player.index).toBe(2);
+    vi.advanceTimersByTime(1);
+    expect(player.index).toBe(3);
+    player.narrator.advanceStory();
+    expect(player.index).toBe(4);
+  });
+});

@@ -35,7 +35,7 @@ export function keepClockRunning(player: Player, change: () => void): void {
   change();
   if (playEnd === null || player.refusedAction || player.index === player.last) return;
   if (playback === 'play' && (isContinuous || hasClock)) player.send({ type: 'PLAY' });
-  else if (isContinuous) player.playConsequences(playEnd);
+  else if (isContinuous) player.narrator.playConsequences(playEnd);
 }
 
 /** Takes an action that the reader has chosen, or changes the setting for which it stands. */

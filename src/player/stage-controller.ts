@@ -15,7 +15,7 @@ export function createStageController(player: Player, open: OpenScenario): AnySt
 
   return {
     act: (action) => chooseAction(player, action),
-    actInTurn: (actions) => player.actInTurn(actions),
+    actInTurn: (...turn) => player.actInTurn(...turn),
     configure(config, { pace, stopsAt, ...options } = {}) {
       const play = (): void => {
         player.send({ type: 'FIRST' });
@@ -47,7 +47,7 @@ export function createStageController(player: Player, open: OpenScenario): AnySt
     open,
     createSharedBranch: async () => new (await import('./shared-branch.ts')).SharedBranch(player),
     playToEnd,
-    playTo: (frame, durationsMs) => player.playConsequences(frame, durationsMs),
+    playTo: (...playback) => player.narrator.playConsequences(...playback),
     get isPlaying() {
       return player.mode === 'playing';
     },

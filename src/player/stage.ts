@@ -44,8 +44,8 @@ export type Pace = 'story' | 'through' | 'end';
 export interface StageController<E extends AnyEngine> {
   /** Takes an action: extends the reader's run, forks a what-if, or sets `refusedAction`. */
   readonly act: (action: EngineAction<E>) => void;
-  /** Takes several actions, such as all deliveries, and plays them frame by frame. */
-  readonly actInTurn: (actions: readonly EngineAction<E>[]) => void;
+  /** Takes several actions, such as all deliveries, and plays them like `playTo`. */
+  readonly actInTurn: (actions: readonly EngineAction<E>[], summary?: string) => void;
   /**
    * Repeats the reader's run under another configuration, on a branch of its own. It shows the
    * corresponding frame, or with `pace` advances from the first frame to the end.
@@ -82,11 +82,16 @@ export interface StageController<E extends AnyEngine> {
   /** Advances to the branch's end. */
   readonly playToEnd: (pace: Pace) => void;
   /**
-   * Plays to a later frame index, with the caption of each frame: within seconds, or with the given
-   * display time for each frame index. An action during that playback is taken at the frame that is
-   * shown, or at the end if it is legal only there.
+   * Plays to a later frame index: within seconds, or with the given display time for each frame index.
+   * A caption that cannot be read in that time gives way to `summary`, by default the first caption. An
+   * action during that playback is taken at the frame that is shown, or at the end if it is legal only
+   * there.
    */
-  readonly playTo?: (frame: number, durationsMs?: Readonly<Record<number, number>>) => void;
+  readonly playTo?: (
+    frame: number,
+    durationsMs?: Readonly<Record<number, number>>,
+    summary?: string,
+  ) => void;
   readonly isPlaying?: boolean;
   /** Whether Play is on, as opposed to the playback of a story or a press. */
   readonly isRunning?: boolean;

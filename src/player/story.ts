@@ -28,8 +28,11 @@ export interface Passage {
   readonly durationsMs?: Readonly<Record<number, number>>;
 }
 
-const getDisplayMs = (caption: string): number =>
-  STEP_MS + BASE_READING_MS + READING_MS_PER_WORD * caption.split(/\s+/).length;
+export const getReadingMs = (text: string): number =>
+  READING_MS_PER_WORD * text.split(/\s+/).length;
+
+export const getDisplayMs = (caption: string): number =>
+  STEP_MS + BASE_READING_MS + getReadingMs(caption);
 
 /** Plans the next passage. `stops`: indices of the frames left to show, ending at the key frame. */
 export function planPassage(

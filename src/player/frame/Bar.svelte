@@ -16,6 +16,7 @@ import {
   RETURN_LABEL,
 } from './figure-action.ts';
 import Transport from './Transport.svelte';
+import WaitLine from './WaitLine.svelte';
 import WhatIfButton from './WhatIfButton.svelte';
 
 /** The transport, then What if and the figure's own button. Under 900 px those two are above it. */
@@ -117,7 +118,7 @@ const longestLabel = $derived(
               (storyAction.label === REPLAY_LABEL && !canStep(player))}
             onclick={storyAction.run}
           >
-            {storyAction.label}
+            {storyAction.label}<WaitLine {player} />
           </button>
         {/if}
       </div>

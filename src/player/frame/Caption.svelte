@@ -3,6 +3,7 @@ import type { Player } from '../player.svelte.ts';
 import { listKeyCaptions } from './key-captions.ts';
 import { listLongestCaptions } from './longest-captions.ts';
 import StepBy from './StepBy.svelte';
+import WaitLine from './WaitLine.svelte';
 
 interface Props {
   player: Player;
@@ -24,7 +25,7 @@ let announcement = $state('');
 let isFirstRun = true;
 /** First frame of the action that is being played, until its outcome is announced. */
 let actionStart: number | null = null;
-const text = $derived(remark ?? player.story?.heldCaption ?? player.caption);
+const text = $derived(remark ?? player.narrator.heldCaption ?? player.caption);
 const { notice, branch } = $derived(player);
 const note = $derived(
   player.settingNote ?? (player.index === branch.stop?.at ? branch.stop.message : null),
@@ -42,14 +43,14 @@ const longestOfBranch = $derived(ownFrames ? listLongestCaptions(scenario, ownFr
 const spacers = $derived(new Set([prompt ?? '', ...longestOfMain, ...longestOfBranch]));
 
 $effect(() => {
-  const { mode, index, last, violation, isUnannounced, story, playEnd } = player;
+  const { mode, index, last, violation, isUnannounced, story, playback } = player;
   const caption = remark ?? player.caption;
   const isTooFast = mode === 'playing' && story?.heldCaption !== null;
   if (isFirstRun) {
     isFirstRun = false;
     return;
   }
-  if (!story && Number.isFinite(playEnd)) {
+  if (playback === 'consequences') {
     if (actionStart === null) announcement = caption;
     actionStart ??= index;
     return;
@@ -93,6 +94,7 @@ $effect(() => {
       <p class="notice" role="alert">{player.refusedAction.reason}</p>
     {/if}
   </div>
+  {#if !player.story}<WaitLine {player} />{/if}
   {#each spacers as spacer (spacer)}<i class="spacer" data-text={spacer}></i>{/each}
   {#if player.last > 0}<span class="position">{`${player.index} of ${player.last}`}</span>{/if}
   {#if compared}

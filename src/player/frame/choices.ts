@@ -25,7 +25,7 @@ export function listChoices(player: Player): readonly Choice[] {
       take: () => {
         chooseAction(player, action);
         // In continuous time, an action has no visible effect until the clock advances.
-        if (engine.isContinuous) player.playConsequences(player.index + FOLLOW_UP_FRAMES);
+        if (engine.isContinuous) player.narrator.playConsequences(player.index + FOLLOW_UP_FRAMES);
       },
     }));
   const others = (alternatives?.(config) ?? []).map((other: unknown) => ({

@@ -35,7 +35,8 @@ export function getFigureAction(
   invitation: Invitation | undefined,
 ): FigureAction | undefined {
   if (player.story) {
-    const label = player.mode === 'playing' ? 'Skip' : 'Continue';
+    const label =
+      player.mode !== 'playing' ? 'Continue' : player.story.heldCaption ? 'Skip' : 'Next';
     return { label, isMain: true, run: () => player.narrator.advanceStory() };
   }
   if (!invitation) return undefined;

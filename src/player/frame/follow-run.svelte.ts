@@ -1,3 +1,4 @@
+import { retryLoad } from '../retry-load.ts';
 import type { FigureState } from './figure-state.svelte.ts';
 import type { PageHistory } from './page-history.ts';
 
@@ -30,5 +31,5 @@ export const hasSavedRun = (figure: FigureState): boolean =>
   ownsHistory(figure) && Boolean(history.state?.figures?.[figure.id]);
 
 /** Shows the branches that the page had before a reload. Returns whether it did. */
-export const restoreFromHistory = async (figure: FigureState): Promise<boolean> =>
-  (await loadHistory(figure)).restore();
+export const restoreFromHistory = (figure: FigureState): Promise<boolean> =>
+  retryLoad(async () => (await loadHistory(figure)).restore());

@@ -34,7 +34,8 @@ const tools = $derived<readonly Tool[]>([
     <Button
       data-name="deliver-all"
       disabled={!findOldestDelivery(frame.state)}
-      onclick={() => controller.actInTurn(listAllDeliveries(frame.state))}
+      onclick={() =>
+        controller.actInTurn(listAllDeliveries(frame.state), 'Delivering all messages…')}
     >
       Deliver all
     </Button>

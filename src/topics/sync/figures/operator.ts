@@ -1,4 +1,5 @@
 import type { StageContext } from '#player/stage.ts';
+import { getReadingMs } from '#player/story.ts';
 import type { SyncAction, SyncFrame, syncEngine } from '../engine/engine.ts';
 import { listLostBookings } from '../engine/invariants.ts';
 import { isUserAction, runScript, type Script, type ScriptStep } from '../engine/script.ts';
@@ -8,8 +9,6 @@ import type { SyncConfig } from '../engine/types.ts';
 type SyncStage = StageContext<typeof syncEngine>;
 
 const MESSAGE_MS = 650;
-/** Display time of a rebase or an overwrite, whose caption the reader should have time to read. */
-const KEY_FRAME_MS = 3500;
 
 const isKeyFrame = (frames: readonly SyncFrame[], { index, events, state }: SyncFrame): boolean =>
   events[0]?.kind === 'rebase' ||
@@ -50,12 +49,17 @@ export class Operator {
 
   /** Goes back to a frame, and plays from there to the current frame. */
   #playFrom(start: number): void {
-    const { controller, frame, frames } = this.#stage;
+    const { controller, frame, frames, scenario } = this.#stage;
     const durations = frames
       .slice(start + 1, frame.index + 1)
-      .map((each) => [each.index, isKeyFrame(frames, each) ? KEY_FRAME_MS : MESSAGE_MS]);
+      .map((each) => [
+        each.index,
+        isKeyFrame(frames, each)
+          ? getReadingMs(scenario.engine.caption(each.state, each.events))
+          : MESSAGE_MS,
+      ]);
     controller?.goToFrame(start);
-    controller?.playTo?.(frame.index, Object.fromEntries(durations));
+    controller?.playTo?.(frame.index, Object.fromEntries(durations), 'Syncing…');
   }
 
   #take(steps: readonly ScriptStep[]): void {

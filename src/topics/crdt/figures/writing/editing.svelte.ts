@@ -157,6 +157,7 @@ export class Editing {
       controller.playTo?.(
         Number.POSITIVE_INFINITY,
         isByRun ? Object.fromEntries(frames) : undefined,
+        'The replicas exchange their operations…',
       );
     }
   }

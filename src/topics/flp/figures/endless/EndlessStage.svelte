@@ -16,7 +16,7 @@ const analysis = $derived(readAnalysis(frame.state));
 const queue = $derived(getQueue(frame.state).map((p) => `p${p}`));
 
 function playStage(): void {
-  controller?.actInTurn(planStage(frame.state, analysis!));
+  controller?.actInTurn(planStage(frame.state, analysis!), 'Playing one stage…');
 }
 
 provideFacts(() =>

@@ -58,7 +58,7 @@ function goToPreview(): void {
   const { from, schedule } = preview;
   pointed.current = null;
   controller!.goToFrame(from);
-  if (schedule.length > 0) controller!.actInTurn(schedule);
+  if (schedule.length > 0) controller!.actInTurn(schedule, 'Following the path…');
 }
 
 describePicture(() => ({

@@ -77,6 +77,6 @@ export class AdversaryPlay {
 
   readonly playTurn = (): void => {
     if (this.outcome !== 'won') this.rewind();
-    this.#stage.controller!.actInTurn(planTurn(this.#state));
+    this.#stage.controller!.actInTurn(planTurn(this.#state), 'The scheduler moves…');
   };
 }

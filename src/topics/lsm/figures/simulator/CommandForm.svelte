@@ -26,6 +26,9 @@ let error = $derived<string | null>(frame && null);
 let typedValue = $state<string | null>(null);
 const value = $derived(typedValue ?? String((seq + 1) % (MAX_VALUE + 1)));
 
+const RANDOM_WRITES_SUMMARY =
+  'The client writes random keys, and the store flushes and compacts as needed…';
+
 function run(kind: Command['kind']): void {
   const command = parseCommand(config, kind, { key, value });
   error = typeof command === 'string' ? command : null;
@@ -35,7 +38,11 @@ function run(kind: Command['kind']): void {
   if (controller.refusedAction || kind === 'get') return;
   if (kind === 'put') typedValue = null;
   const { to, durationsMs } = planPlayback(frames, frame.index);
-  controller.playTo?.(to, durationsMs);
+  controller.playTo?.(
+    to,
+    durationsMs,
+    kind === 'random-writes' ? RANDOM_WRITES_SUMMARY : undefined,
+  );
 }
 
 function submit(event: SubmitEvent): void {

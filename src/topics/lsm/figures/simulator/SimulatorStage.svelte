@@ -40,7 +40,7 @@ const keyAction = { verb: 'Select', run: (pressed: number) => setKey(formatKey(c
 
 function play(): void {
   const { to, durationsMs } = planPlayback(frames, frame.index);
-  controller?.playTo?.(to, { ...durationsMs, [frame.index]: 0 });
+  controller?.playTo?.(to, { ...durationsMs, [frame.index]: 0 }, 'The store continues its work…');
 }
 </script>
 

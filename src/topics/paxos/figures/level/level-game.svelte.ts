@@ -209,6 +209,6 @@ export class LevelGame {
     const solution = await this.solve();
     if (!solution) return;
     this.#controller.usedHint = true;
-    this.#controller.actInTurn(solution);
+    this.#controller.actInTurn(solution, 'Playing a solution…');
   };
 }

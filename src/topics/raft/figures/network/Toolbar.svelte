@@ -76,7 +76,9 @@ const PRESSES = [
         <Button
           disabled={isIdle && !network.hasTimers && !controller.isPlaying}
           isRefused={controller.isPlaying === true}
-          onclick={() => controller.isPlaying || controller.actInTurn(listRound(network))}
+          onclick={() =>
+            controller.isPlaying ||
+            controller.actInTurn(listRound(network), 'Delivering messages…')}
         >
           {isRunning || (isIdle && network.hasTimers) ? 'Next round' : 'Deliver all'}
         </Button>
