@@ -53,11 +53,11 @@ test('an early press, a deployment and a dropped connection lose nothing', async
     await page.goto('/articles/lsm-compaction/#lookups');
     await new FigureView(page, 'lookups').waitUntilReady();
     await context.setOffline(true);
-    await page.evaluate(() => location.assign('#stall'));
+    await page.evaluate(() => location.assign('#bill'));
     await expect(notice).toBeInViewport({ ratio: 1 });
     await expect(notice.getByRole('button', { name: 'Reload' })).toHaveCount(0);
     await context.setOffline(false);
-    await expect(page.locator('#stall')).toHaveAttribute('data-ready', 'true', LOAD_TIMEOUT);
+    await expect(page.locator('#bill')).toHaveAttribute('data-ready', 'true', LOAD_TIMEOUT);
     await expect(notice).toHaveCount(0);
   });
 });

@@ -102,11 +102,11 @@ export class OperatedFigure {
 
   /** Calls a handler, and waits for the run that it opens. Returns whether the run has changed. */
   async operate(handler: () => unknown): Promise<boolean> {
-    const { revision } = this.#player;
+    const { timeline, branchId } = this.#player;
     await handler();
     await this.#opening;
     this.#player.destroy();
-    return this.#player.revision !== revision;
+    return this.#player.timeline !== timeline || this.#player.branchId !== branchId;
   }
 
   /** Lists the inputs at the current frame, including those of the Algorithm view. */

@@ -39,7 +39,8 @@ function retry(): void {
 
 // No event tells in every browser that an iframe has failed.
 $effect(() => {
-  if (isReady || hasFailed || 'srcdoc' in source) return;
+  if (isReady || 'srcdoc' in source) return;
+  void attempt;
   const start = performance.now();
   const timer = setInterval(() => {
     hasFailed = hasFailedToLoad(iframe, performance.now() - start);

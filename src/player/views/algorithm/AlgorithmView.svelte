@@ -4,6 +4,7 @@ import Switch from '#drawing/controls/Switch.svelte';
 import { getStage } from '../../stage-context.ts';
 import type { ViewProps } from '../view.ts';
 import {
+  abridge,
   type BlockView,
   chooseOpenBlocks,
   isFoldedAway,
@@ -132,7 +133,7 @@ function revealStep(listing: HTMLElement): void {
       />
     {/if}
   </div>
-  {#each blocks.filter(({ id }) => !isStatic || open.has(id)) as block (block.id)}
+  {#each isStatic ? abridge(blocks.filter(({ id }) => open.has(id))) : blocks as block (block.id)}
     {@const isOpen = open.has(block.id)}
     <section class:open={isOpen} data-block={block.id}>
       {#snippet heading()}

@@ -78,18 +78,15 @@ li {
   margin: 0;
   padding-right: 10px;
 }
-div {
-  display: flex;
-  flex-wrap: wrap;
-  grid-column: 2;
-  align-items: baseline;
-  column-gap: 12px;
-  padding-left: calc(var(--depth) * 1.1em);
-}
 /* The rest of a wrapped line is indented further than a nested line. */
+div {
+  grid-column: 2;
+  padding-left: calc(var(--depth) * 1.1em + 1.8em);
+  line-height: var(--line-height);
+}
 code {
-  padding: 0 0 0 1.8em;
-  text-indent: -1.8em;
+  margin-left: -1.8em;
+  padding: 0;
   background: none;
   font: 1em / var(--line-height) var(--mono);
   letter-spacing: -0.03em;
@@ -98,7 +95,8 @@ code {
 select {
   height: var(--switch-height);
   min-height: 0;
-  margin: 1px 0 1px -5px;
+  max-width: 100%;
+  margin: 1px 0;
   padding: 0 2px;
   border: 1px solid var(--edge);
   border-radius: 4px;
@@ -108,12 +106,13 @@ select {
   cursor: pointer;
 }
 .choice {
-  margin-left: -5px;
+  margin-left: 0;
   font-weight: 700;
 }
-/* A value goes under its line if it does not fit beside it. */
+/* A value follows the end of its line, or goes under it. */
 b {
-  margin-left: auto;
+  float: right;
+  margin-left: 12px;
   text-align: right;
   font-size: max(12px, 0.96em);
   line-height: var(--line-height);

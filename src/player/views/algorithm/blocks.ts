@@ -55,6 +55,17 @@ export function listBlocks(
   });
 }
 
+/** Shortens the blocks of a step for a slide. All but the last keep only the lines with an effect. */
+export function abridge(blocks: readonly BlockView[]): readonly BlockView[] {
+  const hasEffect = ({ hasRun, isPassed, isStruck }: LineView): boolean =>
+    isStruck || (hasRun && !isPassed);
+  return blocks
+    .map((block) =>
+      block === blocks.at(-1) ? block : { ...block, lines: block.lines.filter(hasEffect) },
+    )
+    .filter(({ lines }) => lines.length > 0);
+}
+
 export const isFoldedAway = ({ isFolded, isOff, value }: LineView): boolean =>
   Boolean(isFolded) && !isOff && !value;
 

@@ -91,7 +91,7 @@ export const LINES = [
   {
     id: 'adopt-commit',
     depth: 1,
-    text: 'raise commitIndex to min(leaderCommit, n); apply the entries up to it',
+    text: 'raise commitIndex to min(leaderCommit, n); apply up to it',
   },
 
   { id: 'on-reply', depth: 0, text: 'Leader, on a reply' },
@@ -115,7 +115,7 @@ export const LINES = [
   {
     id: 'commit',
     depth: 1,
-    text: 'raise commitIndex to i; apply the entries up to it; answer their clients',
+    text: 'raise commitIndex to i; apply up to it; answer the clients',
   },
 ] as const satisfies readonly Line[];
 
