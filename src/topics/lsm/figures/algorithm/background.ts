@@ -13,28 +13,42 @@ import type { Notes } from './lines.ts';
 
 type Event<Kind extends SimEvent['kind']> = Extract<SimEvent, { kind: Kind }>;
 
-const countTables = ({ length }: readonly unknown[]): string => formatCount(length, 'table');
+const countTables = ({ length }: readonly unknown[]): string => formatCount(length, 'SSTable');
 
 function readPick(
   notes: Notes,
   { config }: SimState,
   { decision, isManual }: Event<'picked'>,
 ): void {
-  const { level, scores, inputs, overlapping, boundary, expanded, trivialMove } = decision;
-  if (!isManual) notes.run('level', `L${level}: ${scores[level]!.toFixed(2)}`);
-  if (isManual || config.strategy === 'tiered') {
-    notes.run('whole', countTables(listInputTables(decision)));
+  const { level, inputs, overlapping, boundary, expanded, trivialMove } = decision;
+  if (isManual) {
+    notes.run('manual', countTables(listInputTables(decision)));
     return;
   }
-  notes.run('seed', `keys ${formatKeyRange(config, overlapping)}`);
+  notes.run('level');
+  if (config.strategy === 'tiered') {
+    notes.run('seed', countTables(inputs[0]));
+    if (inputs[1].length > 0) notes.run('below', countTables(inputs[1]));
+    else notes.pass('below');
+    return;
+  }
+  notes.run('seed', `keys ${formatKeyRange(config, [decision.seed])}`);
   if (level === 0) notes.run('overlaps', countTables(overlapping.slice(1)));
-  notes.run('boundary', countTables(boundary));
   notes.run('below', countTables(inputs[1]));
+  notes.run('whole-range');
+  for (const [id, tables] of [
+    ['boundary', inputs[0]],
+    ['lower-boundary', inputs[1]],
+  ] as const) {
+    const added = tables.filter((table) => boundary.includes(table));
+    if (added.length > 0) notes.run(id, countTables(added));
+    else notes.pass(id);
+  }
   if (expanded.length > 0) {
     notes.run('expand', countTables(expanded));
-    notes.run('expand-fully', `${inputs[0].length} in all`);
+    notes.run('expand-fully', `${inputs[0].length} in total`);
   }
-  if (!trivialMove) notes.pass('move', formatCount(listInputTables(decision).length, 'input'));
+  if (!trivialMove) notes.pass('move');
 }
 
 /** Reads the fate of the entry that a job has just merged. `name` is `null` in a step of many entries. */
@@ -55,15 +69,15 @@ function readEntry(
     if (isNeeded) notes.runOrMiss('snapshots', null, 'it would have kept it');
     if (fate.why === 'shadowed') return;
     const missed = mayRemainElsewhere(job, entry.key, config)
-      ? `one covers ${key}: it would have stayed`
+      ? 'one may exist: it would have stayed'
       : null;
-    notes.runOrMiss('covered', `none covers ${key}`, missed);
+    notes.runOrMiss('covered', `none for ${key}`, missed);
     return;
   }
   const isHidden = earlier.previousKey === entry.key;
   if (isHidden || (entry.type === 'delete' && entry.seq > job.oldestSnapshot))
     notes.runOrMiss('snapshots', 'a snapshot may need it', null);
-  else if (entry.type === 'delete') notes.run('covered', `one covers ${key}`);
+  else if (entry.type === 'delete') notes.run('covered', `one may exist for ${key}`);
   notes.run('copy', name);
 }
 
@@ -110,6 +124,7 @@ export function readBackground(notes: Notes, before: SimState, events: readonly 
   for (const event of events)
     switch (event.kind) {
       case 'flush-started':
+        notes.run('priority');
         notes.run('table', nameTable(config, event.table));
         break;
       case 'flushed':
@@ -140,8 +155,9 @@ export function readBackground(notes: Notes, before: SimState, events: readonly 
         notes.run('delete-inputs');
         break;
       case 'recovered':
-        notes.run('unflushed');
+        notes.run('reopen');
         notes.run('replay', formatCount(event.replayed, 'entry', 'entries'));
+        notes.pass('torn');
         notes.run('resume');
     }
 }

@@ -13,9 +13,15 @@ export function readWrite(
   { config, wal, memtable }: SimState,
   event: SimEvent,
 ): void {
-  const log = (): void =>
+  const log = (): void => {
+    notes.run('number');
     notes.runOrMiss('log', countEntries(wal.entries.length), 'a crash now loses it');
-  const insert = (): void => notes.run('insert', countEntries(memtable.entries.length));
+    notes.pass('sync');
+  };
+  const insert = (): void => {
+    notes.run('insert', countEntries(memtable.entries.length));
+    notes.run('versions');
+  };
   if ('entry' in event) notes.note('write', formatWrite(config, event.entry));
   switch (event.kind) {
     case 'waited':
@@ -26,7 +32,7 @@ export function readWrite(
       notes.run('rotate');
       break;
     case 'slowed':
-      notes.run('sleep', formatCount(event.files, 'table'));
+      notes.run('sleep', formatCount(event.files, 'SSTable'));
       break;
     case 'logged':
       log();
@@ -57,7 +63,8 @@ export function readLookup(notes: Notes, before: SimState, trace: ReadTrace): vo
   const { config } = before;
   const { kind, key, steps, result, snapshot } = trace;
   notes.note('get', `key ${formatKey(config, key)}`);
-  notes.run('visible');
+  notes.run('pin');
+  notes.run('visible', snapshot === null ? null : `snapshot ${snapshot}`);
   if (kind === 'scan') {
     notes.run('scan', formatCount(result.length, 'key'));
     return;
@@ -67,7 +74,7 @@ export function readLookup(notes: Notes, before: SimState, trace: ReadTrace): vo
     if (outcome === 'tombstone') return 'tombstone';
     if (outcome === 'found')
       return config.hasLetterKeys ? `found ${getValue(result[0]!)}` : 'found';
-    return own[0]!.file === null ? 'not here' : `not in ${formatCount(own.length, 'table')}`;
+    return own[0]!.file === null ? 'not here' : `not in ${formatCount(own.length, 'SSTable')}`;
   };
   const places = {
     memory: steps.filter(({ level }) => level === null),
@@ -82,14 +89,12 @@ export function readLookup(notes: Notes, before: SimState, trace: ReadTrace): vo
     )
       notes.pass(id, 'none in range');
   }
-  if (places.deeper.length > 0) notes.run('continued');
-  if (config.strategy === 'tiered' && places.deeper.length > 0)
-    notes.run('tiers', formatCount(places.deeper.length, 'table'));
+  if (places.deeper.length > 0 && config.strategy !== 'tiered') notes.run('continued');
   if (steps.length > places.memory.length) {
     const filtered = { ...before, config: { ...config, readsUseFilters: true } };
     const skipped = countSkipped(get(filtered, key, snapshot ?? before.seq, snapshot));
     if (skipped === 0) notes.pass('filter', 'skips none');
     else notes.runOrMiss('filter', `skips ${skipped}`, `it would have skipped ${skipped}`);
   }
-  if (result.length === 0) notes.run('missing');
+  notes.run('answer', result.length === 0 ? 'not found' : null);
 }

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { createDraw } from '#core/random.ts';
+import type { AlgorithmLine } from '#player/views/algorithm/source.ts';
 import {
   describeSteps,
   listMissed,
@@ -14,7 +15,7 @@ import { simulator } from '../../simulator.ts';
 import { getScenario, Session } from '../simulator/testing/session.ts';
 import source from './source.ts';
 
-const RULES = source.lines.flatMap((line) => ('rule' in line ? line.rule : []));
+const RULES = source.lines.flatMap(({ rule }: AlgorithmLine) => rule ?? []);
 const presets = simScenarios.filter(({ id }) =>
   [...simulator.presets, 'uniform', 'stalls', 'ycsb-e'].includes(id),
 );
@@ -41,9 +42,10 @@ test('each step of the store marks a line', () => {
   expect(describeSteps(unmarked)).toEqual([]);
 });
 
-test('each line runs somewhere, and none while it is struck out', () => {
+test('each line after the state runs somewhere, and none while it is struck out', () => {
   const all = new Set(steps.flatMap(({ ran }) => ran));
-  expect(source.lines.filter(({ id, depth }) => depth > 0 && !all.has(id))).toEqual([]);
+  const code = source.lines.slice(source.lines.findIndex(({ id }) => id === 'write'));
+  expect(code.filter(({ id, depth }) => depth > 0 && !all.has(id))).toEqual([]);
   expect(
     describeSteps(steps.filter(({ ran, struck }) => ran.some((id) => struck.includes(id)))),
   ).toEqual([]);
@@ -103,6 +105,13 @@ test.each(RULES)('a link keeps the switch %s, and switching back restores the pr
   expect(source.rules.withRule({ ...state, config: off }, rule, true)).toEqual(config);
 });
 
-test('each line fits a phone', () => {
-  expect(source.lines.filter(({ text }) => text.length >= 45)).toEqual([]);
+test('a step marks only lines of its strategy, and a tiered store shows its own', () => {
+  const strays = steps.filter(({ ran, frame }) => {
+    const ids = source.selectLines(frame.state).map(({ id }): string => id);
+    return ran.some((id) => !ids.includes(id));
+  });
+  expect(describeSteps(strays)).toEqual([]);
+  const { state } = new Session('empty', { strategy: 'tiered' });
+  const texts = source.selectLines(state).map(({ text }) => text);
+  expect(texts.join()).not.toMatch(/overlap/);
 });

@@ -5,7 +5,7 @@ import { withFilters } from '../../engine/sim/settings.ts';
 import type { SimState } from '../../engine/sim/types.ts';
 import { readBackground } from './background.ts';
 import { readLookup, readWrite } from './client.ts';
-import { LINES, type Notes } from './lines.ts';
+import { LINES, type Notes, TIERED_LINES } from './lines.ts';
 
 const RULE_NAMES: Readonly<Record<string, string>> = {
   skipLog: 'Write to the WAL',
@@ -20,6 +20,7 @@ const isOn = ({ config }: SimState, rule: string): boolean =>
 /** The Algorithm view of `simEngine`. */
 export default {
   lines: LINES,
+  selectLines: ({ config }) => (config.strategy === 'tiered' ? TIERED_LINES : LINES),
   read(before, { state, events }) {
     const notes: Notes = new StepNotes(LINES, (rule) => !isOn(state, rule));
     for (const event of events) {
