@@ -35,7 +35,6 @@ function readPick(
   notes.run('seed', `keys ${formatKeyRange(config, [decision.seed])}`);
   if (level === 0) notes.run('overlaps', countTables(overlapping.slice(1)));
   notes.run('below', countTables(inputs[1]));
-  notes.run('whole-range');
   for (const [id, tables] of [
     ['boundary', inputs[0]],
     ['lower-boundary', inputs[1]],
@@ -155,6 +154,7 @@ export function readBackground(notes: Notes, before: SimState, events: readonly 
         notes.run('delete-inputs');
         break;
       case 'recovered':
+        notes.run('sync-manifest');
         notes.run('reopen');
         notes.run('replay', formatCount(event.replayed, 'entry', 'entries'));
         notes.pass('torn');

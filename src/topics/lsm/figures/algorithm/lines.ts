@@ -69,7 +69,6 @@ export const LINES = [
   { id: 'overlaps', depth: 1, text: 'in L0: add overlapping SSTables until none is left' },
   fold('boundary', 1, 'while the last key continues in the next SSTable: add that one'),
   { id: 'below', depth: 1, text: 'add the SSTables of L+1 that overlap the inputs’ key range' },
-  fold('whole-range', 2, 'that range includes any gaps between the inputs'),
   fold('lower-boundary', 2, 'in L+1 too, add those in which the last key continues'),
   fold('expand', 1, 'try these steps again from all SSTables of L that overlap the inputs'),
   fold('expand-fully', 2, 'use that choice only if it needs no more of L+1'),
@@ -100,6 +99,7 @@ export const LINES = [
   { id: 'delete-inputs', depth: 1, text: 'then delete the inputs' },
 
   { id: 'recovery', depth: 0, text: 'After a crash' },
+  fold('sync-manifest', 1, 'sync the MANIFEST, whose last change may not be durable yet'),
   { id: 'reopen', depth: 1, text: 'keep only the SSTables in the MANIFEST' },
   { id: 'replay', depth: 1, text: 'replay and flush each unflushed WAL, oldest first' },
   fold('torn', 2, 'a WAL ends before its first incomplete entry'),
@@ -118,7 +118,6 @@ const TIERED_TEXTS: Readonly<Partial<Record<LineId, string | null>>> = {
   overlaps: null,
   boundary: null,
   below: 'if L+1 is the last level and is full: add all its SSTables',
-  'whole-range': null,
   'lower-boundary': null,
   expand: null,
   'expand-fully': null,
