@@ -135,11 +135,13 @@ test('the article’s bill starts at zero, ends with the average, and takes one 
   ) as [Locator, Locator];
   await expect(discs).toHaveCount(0);
   await expect(sum).toHaveText('?');
+  await expect(bill.locator('.formula')).toBeHidden();
   await bill.getByRole('button', { name: 'Put the entry' }).click();
   await expect(discs).toHaveCount(1);
   await bill.press('End');
   await expect(discs).toHaveCount(6);
   await expect(sum).toHaveText('6.0');
+  await expect(bill.locator('.formula')).toBeVisible();
   await bill.getByRole('button', { name: 'Add a level' }).click();
   await expect(bill).toHaveClass(/mid-story/);
   await figure.skipStory();

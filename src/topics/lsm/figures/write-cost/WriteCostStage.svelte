@@ -11,7 +11,7 @@ import { getWriteAmplification } from '../../engine/write-costs/trace.ts';
 import AverageBars from './AverageBars.svelte';
 import EntryPath from './EntryPath.svelte';
 
-/** The writes of one entry, beside those of the average entry, above the rule that they follow. */
+/** The writes of one entry, beside those of the average entry, and at the end their general rule. */
 const stage = getStage<typeof writeCostEngine>();
 const { frame, controller } = $derived(stage);
 const { config, steps } = $derived(frame.state);
@@ -54,10 +54,10 @@ describePicture(() => ({
 </script>
 
 {#snippet panel()}
-  <p class="formula">
+  <p class="formula" class:early={step !== last}>
     <span>In a large store:</span> write amplification ≈ 2 + levels below L0 × (1 + overlap)
   </p>
-  <ul>
+  <ul class:early={step !== last}>
     <li>2: the WAL and the flush</li>
     <li><i class="moved"></i>1: the entry moves down</li>
     <li><i class="rewritten"></i>overlap: bytes rewritten per byte moved</li>
@@ -138,6 +138,9 @@ path {
   fill: var(--active);
   stroke: var(--on-active);
   stroke-width: 2;
+}
+.early {
+  visibility: hidden;
 }
 .formula {
   margin: 0;
