@@ -200,12 +200,17 @@ lecture:
     How an LSM tree stores data:
       opening:
         - An append-only file is slow to search, and a sorted file is slow to update.
-        - A log-structured merge (LSM) tree appends each write to a write-ahead log (WAL), and sorts it in memory, in the memtable.
-        - A full memtable is saved as an SSTable, a sorted file that is never modified.
-        - SSTables lie in levels, from the newest in L0 to the oldest. Each column is a key, and each number a value.
+        - A B-tree updates sorted pages in place, so a 100-byte record can cost a random 4 KB write.
+        - A log-structured merge (LSM) tree sorts in batches, and needs only sequential writes.
+        - In the figures, each column is a key, and each number a value.
       slides:
+        first-writes/put: A put goes to the write-ahead log (WAL) on disk, and to the memtable in memory. A dot counts each disk write.
+        first-writes/full: The WAL keeps writes in order of arrival, to survive a crash. The memtable sorts them by key.
+        first-writes/flushed: A flush saves the full memtable as an SSTable, a sorted file that is never modified.
+        first-writes/second-flush: SSTables pile up, old values stay in them, and a read may have to try them all.
+        first-writes/end: Compaction merges SSTables and drops old values. The disk has now written each remaining entry three times.
+        store/start: In a whole tree, SSTables lie in levels, from the newest data in L0 to the oldest.
         store/deleted: An SSTable cannot be modified, so deleting key d writes a tombstone, an entry that marks the key as deleted.
-        store/full: A crash would lose the memtable, so each write first goes to the WAL on disk. A dot counts each disk write.
         store/flushed: A flush writes the full memtable to L0 as a new SSTable. Key d now has entries in four SSTables.
     "Reads: why SSTables must be compacted":
       opening:

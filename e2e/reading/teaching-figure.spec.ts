@@ -82,7 +82,7 @@ test('on a phone, Step uncovers the picture and the caption without moving', asy
   await figure.waitUntilReady();
   await page.evaluate(() => scrollTo(0, 0));
   const [step, caption] = [figure.button('Step'), figure.root.locator('.caption')];
-  const tombstone = figure.root.getByRole('list', { name: 'Legend' }).getByText('tombstone');
+  const table = figure.root.getByRole('list', { name: 'Legend' }).getByText('SSTable');
   const expectStepInPlace = async () => {
     const { x, y } = (await step.boundingBox())!;
     await page.mouse.click(x + 20, y + 20);
@@ -90,20 +90,20 @@ test('on a phone, Step uncovers the picture and the caption without moving', asy
     await expect.poll(async () => (await step.boundingBox())!.y).toBeCloseTo(y, -0.5);
   };
 
-  // The run's first step is a delete.
-  await expect(tombstone).toBeHidden();
+  // The first SSTable appears in the third passage.
+  await expect(table).toBeHidden();
   await expectStepInPlace();
-  await expect(tombstone).toBeVisible();
   const picture = (await figure.picture.boundingBox())!;
   expect(picture.y + picture.height).toBeLessThanOrEqual((await caption.boundingBox())!.y);
 
   const passage = page.locator('.passage[data-figure=opening]').nth(2);
   await read(passage);
   expect(await look(passage)).toEqual([]);
+  await expect(table).toBeVisible();
   await expectStepInPlace();
   await figure.root.press('Home');
   await expect(figure.root).toHaveAttribute('data-legend', 'current');
-  await expect(tombstone).toBeVisible();
+  await expect(table).toBeVisible();
 });
 
 test('at a zoom of 200% a pointer expands the figure, and closing returns to it', async ({

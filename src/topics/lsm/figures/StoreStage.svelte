@@ -12,6 +12,7 @@ const { scenario, controller } = $derived(stage);
 
 const parts = $derived.by((): ComponentProps<typeof KeyAxisStage> => {
   switch (scenario.id) {
+    case 'first-writes':
     case 'store':
       return { panel: tally, panelPlace: 'below' };
     case 'reads': {

@@ -162,6 +162,7 @@ export const letterScenarios: readonly AnyScenario[] = [
     maxFrames: MAX_FRAMES,
     phases: { flush: 0, 'compaction to L1': 'picked', 'compaction to L2': 'second-pick' },
     labels: {
+      start: ({ events }) => events.length === 0,
       deleted: hasEvent('acknowledged'),
       full: ({ state }) => state.memtable.entries.length === 4,
       flushed: hasEvent('flushed'),
@@ -180,11 +181,39 @@ export const letterScenarios: readonly AnyScenario[] = [
       from: 0,
       prompt:
         'Two more writes will fill the memtable. How much data does the store then write to disk?',
-      buttonLabel: 'Write two keys',
+      buttonLabel: 'Delete d, put c',
     },
     figures: ['Store', 'OneKey'],
     hasSettings: true,
     poster: 'tombstone-kept',
+  }),
+  defineSimScenario({
+    id: 'first-writes',
+    title: 'The first writes to an empty store',
+    summary: 'The WAL, a flush and a compaction each write the same entry to disk.',
+    config: { ...createConfig('', 'mcta kdcp'), isIntroductory: true },
+    course(state) {
+      const action = coarseCourse(state);
+      return action?.type === 'next' && state.seq > 0
+        ? { type: 'next', operations: UNTIL_FULL }
+        : action;
+    },
+    maxFrames: MAX_FRAMES,
+    phases: { 'first writes': 0, 'sorted files': 'flushed' },
+    labels: {
+      put: hasEvent('acknowledged'),
+      full: hasEvent('batch'),
+      flushed: hasEvent('flushed'),
+      'second-flush': ({ state }) => state.counters.flushes === 2,
+      end: installsLevel(0),
+    },
+    opening: {
+      from: 'put',
+      prompt: 'Your service has written one entry, m = 1. How many times will the disk write it?',
+      buttonLabel: 'Keep writing',
+    },
+    figures: ['Store'],
+    poster: 'end',
   }),
   defineSimScenario({
     id: 'recovery',

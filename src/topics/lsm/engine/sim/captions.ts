@@ -109,8 +109,24 @@ function describeBackground({ job, immutable }: SimState, action: SimAction): st
   }
 }
 
+/** Describes the normal write path in everyday words; `null` for any other step. */
+function introduce({ config }: SimState, event: SimEvent | undefined): string | null {
+  if (!event) return 'The store is empty.';
+  if (event.kind === 'acknowledged' && event.entry.type === 'put')
+    return `The store logs ${nameEntry(config, event.entry)} on disk, and keeps it in memory.`;
+  if (event.kind === 'batch' && event.ended === 'full')
+    return 'More writes fill the table in memory, the memtable.';
+  if (event.kind === 'flushed')
+    return 'A flush writes these entries a second time, as a sorted file.';
+  if (event.kind === 'installed')
+    return 'Compaction merges the files, and so writes the same data yet again.';
+  return null;
+}
+
 /** Describes a frame by its last client event, or else by its background step. */
 export function formatCaption(state: SimState, events: readonly SimEvent[]): string {
+  const introduction = state.config.isIntroductory && introduce(state, events.at(-1));
+  if (introduction) return introduction;
   if (events.length === 0) return describeInitialState(state);
   const { config } = state;
   const slowed = events.find((event) => event.kind === 'slowed');

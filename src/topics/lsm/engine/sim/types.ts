@@ -79,6 +79,8 @@ export interface SimConfig {
   readonly trackedKey?: number;
   /** Whether the keys are named a to z. Such a store is small enough to draw every entry. */
   readonly hasLetterKeys?: boolean;
+  /** Whether captions and counters address a reader who knows no term of an LSM tree yet. */
+  readonly isIntroductory?: boolean;
   /** Whether a get skips the tables whose Bloom filter rules its key out. */
   readonly readsUseFilters?: boolean;
   /** Default: LevelDB's leveled compaction. `picks.ts` describes the tiered strategy. */

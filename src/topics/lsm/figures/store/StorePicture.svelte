@@ -78,6 +78,12 @@ const markWidth = $derived(zoom === 'overview' ? 12 : 22);
 const LINK_X = { start: '0', middle: '50%', end: '100%' };
 </script>
 
+{#snippet trays(isWal: boolean)}
+  {#each rows.filter(({ kind }) => (kind === 'wal') === isWal) as row (row.id)}
+    <StoreRow {row} height={boxHeight} {prefix} />
+  {/each}
+{/snippet}
+
 {#snippet stretched(paths: readonly (readonly [name: string, d: string])[])}
   <svg viewBox="0 0 1000 {height}" preserveAspectRatio="none" {height} overflow="visible">
     {#each paths as [name, d] (name)}<path
@@ -91,7 +97,7 @@ const LINK_X = { start: '0', middle: '50%', end: '100%' };
 {@render stretched([
   ['grid', shownColumns.map(({ x }) => `M${toPathX(x)} ${AXIS_HEIGHT_PX - 4}V${bottom}`).join('')],
 ])}
-{#each rows as row (row.id)}<StoreRow {row} height={boxHeight} {prefix} />{/each}
+{@render trays(false)}
 {#if currentColumn && !read}
   <rect
     class="column"
@@ -103,6 +109,8 @@ const LINK_X = { start: '0', middle: '50%', end: '100%' };
     rx="4"
   />
 {/if}
+<!-- The WAL is not sorted by key, so it covers the marked column. -->
+{@render trays(true)}
 <line class="divider" x1="-36" x2="100%" y1={dividerY} y2={dividerY} />
 <text class="region" x="100%" y={dividerY + 4}>↑ in memory ↓ on disk</text>
 <text class="small" x="-9" y="17" text-anchor="end">Key</text>

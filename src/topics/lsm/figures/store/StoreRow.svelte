@@ -67,6 +67,7 @@ const width = $derived(kind === 'wal' && !isEmpty ? boxes.at(-1)!.right : 1);
 }
 .tray.wal {
   fill: var(--board);
+  stroke: var(--rule);
 }
 .tray.memory,
 .tray.level.empty {

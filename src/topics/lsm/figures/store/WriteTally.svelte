@@ -16,28 +16,34 @@ const { isBrief = false }: Props = $props();
 const stage = getStage<typeof simEngine>();
 const { frame, frames } = $derived(stage);
 
-const MAX_DOTS = 20;
+const MAX_DOTS = 24;
 const getCounts = hold(() => countWrites(frames, frame.index));
 const { client, wal, flush, compaction } = $derived(getCounts());
 const total = $derived(wal + flush + compaction);
-const totals = $derived([
-  { name: 'The client wrote', value: formatCount(client, 'entry', 'entries') },
-  { name: 'The store wrote', value: formatCount(total, 'entry', 'entries') },
-]);
+const totals = $derived.by(() => {
+  const { seq, config } = frames[0]!.state;
+  // The writes that filled the store before its first frame are not counted.
+  const format = (count: number): string =>
+    seq > 0 ? `${formatInteger(count)} more` : formatCount(count, 'entry', 'entries');
+  return [
+    { name: `The ${config.isIntroductory ? 'service' : 'client'} wrote`, value: format(client) },
+    { name: 'The disk wrote', value: format(total) },
+  ];
+});
 
 provideFacts(() => totals);
 </script>
 
 {#if isBrief}
   <div class="totals">
-    Entries written: client <b>{formatInteger(client)}</b>, store <b>{formatInteger(total)}</b>
+    Entries written: client <b>{formatInteger(client)}</b>, disk <b>{formatInteger(total)}</b>
   </div>
 {:else}
   <div class="tally">
     {#each totals as { name, value } (name)}<p>{name} <b>{value}</b></p>{/each}
     <ul>
       {#each Object.entries({ WAL: wal, flush, compaction }) as [name, count] (name)}
-        <li>
+        <li class:unused={count === 0}>
           {name}
           <b>{formatInteger(count)}</b>
           <span>
@@ -74,6 +80,9 @@ li {
   min-width: 0;
   margin: 0;
   white-space: nowrap;
+}
+.unused {
+  visibility: hidden;
 }
 span {
   display: flex;

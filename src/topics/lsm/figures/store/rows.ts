@@ -192,7 +192,7 @@ function buildWalRow(step: Step): Row {
     id: 'wal',
     kind: 'wal',
     name: ['WAL', 'WAL'],
-    note: ['in write order', ''],
+    note: [config.isIntroductory ? 'a log of writes' : 'in write order', ''],
     hint: config.rules.skipLog ? 'switched off' : 'empty',
     boxes: [immutable?.wal.entries ?? [], wal.entries]
       .filter(({ length }) => length > 0)
@@ -248,11 +248,14 @@ function buildLevelRows(step: Step, level: number, count: number): readonly Row[
     mayOverlap(step.state.config, level) && tables.length > 0
       ? tables.map((table) => [table])
       : [tables];
+  const { config, version } = step.state;
+  const isUnreached =
+    config.isIntroductory && tables.length + version.levels.slice(level).flat().length === 0;
   return range(count).map((i) => {
     const age = i - count + runs.length;
     const place = { id: `level-${level}-${count - i}`, kind: 'level' } as const;
     const run = runs[age];
-    if (!run) return createRow(place);
+    if (!run || isUnreached) return createRow(place);
     const row = createRow({
       ...place,
       name: [`L${level}`, `L${level}`],
