@@ -12,17 +12,15 @@ const fold = <Id extends string>(
  * add snapshots, concurrency and optimizations, with the conditions that keep them safe.
  */
 export const LINES = [
-  { id: 'disk-state', depth: 0, text: 'On disk' },
-  { id: 'logs', depth: 1, text: 'WAL: a memtable’s entries, in write order' },
-  { id: 'tables', depth: 1, text: 'SSTables: sorted by key, never modified' },
-  { id: 'manifest', depth: 1, text: 'MANIFEST: the list of each level’s SSTables' },
+  { id: 'state', depth: 0, text: 'State' },
+  { id: 'logs', depth: 1, text: 'on disk: a WAL for each memtable' },
+  { id: 'tables', depth: 1, text: 'on disk: SSTables, sorted by key' },
+  { id: 'manifest', depth: 1, text: 'on disk: the MANIFEST, a list of each level’s SSTables' },
   fold('flushed-logs', 2, 'and of the WALs that have been flushed'),
   fold('atomic', 2, 'each change is atomic, and is synced before the store acts on it'),
-
-  { id: 'memory-state', depth: 0, text: 'In memory, lost in a crash' },
-  { id: 'memtables', depth: 1, text: 'the memtable, and at most one immutable one' },
-  fold('sequence', 1, 'seq: the number of the last inserted entry'),
-  fold('held', 1, 'snapshots: values of seq at which clients read'),
+  { id: 'memtables', depth: 1, text: 'in memory: the memtable, and at most one immutable one' },
+  fold('sequence', 1, 'in memory: seq, the number of the last inserted entry'),
+  fold('held', 1, 'in memory: snapshots, the values of seq at which clients read'),
 
   { id: 'write', depth: 0, text: 'Put or delete, one at a time' },
   { id: 'full', depth: 1, text: 'if the memtable is full:' },
