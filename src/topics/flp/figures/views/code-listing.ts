@@ -26,6 +26,19 @@ export type CodeListing<Data> = readonly Block<Data>[];
 
 export const always = (): boolean => true;
 
+/** Creates the block that declares a protocol's variables. Its lines never run. */
+export const declareState = (...variables: readonly string[]): Block<unknown> => ({
+  title: 'State of each process',
+  runs: () => false,
+  lines: Object.fromEntries(
+    [
+      'input, 0 or 1; decision, set only once',
+      ...variables,
+      'nothing on disk: a crash is permanent',
+    ].map((text) => [text, () => false]),
+  ),
+});
+
 /** Reads a line that decides a value. */
 export const decides = ({ decision }: ListedStep<unknown>): string | false =>
   decision !== null && `decides ${decision}`;

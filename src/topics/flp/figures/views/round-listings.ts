@@ -7,7 +7,14 @@ import {
 } from '../../engine/protocols/majority-rounds.ts';
 import type { PaxosData } from '../../engine/protocols/paxos.ts';
 import { hasNoEffect } from '../../engine/run/captions.ts';
-import { always, type Block, type CodeListing, decides, type ListedStep } from './code-listing.ts';
+import {
+  always,
+  type Block,
+  type CodeListing,
+  decides,
+  declareState,
+  type ListedStep,
+} from './code-listing.ts';
 
 /** Pseudocode of the protocols that have rounds or ballots, and of the adversary. */
 
@@ -31,36 +38,41 @@ function findProposals(step: RoundsStep): readonly (number | null)[] | null {
 const withValues = (count: number) => (step: RoundsStep) => {
   const proposals = findProposals(step);
   if (proposals?.filter((value) => value !== null).length !== count) return false;
-  return `${proposals.map((value) => value ?? '⊥').join(' and ')}: x = ${findSent(step, 0)!.value}`;
+  return `${proposals.map((value) => value ?? '⊥').join(' and ')}: estimate = ${findSent(step, 0)!.value}`;
 };
 
 const TIE_LINES: Readonly<Record<TieRule, string>> = {
-  one: 'if both are ⊥: x = 1',
-  keep: 'if both are ⊥: keep x',
-  coin: 'if both are ⊥: x = a coin toss',
+  one: 'if both are ⊥: estimate = 1',
+  keep: 'if both are ⊥: keep my estimate',
+  coin: 'if both are ⊥: estimate = a coin toss',
 };
 
 const isStored = ({ message, now }: RoundsStep): boolean =>
   now.early.some(({ phase }) => phase === parseMessage(message!).phase);
 
 export const listRounds = (tie: TieRule): CodeListing<RoundsData> => [
+  declareState(
+    'estimate, at first the input',
+    'round and phase, named in each message',
+    'its own proposal; early messages',
+  ),
   {
-    title: 'Each round, with estimate x',
+    title: 'Each round, also after deciding',
     runs: ({ sends }) => sends.length > 0,
     lines: {
-      'report x to the others': (step) => {
+      'report my estimate to the others': (step) => {
         const report = findSent(step, 0);
-        return !!report && `round ${phaseToRound(report.phase)}: x = ${report.value}`;
+        return !!report && `round ${phaseToRound(report.phase)}: estimate = ${report.value}`;
       },
-      'compare this round’s first report with x': (step) => findSent(step, 1) !== undefined,
-      ' if equal: propose x to the others': (step) => {
+      'wait for this round’s first report': (step) => findSent(step, 1) !== undefined,
+      ' if it equals my estimate: propose that': (step) => {
         const value = findSent(step, 1)?.value ?? null;
         return value !== null && `proposes ${value}`;
       },
-      ' else propose ⊥ to them': (step) => findSent(step, 1)?.value === null,
-      'compare its first proposal with my own': (step) => findProposals(step) !== null,
-      ' if both are v ≠ ⊥: decide v; x = v': withValues(2),
-      ' if only one is v ≠ ⊥: x = v': withValues(1),
+      ' else propose ⊥, which is no value': (step) => findSent(step, 1)?.value === null,
+      'wait for this round’s first proposal': (step) => findProposals(step) !== null,
+      ' if it and mine are v ≠ ⊥: decide v; estimate = v': withValues(2),
+      ' if only one is v ≠ ⊥: estimate = v': withValues(1),
       [` ${TIE_LINES[tie]}`]: withValues(0),
     },
   },
@@ -96,6 +108,11 @@ const answersItself = (kind: string) => (step: PaxosStep) =>
   (step.old.promised <= step.p + 1 || `refuses: promised ${step.old.promised}`);
 
 export const PAXOS: CodeListing<PaxosData> = [
+  declareState(
+    'promised, at first 0',
+    'last vote (ballot, value), at first none',
+    'at a proposer: the replies so far',
+  ),
   {
     title: 'Proposer of its own ballot b',
     runs: (step) => step.hasSent('1a') || receives('1b')(step) || receives('2b')(step),

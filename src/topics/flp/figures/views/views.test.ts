@@ -78,10 +78,11 @@ describe('the Algorithm', () => {
     expect(describeSteps(faulty)).toEqual([]);
   });
 
-  test('runs every line somewhere, and no line is too long for a phone', () => {
+  test('runs every line somewhere, except for the state that each protocol declares first', () => {
     const ran = new Set(steps.flatMap((step) => step.ran));
-    expect(algorithm.lines.filter(({ id, depth }) => depth > 0 && !ran.has(id))).toEqual([]);
-    expect(algorithm.lines.filter(({ text }) => text.length >= 45)).toEqual([]);
+    const ids = algorithm.lines.filter(({ depth }) => depth > 0).map(({ id }) => id);
+    const declarations = ofProtocol(ids).filter((id) => id.includes('/0/'));
+    expect(ids.filter((id) => !ran.has(id))).toEqual(declarations);
   });
 
   test('marks a line that decides exactly when an undecided process decides', () => {

@@ -3,7 +3,7 @@ import type { ThreePhaseData } from '../../engine/protocols/three-phase-commit.t
 import type { TwoPhaseData } from '../../engine/protocols/two-phase-commit.ts';
 import type { QuorumData } from '../../engine/protocols/wait.ts';
 import { formatVote } from '../../engine/run/protocol-text.ts';
-import { type CodeListing, decides, type ListedStep } from './code-listing.ts';
+import { type CodeListing, decides, declareState, type ListedStep } from './code-listing.ts';
 
 /** Pseudocode of the protocols that exchange their inputs once. */
 
@@ -18,6 +18,7 @@ const sendsVote = (step: AnyStep) => step.hasSent('V') && formatVote(step.before
 const vetoes = (step: AnyStep) => hasNoVote(step) && decides(step);
 
 export const listTwoPhase = (hasTimeout: boolean): CodeListing<TwoPhaseData> => [
+  declareState('at p0: the votes so far'),
   {
     title: 'Coordinator p0, until it decides',
     runs: isCoordinator,
@@ -48,6 +49,7 @@ const timesOut = (stage: ThreePhaseData['stage']) => (step: ListedStep<ThreePhas
   step.message === null && step.old.stage === stage && decides(step);
 
 export const THREE_PHASE: CodeListing<ThreePhaseData> = [
+  declareState('whether it has sent or received precommit', 'at p0: the votes and acks so far'),
   {
     title: 'Coordinator p0, until it decides',
     runs: isCoordinator,
@@ -82,6 +84,7 @@ export const THREE_PHASE: CodeListing<ThreePhaseData> = [
 ];
 
 export const listWaiting = (quorum: string): CodeListing<QuorumData> => [
+  declareState('the known inputs, at first its own'),
   {
     title: 'Each process',
     runs: isUndecided,
@@ -95,6 +98,7 @@ export const listWaiting = (quorum: string): CodeListing<QuorumData> => [
 ];
 
 export const LEADER: CodeListing<unknown> = [
+  declareState(),
   {
     title: 'Leader p0',
     runs: isCoordinator,
@@ -107,6 +111,7 @@ export const LEADER: CodeListing<unknown> = [
 ];
 
 export const INITIALLY_DEAD: CodeListing<InitiallyDeadData> = [
+  declareState('predecessor and reports, at first none'),
   {
     title: 'Each process',
     runs: isUndecided,
