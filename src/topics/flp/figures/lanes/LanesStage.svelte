@@ -112,6 +112,7 @@ describePicture(() => {
 <div
   class="lanes"
   class:has-cycle={past.view.cycle}
+  class:is-won={past.view.cycle && play.outcome === 'won'}
   style:--past-height="{past.narrow.height}px"
   aria-busy={(showsValency && !readAnalysis(state)) || undefined}
 >
@@ -287,6 +288,19 @@ path {
 }
 .down {
   display: none;
+}
+/* Beside an article's text, the closed cycle takes the room of one column of messages. */
+@container (660px <= width < 900px) {
+  @media not (pointer: coarse) {
+    :global(.teaching) .is-won {
+      --columns: 1;
+
+      .decision-rule {
+        font-size: 12px;
+        font-weight: 400;
+      }
+    }
+  }
 }
 @container (min-width: 900px) {
   .lanes {

@@ -47,6 +47,7 @@ function showOldest(lane: HTMLElement): void {
   <div
     class="lane"
     class:full={chips.length > ALWAYS_FITTING}
+    class:full-column={chips.length > ALWAYS_FITTING / 2}
     {@attach chips.length > ALWAYS_FITTING && showOldest}
     role="group"
     aria-label="In flight to p{p}"
@@ -181,11 +182,13 @@ i {
   font-weight: 700;
   line-height: 14px;
 }
-/* Beside an article's text there are two columns, so a full lane has three lower rows. */
+/* Beside an article's text there are at most two columns, so a full lane has three lower rows. */
 @container (660px <= width < 900px) {
   @media not (pointer: coarse) {
-    :global(.stage:not([data-min-font])) .full {
+    :global(.stage:not([data-min-font])) .full,
+    :global(.teaching .is-won) .full-column {
       row-gap: 1px;
+      overflow: hidden auto;
 
       button {
         height: 28px;
