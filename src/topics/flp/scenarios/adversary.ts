@@ -1,4 +1,4 @@
-import { type AnyScenario, defineScenario } from '#core/engine.ts';
+import { type AnyScenario, createScriptedCourse, defineScenario } from '#core/engine.ts';
 import { getDueValency, isLost, isWon } from '../engine/run/adversary-game.ts';
 import {
   continueGame,
@@ -7,14 +7,14 @@ import {
 } from '../engine/run/adversary-moves.ts';
 import { flpEngine } from '../engine/run/engine.ts';
 import type { FlpConfig, FlpFrame } from '../engine/run/types.ts';
-import { hasDecision } from './scripted-run.ts';
+import { describeReachable, hasDecision, parseMoves } from './scripted-run.ts';
 
-const STARTED_ROUNDS: FlpConfig = {
+const ROUNDS: FlpConfig = {
   protocol: { name: 'majority-rounds', processes: 3, tie: 'one', lead: 3 },
   inputs: [0, 0, 1],
   faults: 0,
-  hasStarted: true,
 };
+const STARTED_ROUNDS: FlpConfig = { ...ROUNDS, hasStarted: true };
 
 const FIGURES = ['Adversary', 'Simulator'];
 
@@ -88,7 +88,23 @@ const ordinaryRound = defineScenario(flpEngine, {
   isSchedule: true,
   maxFrames: 200,
   phases: { reports: 0, proposals: 6 },
-  labels: { start: isFrame(0), reported: isFrame(1), decided: hasDecision(0) },
+  labels: {
+    start: isFrame(0),
+    reported: isFrame(1),
+    mismatch: isFrame(2),
+    proposed: isFrame(3),
+    late: isFrame(4),
+    decided: hasDecision(0),
+  },
+  questions: {
+    reachable: {
+      text: 'Back in the first run, the proposals are 0, 0 and ⊥, and no process has decided. Which decisions are still reachable?',
+      at: 'proposed',
+      reveal: 'decided',
+      choices: () => ['Only 0', 'Only 1', '0 or 1'],
+      answer: describeReachable,
+    },
+  },
   opening: {
     from: 'start',
     prompt: 'The estimates are 0, 0 and 1, and six reports are in flight. What will be decided?',
@@ -98,9 +114,56 @@ const ordinaryRound = defineScenario(flpEngine, {
   poster: 'decided',
 });
 
-/** Runs of majority rounds that start with all reports in flight. */
+const splitRound = defineScenario(flpEngine, {
+  id: 'split-round',
+  title: 'A round without a decision',
+  summary: 'Only p1 proposes a value. One process adopts it, and another sees only ⊥.',
+  config: { ...STARTED_ROUNDS, game: true, hidesValency: true },
+  course: createScriptedCourse(
+    parseMoves('p1 R1 0 · p2 R1 0 · p0 R1 1 · p2 P1 0 · p0 P1 ⊥ · p1 P1 ⊥'),
+  ),
+  isSchedule: true,
+  maxFrames: 200,
+  phases: { reports: 0, proposals: 3 },
+  labels: { adopted: isFrame(4), 'no-value': isFrame(5) },
+  isVariant: true,
+  figures: FIGURES,
+  poster: 'no-value',
+});
+
+const twoSurvivors = defineScenario(flpEngine, {
+  id: 'two-survivors',
+  title: 'Majority rounds after a crash',
+  summary: 'p1 crashes before its first step, and the other two processes decide without it.',
+  config: { ...ROUNDS, faults: 1, game: true, hidesValency: true },
+  course: createScriptedCourse(
+    parseMoves(
+      'stop p1 · p0 · p2 · p0 R1 1 · p2 R1 0 · p0 P1 ⊥ · p2 P1 ⊥ · p0 R2 1 · p2 R2 1 · p0 P2 1 · p2 P2 1',
+    ),
+  ),
+  isSchedule: true,
+  maxFrames: 200,
+  phases: { 'round 1': 0, 'round 2': 7 },
+  labels: { reported: isFrame(3), decided: hasDecision(1) },
+  questions: {
+    decision: {
+      text: 'The inputs are 0, 0 and 1, but p1 has crashed before sending anything. What do p0 and p2 do?',
+      at: 'reported',
+      reveal: 'decided',
+      choices: () => ['Decide 0', 'Decide 1', 'Tie forever'],
+      answer: ({ state }) => `Decide ${state.localStates[0]!.output}`,
+    },
+  },
+  isVariant: true,
+  figures: FIGURES,
+  poster: 'decided',
+});
+
+/** The adversary's game, and the runs that introduce its protocol. */
 export const adversaryScenarios: readonly AnyScenario[] = [
   fairCycle,
   beTheAdversary,
   ordinaryRound,
+  splitRound,
+  twoSurvivors,
 ];

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { findLabelledFrame } from '#core/testing/labelled-frame.ts';
 import { type AnyFrame, computeFrames, createMainRun } from '#core/timeline.ts';
 import { findLasso, type Lasso } from '../engine/lasso.ts';
 import { getAnalysis, getRunAnalysis, getStateValency } from '../engine/run/analysis-queries.ts';
@@ -61,6 +62,33 @@ test('each round of the fair loop delivers all 12 messages, stays bivalent and r
     expect(findCycle(frames[start + 12]!.state)).toMatchObject({ start, rounds: 1 });
   for (const { state } of frames) expect(getStateValency(analysis, state)).toBe('bivalent');
   expect(frames.at(-1)!.state.buffer.every(({ message }) => message.startsWith('R4'))).toBe(true);
+});
+
+const getState = (id: string, label: string): FlpState =>
+  findLabelledFrame<FlpFrame>(scenarios, id, label).frame.state;
+
+test('the bank has the same state whether the hall is slow or has crashed', () => {
+  const [slow, crashed] = [getState('slow-hall', 'waiting'), getState('crashed-hall', 'waiting')];
+  expect([slow.stopped[2], crashed.stopped[2]]).toEqual([false, true]);
+  expect(slow.localStates[0]).toEqual(crashed.localStates[0]);
+});
+
+test('the captions of the purchase name its parties', () => {
+  for (const { state, events } of getFrames('slow-hall').slice(1) as readonly FlpFrame[]) {
+    const caption = flpEngine.caption(state, events);
+    expect(caption).toMatch(/^The (bank|shop|hall)/);
+    expect(caption).not.toMatch(/p\d/);
+  }
+});
+
+test.each([
+  ['all-wait', 'stopped', 'blocked'],
+  ['ordinary-round', 'proposed', 'zero'],
+  ['two-survivors', 'reported', 'one'],
+])('the prediction of %s holds for every schedule from “%s”', (id, label, valency) => {
+  const state = getState(id, label);
+  expect(state.localStates.map(({ output }) => output)).toEqual([null, null, null]);
+  expect(getStateValency(getRunAnalysis(state), state)).toBe(valency);
 });
 
 function findLoop(state: FlpState): Lasso | null {

@@ -1,13 +1,10 @@
 import { type AnyScenario, defineScenario } from '#core/engine.ts';
-import {
-  findDecidingEvents,
-  getRunAnalysis,
-  getStateValency,
-} from '../engine/run/analysis-queries.ts';
+import { findDecidingEvents, getRunAnalysis } from '../engine/run/analysis-queries.ts';
 import { flpEngine } from '../engine/run/engine.ts';
 import { adversaryScenarios } from './adversary.ts';
 import {
   createScriptedRun,
+  describeReachable,
   hasConflict,
   hasCrash,
   hasDecision,
@@ -15,6 +12,7 @@ import {
   isAtStep,
 } from './scripted-run.ts';
 import { terminationScenarios } from './termination.ts';
+import { ticketScenarios } from './ticket.ts';
 
 const SCHEDULER_FIGURES = ['Scheduler', 'Simulator'];
 
@@ -36,10 +34,7 @@ const waitForAll = defineScenario(flpEngine, {
       at: 'start',
       reveal: 'start',
       choices: () => ['Only 0', '0 or 1', 'Only 1'],
-      answer: ({ state }) => {
-        const valency = getStateValency(getRunAnalysis(state), state);
-        return valency === 'bivalent' ? '0 or 1' : valency === 'zero' ? 'Only 0' : 'Only 1';
-      },
+      answer: describeReachable,
     },
   },
   figures: SCHEDULER_FIGURES,
@@ -198,6 +193,15 @@ const coordinatorStops = defineScenario(flpEngine, {
     'Once p0 has crashed, no decision is reachable from any of the eleven bivalent configurations.',
   phases: { start: 0, crash: 'stopped' },
   labels: { start: isAtStep(0), critical: isAtStep(3), stopped: hasCrash, waiting: isAtStep(5) },
+  questions: {
+    reachable: {
+      text: 'All three have voted yes. If p0 crashes now, which decisions can the other two still reach?',
+      at: 'critical',
+      reveal: 'stopped',
+      choices: () => ['Only 0', 'Only 1', '0 or 1', 'Neither'],
+      answer: describeReachable,
+    },
+  },
   figures: ['Scheduler', 'Game', 'Simulator'],
   poster: 'stopped',
 });
@@ -301,4 +305,5 @@ export const scenarios: readonly AnyScenario[] = [
   duel,
   ...adversaryScenarios,
   ...terminationScenarios,
+  ...ticketScenarios,
 ];

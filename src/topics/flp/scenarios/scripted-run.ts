@@ -20,6 +20,7 @@ interface ScriptedRunOptions {
   /** Maximum number of crashes. Default 1. */
   readonly faults?: number;
   readonly hatch?: ModelExtension;
+  readonly parties?: readonly string[];
   /** Whether captions omit the valency. */
   readonly game?: true;
   readonly seed?: number;
@@ -34,7 +35,7 @@ const parseBits = (text: string) => [...text].map((bit) => Number(bit) as Bit);
  * settings run under a benign scheduler. A large analysis is loaded before the figure runs.
  */
 export function createScriptedRun({ seed = 1, moves, ...run }: ScriptedRunOptions) {
-  const { protocol, faults = 1, hatch: extension, game } = run;
+  const { protocol, faults = 1, hatch: extension, game, parties } = run;
   const inputs = parseBits(run.inputs);
   const config = {
     protocol,
@@ -42,6 +43,7 @@ export function createScriptedRun({ seed = 1, moves, ...run }: ScriptedRunOption
     faults,
     ...(extension && { hatch: extension }),
     ...(game && { game }),
+    ...(parties && { parties }),
   };
   const script = createScriptedCourse(parseMoves(moves));
   const settings = describeSettings(config).join();
@@ -101,6 +103,16 @@ export const hasValency =
   ({ state }: FlpFrame): boolean =>
     isCheapToAnalyse(state.config.protocol) &&
     getStateValency(getRunAnalysis(state), state) === valency;
+
+const REACHABLE: Partial<Record<Valency, string>> = {
+  zero: 'Only 0',
+  bivalent: '0 or 1',
+  one: 'Only 1',
+};
+
+/** Names the decisions that are reachable from a frame, as the answer to a question. */
+export const describeReachable = ({ state }: FlpFrame): string =>
+  REACHABLE[getStateValency(getRunAnalysis(state), state)!] ?? 'Neither';
 
 export const hasCrash = ({ events }: FlpFrame) => events.some((e) => e.kind === 'stop');
 export const hasConflict = ({ events }: FlpFrame) => events.some((e) => e.kind === 'conflict');

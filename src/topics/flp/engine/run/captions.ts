@@ -96,8 +96,15 @@ export function describeStepAction(state: FlpState, event: FlpEvent): string {
   return `${formatEvent(state, event)}: ${describeEffect(state, event)}${coinNote}`;
 }
 
+/** Returns the name of a process within a sentence: `p0`, or `the bank`. */
+const formatParty = ({ config: { parties } }: FlpState, p: number): string =>
+  parties ? `the ${parties[p]}` : formatProcess(p);
+
 export function getCaption(state: FlpState, events: readonly RunEvent[]): string {
-  return `${describeFrame(state, events)}${describeValency(state)}${describeBallotLimit(state)}`;
+  const sentence = describeFrame(state, events)
+    .replaceAll(/\bp(\d)/g, (_, p: string) => formatParty(state, Number(p)))
+    .replace(/^the/, 'The');
+  return `${sentence}${describeValency(state)}${describeBallotLimit(state)}`;
 }
 
 /** Explains why Paxos can block here, once the proposer of its last ballot has crashed. */

@@ -13,6 +13,8 @@ export interface FlpConfig {
   readonly faults: number;
   /** Extension of the model; absent for the plain asynchronous one. */
   readonly hatch?: ModelExtension;
+  /** Nouns for the processes, such as `bank`, which captions and cards use. */
+  readonly parties?: readonly string[];
   /** Whether captions omit the valency, as in a game or before an article has defined it. */
   readonly game?: true;
   /** Whether pictures omit the valency too. */

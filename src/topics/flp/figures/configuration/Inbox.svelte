@@ -13,6 +13,7 @@ interface Props {
   act: ((action: FlpAction) => void) | undefined;
 }
 const { process, isLarge, countsLate, act }: Props = $props();
+const receiver = $derived(process.party ?? process.name);
 const shown = $derived(process.messages.filter(({ isLate }) => !(countsLate && isLate)));
 const lateCount = $derived(process.messages.length - shown.length);
 const wasEmpty = hold(() => process.messages.length === 0);
@@ -20,8 +21,8 @@ const wasEmpty = hold(() => process.messages.length === 0);
 const minRows = $derived((isLarge ? 2 : 1) + (countsLate ? 1 : 0));
 const mayScroll = $derived(shown.length + Math.min(1, lateCount) > minRows);
 const getTitle = ({ text, isLate }: MessageView) => (isLarge && isLate ? `late ${text}` : text);
-const getOrigin = ({ from, round }: MessageView) =>
-  `from p${from}${isLarge && round ? `, round ${round}` : ''}`;
+const getOrigin = ({ sender, round }: MessageView) =>
+  `from ${sender}${isLarge && round ? `, round ${round}` : ''}`;
 </script>
 
 <div class="inbox" class:large={isLarge} class:full={mayScroll} data-name="inbox-{process.p}">
@@ -38,7 +39,7 @@ const getOrigin = ({ from, round }: MessageView) =>
       data-from="process {message.from}"
       data-to="process {process.p}"
       data-enter="last"
-      aria-label="Deliver {getTitle(message)} {getOrigin(message)} to {process.name}"
+      aria-label="Deliver {getTitle(message)} {getOrigin(message)} to {receiver}"
       disabled={!act || process.hasCrashed}
       onclick={() => act?.(message.action)}
     >
@@ -51,7 +52,7 @@ const getOrigin = ({ from, round }: MessageView) =>
       {formatCount(lateCount, 'late message')}
     </span>
   {:else if shown.length === 0 && wasEmpty()}
-    <span class="note">none for {process.name}</span>
+    <span class="note">none for {receiver}</span>
   {/if}
 </div>
 

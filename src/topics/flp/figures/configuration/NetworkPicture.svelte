@@ -29,8 +29,8 @@ const hasReceived = $derived(frame.action?.type === 'step' && frame.action.messa
 describePicture(() => ({
   Processes: [
     ['Process', 'State', 'Decision', 'Messages waiting for it'],
-    ...processes.map(({ name, role, state, output, hasCrashed, messages }) => [
-      `${name}, ${role}`,
+    ...processes.map(({ name, party, role, state, output, hasCrashed, messages }) => [
+      `${name}, ${party ?? role}`,
       hasCrashed ? 'crashed' : state,
       output ?? 'undecided',
       messages.length,
@@ -44,7 +44,7 @@ describePicture(() => ({
     {#snippet picture()}
       <rect class="well" y={BUFFER_TOP} width="100%" height={height - BUFFER_TOP} rx="4" />
       <text class="title" x="50%" y="100%" dy="-9" text-anchor="middle">
-        <tspan font-weight="700">Message buffer</tspan>{act
+        <tspan font-weight="700">Message buffer</tspan>{act && frame.state.buffer.length > 0
           ? ': press a message to deliver it'
           : ''}
       </text>

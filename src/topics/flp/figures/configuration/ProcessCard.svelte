@@ -6,7 +6,8 @@ import type { ProcessView } from './configuration-view.ts';
 /** A process with its state and its decision. */
 const { process, isLarge }: { process: ProcessView; isLarge: boolean } = $props();
 const getHeldProcess = hold(() => process);
-const { p, name, role, state, output, outcome, hasCrashed, isActive } = $derived(getHeldProcess());
+const { p, name, party, role, state, output, outcome, hasCrashed, isActive } =
+  $derived(getHeldProcess());
 </script>
 
 <div class="card" class:large={isLarge} data-active={isActive || undefined}>
@@ -16,8 +17,9 @@ const { p, name, role, state, output, outcome, hasCrashed, isActive } = $derived
     </Machine>
   </svg>
   <div class="lines" data-name="process-{p}">
-    {#if hasCrashed}<b class="crashed">crashed</b>{:else}<span>{role}</span>{/if}
-    <b>{state}</b>
+    {#if party}<b class="party">{party}</b>{:else if !hasCrashed}<span>{role}</span>{/if}
+    {#if hasCrashed}<b class="crashed">crashed</b>{/if}
+    {#if !(party && hasCrashed)}<b>{state}</b>{/if}
     {#if output === null}
       <span>undecided</span>
     {:else}
@@ -69,6 +71,12 @@ text {
 }
 .lines > span {
   color: var(--soft);
+}
+.party {
+  text-transform: capitalize;
+}
+.large .party {
+  font: 800 1.3em / 1 var(--display);
 }
 .crashed {
   color: var(--danger-ink);

@@ -7,6 +7,8 @@ import type { FlpAction, FlpFrame, FlpState } from '../../engine/run/types.ts';
 export interface MessageView {
   readonly id: number;
   readonly from: number;
+  /** Name of the process `from`. */
+  readonly sender: string;
   readonly text: string;
   /** `null` if the protocol has no rounds. */
   readonly round: number | null;
@@ -20,6 +22,8 @@ export interface MessageView {
 export interface ProcessView {
   readonly p: number;
   readonly name: string;
+  /** Noun such as `bank`; `null` if the run has none. */
+  readonly party: string | null;
   readonly role: string;
   readonly state: string;
   readonly output: Bit | null;
@@ -41,6 +45,7 @@ export function listProcesses({
   return state.localStates.map((local, p) => ({
     p,
     name: formatProcess(p),
+    party: state.config.parties?.[p] ?? null,
     role: text.getRole?.(local, p) ?? `input ${local.input}`,
     state: text.describeState(local, p, state.localStates.length),
     output: local.output,
@@ -62,6 +67,7 @@ function listMessages(state: FlpState, p: number, hasStepped: boolean): readonly
     return {
       id,
       from,
+      sender: state.config.parties?.[from] ?? formatProcess(from),
       text: text.formatMessage(message),
       round: text.getRound?.(message) ?? null,
       isLate: hasNoEffect(record),
