@@ -1,11 +1,12 @@
 terms:
   "The model: asynchronous, deterministic, one crash": impossibility of consensus, two-phase commit, timeout
   "Valency: which decisions are still reachable": bivalent, univalent, critical configuration
-  "Outline of the proof": adversary, majority rounds
+  "Outline of the proof": crash tolerance
   "Lemma 1: steps of different processes commute": commutativity
+  "A protocol that survives one crash": majority rounds
   "Lemma 2: some initial configuration is bivalent": indistinguishability
   "Lemma 3: an event can be delayed to preserve bivalence": proof by contradiction
-  "The endless run": fair schedule, admissible run
+  "The endless run": adversary, fair schedule, admissible run
   "In practice: Paxos and Raft": duelling proposers, livelock, safety and liveness
   "Going further": partial synchrony, failure detector, randomized consensus, CAP theorem
 
@@ -98,6 +99,8 @@ formerIds:
   hook: marks
   lens: marks
   hatches: loop
+  rounds: loop
+  rounds-still: the-endless-run-round-by-round
 lecture:
   sections:
     Introduction:
@@ -107,7 +110,23 @@ lecture:
         - If they go on and the hall was only slow, it may have decided differently.
         - Can a cleverer protocol avoid both risks?
       slides:
-        three-yes-votes/done: Three processes each start with an input, 0 or 1, and must decide. If nothing fails, all three decide the same value.
+        slow-hall/waiting: The bank collects the votes. The hall is only slow, but the bank cannot see the vote that is on its way.
+        crashed-hall/waiting: Here the hall has crashed, and the bank sees exactly the same. A slow party looks like a crashed one.
+        slow-hall/gives-up: The bank can stop waiting and cancel. That only moves the problem, because the others now wait for the bank.
+    "The model: asynchronous, deterministic, one crash":
+      opening:
+        - Messages arrive eventually, but after any delay and in any order.
+        - Processes have no clocks, and toss no coins.
+        - One process may crash.
+      slides:
+        timely-hall/start: Each party runs a process, which starts with an input, 0 or 1, and has to make one final decision.
+        timely-hall/voted: Messages that have been sent wait in the message buffer, for any length of time.
+        timely-hall/received: In an event, one process receives at most one message, updates its state and sends messages.
+        timely-hall/committed: In two-phase commit, p0 decides 1 once it has three yes votes, and tells the others.
+        timely-hall/one-told: "A configuration is this whole picture: the state of every process, and the buffer."
+        slow-hall/gives-up: A timeout is a step without a message. If it precedes the last vote, the same inputs lead to 0.
+        slow-hall/waiting: A scheduler picks the sequence of events, or schedule. Here its choice between vote and timeout determines the decision.
+        crashed-hall/waiting: A crashed process takes no more steps, and the live processes are not notified.
       conclusion:
         title: Consensus, and the FLP theorem
         points:
@@ -115,42 +134,25 @@ lecture:
           - "Validity: some run decides 0, and some other run decides 1."
           - "Termination: some process eventually decides."
           - Fischer, Lynch and Paterson proved that no deterministic protocol guarantees all three, if messages can be delayed and one process can crash.
-    "The model: asynchronous, deterministic, one crash":
-      opening:
-        - Messages arrive eventually, but after any delay. Processes have no clocks or coins, and one may crash.
-        - A configuration consists of all process states and all messages in flight.
-        - In an event (p, m), process p receives message m, or ∅ for none.
-        - A scheduler picks the order of events, which is called the schedule.
-      slides:
-        last-vote/one-missing: In two-phase commit, p0 needs three yes votes. The vote of p2 is delayed, and p0 cannot tell that from a crash.
-        last-vote/gives-up: A timeout is a step without a message. If p0 takes one, it decides 0, which cancels the purchase.
-        last-vote/too-late: Process p2 was only slow, but its vote arrives too late to change the decision.
-        three-yes-votes/committed: If the vote arrives before the timeout, p0 decides 1. The inputs are the same, so the schedule has determined the decision.
     "Valency: which decisions are still reachable":
       opening:
         - A configuration is bivalent if both decisions can still be reached from it.
         - "It is univalent if only one can: 0-valent or 1-valent."
         - After any decision, agreement forbids the other value. So in a bivalent configuration, no process has decided.
       slides:
-        all-wait/critical: Each node is a configuration of two-phase commit. Here the next step of p0 alone settles the outcome.
-        all-wait/stopped: If p0 crashes here, the others cannot know whether it has decided. Two-phase commit keeps agreement, but blocks.
+        all-wait/start: Each node is a configuration of two-phase commit. The first is bivalent, because p0 may get every vote or time out.
+        slow-or-dead/committed: After p0 has committed, only 1 is reachable, so the configuration is 1-valent.
+        all-wait/critical: In this critical configuration, the next step of p0 alone settles the outcome.
+        all-wait/stopped: The others cannot know whether p0 has decided. Two-phase commit keeps agreement, but blocks.
     Outline of the proof:
       opening:
         - Suppose that a protocol tolerates one crash, and always terminates.
         - "Lemma 2: it can start in a bivalent configuration."
         - "Lemma 3: the scheduler can deliver any message and stay bivalent, if it may apply other events first."
         - "Repeating that delivers every message, but never decides: a contradiction."
-        - To watch this, we need a protocol that never waits for all processes.
       slides:
-        ordinary-round/reported: In our example, each process reports its estimate of the decision. If the first report that it gets matches, it proposes that value.
-        ordinary-round/decided: A process decides when its own proposal and the first one that it receives name the same value.
-      conclusion:
-        title: "The example protocol: majority rounds"
-        points:
-          - Each process reports its estimate, which is at first its input. A message counts only in its own round and phase.
-          - If the first report that it receives matches, it proposes that value. Otherwise it proposes ⊥, no value.
-          - It decides if its own proposal and the first that it receives both name a value.
-          - If only one does, that value is its next estimate. If neither does, its next estimate is 1.
+        all-wait/start: false
+        all-wait/critical: Two-phase commit must leave the bivalent region to deliver its last vote. A crash-tolerant protocol has no such point.
     "Lemma 1: steps of different processes commute":
       opening:
         - Take two schedules from the same configuration, such that no process takes a step in both.
@@ -159,6 +161,28 @@ lecture:
         commuting-steps/first-order: In one order, p0 receives p1’s vote, and then p2 votes.
         commuting-steps/conclusion: The other order ends in the same configuration, because neither step changes what the other one reads.
         steps-of-one-process/conclusion: Two steps of the same process need not commute, because the first changes the state that the second reads.
+    A protocol that survives one crash:
+      opening:
+        - To watch Lemmas 2 and 3, we need a protocol that tolerates a crash.
+        - In majority rounds, a process waits for only one of the other two.
+        - Each round has a phase of reports, and a phase of proposals.
+      slides:
+        ordinary-round/start: Each process reports its estimate of the decision, which is at first its input.
+        ordinary-round/reported: If the first report that a process receives matches its estimate, it proposes that value.
+        ordinary-round/mismatch: If the report differs from its estimate, the process proposes ⊥, which means no value.
+        ordinary-round/late: Only the first message of each phase counts, so a late one is ignored.
+        ordinary-round/decided: A process decides when its own proposal and the first one that it receives name the same value.
+        split-round/adopted: In another run, only one of p2’s two proposals names a value. That value becomes its next estimate.
+        split-round/no-value: If both proposals are ⊥, the next estimate is 1 by default.
+        ordinary-round/decided/2: Every process sees at least one proposal of 0, so all enter round 2 with the estimate 0.
+        two-survivors/decided: Both propose ⊥ and take the default estimate 1, which they decide in round 2.
+      conclusion:
+        title: "The example protocol: majority rounds"
+        points:
+          - Each process reports its estimate, which is at first its input. A message counts only in its own round and phase.
+          - If the first report that it receives matches, it proposes that value. Otherwise it proposes ⊥, no value.
+          - It decides if its own proposal and the first that it receives both name a value.
+          - If only one does, that value is its next estimate. If neither does, its next estimate is 1.
     "Lemma 2: some initial configuration is bivalent":
       opening:
         - If the inputs alone determined the decision, the scheduler would have no influence.
