@@ -4,8 +4,19 @@ import type { BrokenRule } from '../../engine/spec/types.ts';
 
 type Line = AlgorithmLine & { rule?: BrokenRule; alsoStruckBy?: readonly BrokenRule[] };
 
-/** Single-decree Paxos as `gameEngine` runs it. `last` is an acceptor's latest accepted proposal. */
+/** Single-decree Paxos as `gameEngine` runs it. */
 export const LINES = [
+  { id: 'always', depth: 0, text: 'Acceptor’s state' },
+  { id: 'acceptor-state', depth: 1, text: 'promised = none; last (ballot, value) = none' },
+  { id: 'disk', depth: 1, text: 'both are on disk before any reply', rule: 'amnesia' },
+  {
+    id: 'after-chosen',
+    depth: 2,
+    text: 'keep them after a value is chosen',
+    rule: 'prune',
+    isFolded: true,
+  },
+
   { id: 'proposer', depth: 0, text: 'Proposer of ballot b' },
   { id: 'new-ballot', depth: 1, text: 'b = my next unused ballot; save it on disk' },
   { id: 'prepare', depth: 1, text: 'send prepare(b) to all' },
@@ -81,16 +92,6 @@ export const LINES = [
     isFolded: true,
   },
   { id: 'reply-accepted', depth: 1, text: 'reply accepted(b, v)' },
-
-  { id: 'always', depth: 0, text: 'Acceptor, before any reply' },
-  { id: 'disk', depth: 1, text: 'save promised and last on disk', rule: 'amnesia' },
-  {
-    id: 'after-chosen',
-    depth: 2,
-    text: 'keep them after a value is chosen',
-    rule: 'prune',
-    isFolded: true,
-  },
 ] as const satisfies readonly Line[];
 
 export type Notes = StepNotes<(typeof LINES)[number]['id']>;

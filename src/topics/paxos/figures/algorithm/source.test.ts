@@ -90,7 +90,8 @@ describe('on all presets and random games, with each rule off too', () => {
       new Set(steps.flatMap(({ ran }) => ran)),
       new Set(steps.flatMap(listMissed)),
     ];
-    expect(source.lines.filter(({ id, depth }) => depth > 0 && !ran.has(id))).toEqual([]);
+    const statements = source.lines.filter(({ id, depth }) => depth > 0 && !id.endsWith('-state'));
+    expect(statements.filter(({ id }) => !ran.has(id))).toEqual([]);
     const switches = source.lines.filter((line) => 'rule' in line);
     expect(switches.map(({ rule }) => rule).toSorted()).toEqual(BROKEN_RULES.toSorted());
     expect(switches.filter(({ id }) => !missed.has(id))).toEqual([]);

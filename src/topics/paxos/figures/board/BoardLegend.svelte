@@ -16,7 +16,7 @@ const MARKS = {
     drawnAs: '[data-ring=chosen]',
   },
   promised: {
-    meaning: 'quorum that promised',
+    meaning: 'promised this ballot',
     shortMeaning: 'promised',
     drawnAs: '[data-ring=promised]',
   },
