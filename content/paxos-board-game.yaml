@@ -72,7 +72,7 @@ sources:
     note: The engineering of Multi-Paxos in Chubby.
   - title: "Zab: High-performance broadcast for primary-backup systems"
     by: Flavio Junqueira, Benjamin Reed, Marco Serafini, DSN 2011
-    url: https://cwiki.apache.org/confluence/display/ZOOKEEPER/Zab+in+words
+    url: https://marcoserafini.github.io/assets/pdf/zab.pdf
     note: ZooKeeper’s atomic broadcast.
   - title: "LeaseGuard: Raft Leases Done Right"
     by: A. Jesse Jiryu Davis, Murat Demirbas and others, SIGMOD 2026
@@ -180,6 +180,7 @@ lecture:
         late-accept/late: The delayed message arrives. R1 accepts green in ballot 0, which completes a quorum.
         late-accept/two-winners: Ballot 1 chooses blue as well. Its proposer did ask first, but the answer stopped being true.
         late-accept-rejected/late: "The fix: an acceptor rejects every ballot below the highest that it has promised or accepted."
+        kill-red/red-close: With five acceptors, red is one short of being chosen in ballot 0.
         kill-red/red-dead: Any of R2, R3 and R4 could complete red’s quorum. Once all have promised, ballot 0 is blocked.
     "Level 5: Two reports":
       opening:
@@ -192,6 +193,7 @@ lecture:
         three-columns/copied: "The fix: a proposer adopts the value of the highest ballot that its quorum reports, here blue."
         skipped-ballot/quorum: In another run, the highest report is blue from ballot 1. The proposer has heard nothing of green in ballot 2.
         skipped-ballot/adopted: "Blue is still safe: the quorum has accepted nothing in ballot 2, and has promised never to do so."
+        skipped-ballot/blue-proposed: The proposer of ballot 1 followed the same rule, so ballot 0 cannot choose a different value either.
         three-rivals/proposed: Ballot 2 is the highest report, and it can still choose blue.
       conclusion:
         title: Why the highest report is safe

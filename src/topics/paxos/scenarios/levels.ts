@@ -103,6 +103,7 @@ export const levelScenarios: readonly AnyScenario[] = [
     summary: 'The quorum of ballot 3 has skipped ballot 2, which therefore can never choose green.',
     phases: { 'ballot 1': 0, 'ballot 2': 6, 'ballot 3': 11 },
     labels: {
+      'blue-proposed': matchEvent('propose', { ballot: 1 }),
       quorum: matchEvent('promise', { ballot: 3, member: 1 }),
       adopted: matchEvent('propose', { ballot: 3 }),
     },
