@@ -149,7 +149,7 @@ test('a win is replayed with its rule, up to the move that the rule forbids', as
   await figure.press('Back to your win');
   await figure.expectFrame(17);
   await figure.press('Algorithm');
-  await expect(figure.root.locator('.switch.locked').first()).toBeVisible();
+  await expect(figure.root.locator('.open .switch.locked').first()).toBeVisible();
   await expect(figure.root.getByRole('switch')).toHaveCount(0);
 
   await figure.press('Board');

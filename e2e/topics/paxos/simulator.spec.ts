@@ -46,6 +46,7 @@ test('with two rules off, two values are chosen, and the address keeps the run',
 }) => {
   const figure = await openSimulator(page);
   await figure.press('Switch off a rule');
+  await figure.root.locator('[data-block=proposer] .heading').click();
   await pressControl(figure, 'rule-ignore-votes');
   await figure.press(/^Show \d+ more lines/);
   await pressControl(figure, 'rule-count-twice');

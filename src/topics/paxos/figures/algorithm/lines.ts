@@ -7,7 +7,8 @@ type Line = AlgorithmLine & { rule?: BrokenRule; alsoStruckBy?: readonly BrokenR
 /** Single-decree Paxos as `gameEngine` runs it. */
 export const LINES = [
   { id: 'always', depth: 0, text: 'Acceptor’s state' },
-  { id: 'acceptor-state', depth: 1, text: 'promised = none; last (ballot, value) = none' },
+  { id: 'promised-state', depth: 1, text: 'promised = none, below every ballot' },
+  { id: 'last-state', depth: 1, text: 'last = none; the accepted (ballot, value)' },
   { id: 'disk', depth: 1, text: 'both are on disk before any reply', rule: 'amnesia' },
   {
     id: 'after-chosen',
