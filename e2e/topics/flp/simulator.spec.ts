@@ -147,7 +147,7 @@ test('inputs, protocol and preset can be changed', async ({ page }) => {
     await figure.root.press('End');
     await expect(figure.picture).toContainText(mentions(6, 'repeat'));
     await expect(locateMessages(figure, /^too late ×4.*bivalent/)).toHaveCount(3);
-    await expect(locateMessages(figure, /from p\d.*bivalent/)).toHaveCount(6);
+    await expect(locateMessages(figure, /^(report|proposal).*bivalent/)).toHaveCount(6);
     if (!shouldCheck(FURTHER_OUTCOMES)) return;
     // The twelve late messages, and then the twelve of round 3.
     for (let i = 0; i < 12 + 12; i += 1) await figure.root.press('ArrowRight');
