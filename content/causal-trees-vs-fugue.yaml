@@ -7,7 +7,7 @@ terms:
   "Fugue’s rule": right origin, left and right children
   "Tombstones: deleting a character": tombstone
   "In practice: choosing a library": Automerge, Yjs, Loro, Diamond Types
-  "Going further": typing backwards, YATA, FugueMax, memory, Eg-walker, editor bindings
+  "Going further": undo, typing backwards, YATA, FugueMax, memory, Eg-walker, editor bindings
 
 decisions:
   - topic: Characters
@@ -29,7 +29,7 @@ decisions:
     system: Yjs stores runs of characters and discards deleted content. In a text, it moves the cursor past tombstones before inserting.
     ours: One element per character. Yjs texts and Yjs lists are separate algorithms here, because a list does not move the cursor.
   - topic: Deletion
-    system: Tombstones, which some libraries remove once every replica has received the deletion.
+    system: Tombstones, which can be removed only when no present or future operation can refer to them.
     ours: Tombstones are kept forever, except under the faulty deletion rules.
   - topic: Operational transformation
     system: There are many algorithms, and most need a server that puts all operations in one order.
@@ -57,7 +57,7 @@ sources:
     note: Causal trees with Lamport timestamps, weave and weft.
   - title: Deep Hypertext with Embedded Revision Control Implemented in Regular Expressions
     by: Victor Grishchenko, WikiSym 2010
-    url: https://github.com/gritzko/ctre
+    url: https://doi.org/10.1145/1832772.1832777
     note: The first causal tree, kept in one Unicode string and merged with regular expressions.
   - title: Causal Trees
     by: farley.ai
@@ -129,7 +129,8 @@ lecture:
         - A conflict-free replicated data type (CRDT) merges these concurrent edits, so that both replicas converge on one text.
         - But the apples end up under “BAKERY”. Why?
       slides:
-        tunnel/merged: "The same edits in two CRDTs: a causal tree interleaves the authors’ lines, and Fugue keeps them together."
+        two-lists/merged: A causal tree gives both phones the same list, but it interleaves Ada’s lines with Ben’s.
+        two-lists-fugue/merged: Given the same edits, Fugue keeps each author’s lines together.
     Why indexes fail:
       opening:
         - A replica sends each edit to the others as an operation.

@@ -19,9 +19,6 @@ import { LAPTOP, PHONE } from '../support/windows.ts';
 
 /** The page of an article. All checks that need no scrolling share one page load. */
 
-/** This article's problem is the result of a run, so its opening figure starts at the end. */
-const OPENS_ON_RESULT = '/articles/causal-trees-vs-fugue/';
-
 /** Plays a story on a simulated clock. Returns each caption and its time; `null` is until a press. */
 const playStory = (page: Page, id: string) =>
   page.evaluate(async (id) => {
@@ -73,20 +70,6 @@ async function expectFirstScreen(page: Page): Promise<void> {
   }
   const leaving = '.narrative a[href^="/embed/"]:not([data-points], [data-guest], [id])';
   await expect(page.locator(leaving)).toHaveCount(0);
-}
-
-async function expectReplay(opening: FigureView): Promise<void> {
-  const { page } = opening;
-  await opening.expectMode('ended');
-  const end = await opening.getFrame();
-  for (const { viewport } of SCREENS.toReversed()) {
-    await page.setViewportSize(viewport);
-    await expect(opening.picture).toBeInViewport({ ratio: 0.99 });
-  }
-  await opening.press('Replay');
-  await opening.expectMode('playing');
-  expect(await opening.getFrame()).toBeLessThan(end);
-  await opening.root.press('End');
 }
 
 /** Expects a story that starts on the first screen, leaves time to read, and keeps the figure's height. */
@@ -151,8 +134,7 @@ for (const path of articles) {
         await page.setViewportSize(viewport!);
         const opening = new FigureView(page, 'opening');
         await opening.waitUntilReady();
-        if (path === OPENS_ON_RESULT) await expectReplay(opening);
-        else await expectReadableStory(opening);
+        await expectReadableStory(opening);
       });
 
       await test.step('figures keep their heights', () => expectSteadyHeights(page));

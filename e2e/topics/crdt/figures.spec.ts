@@ -242,7 +242,9 @@ test('a selected character shows its origins, and the traversal reads one node p
 });
 
 describeFurtherOutcomes(() => {
-  test('the opening ends with the lines interleaved in the causal tree only', async ({ page }) => {
+  test('the shopping list ends with the lines interleaved in the causal tree only', async ({
+    page,
+  }) => {
     const figure = await FigureView.open(page, '/embed/crdt/tunnel/merged/');
     await expectShown(figure, { state: { online: [true, true], queue: [] } });
     const locateLines = (algorithm: string) => locateTree(figure, algorithm).locator('.node');

@@ -10,6 +10,6 @@ export default {
   extraHeight: 30,
   stage: MergeStage,
   scenarios: [...writingScenarios, ...sessionScenarios, ...lessonScenarios, ...mergeScenarios],
-  pictureName: 'Trees',
+  pictureName: 'Replicas',
   loadAlgorithm: () => import('./session/algorithm-source.ts'),
 } satisfies FigureSpec;

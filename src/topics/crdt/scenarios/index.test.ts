@@ -62,10 +62,17 @@ test('the opening’s list is the one that Automerge makes of the same lines', (
   editors.send(1, 0);
   const text = editors.text(0);
   editors.close();
-  const { state } = play('tunnel').at(-1)!;
+  const { state } = play('two-lists').at(-1)!;
   expect([0, 1].map((author) => getText(getReplica(state, 0, author).doc))).toEqual([text, text]);
   // Claim of the article: the apples end up under the wrong heading.
   expect(text).toMatch(/BAKERY\n[^A-Z]*apples/);
+});
+
+test('Fugue keeps the opening’s two lists whole, with the lower replica ID first', () => {
+  const { state } = play('two-lists-fugue').at(-1)!;
+  expect(getText(getReplica(state, 0, 1).doc)).toBe(
+    'FRUIT\napples\nbananas\nBAKERY\nbread\ncake\n',
+  );
 });
 
 test('the caption names both texts if the algorithms order two words differently', () => {

@@ -113,6 +113,24 @@ const tunnelFugue = defineScenario(sessionEngine, {
   poster: 'arrived',
 });
 
+/** `tunnel` as its authors see it. */
+const lists = defineScenario(sessionEngine, {
+  ...tunnel,
+  config: { ...tunnel.config, algorithms: ['causal-tree'], hidesTrees: true },
+  id: 'two-lists',
+  title: 'Two lists, merged by a causal tree',
+  summary: 'Both phones show the same list, but the apples are under “BAKERY”.',
+  isVariant: true,
+});
+
+const listsFugue = defineScenario(sessionEngine, {
+  ...lists,
+  config: { ...lists.config, algorithms: ['fugue'] },
+  id: 'two-lists-fugue',
+  title: 'Two lists, merged by Fugue',
+  summary: 'Both phones show the same list, and the apples are under “FRUIT”.',
+});
+
 /** Returns options for two authors who are apart, and whose merge is played run by run. */
 function createPlayedMerge(edits: readonly SessionAction[], start?: SessionConfig['start']) {
   const session = createWritingSession([...edits, RECONNECT], DEFAULT_ALGORITHMS, false);
@@ -191,4 +209,6 @@ export const writingScenarios: readonly AnyScenario[] = [
   tunnelFugue,
   sentences,
   blank,
+  lists,
+  listsFugue,
 ];

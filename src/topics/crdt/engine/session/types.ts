@@ -34,6 +34,8 @@ export interface SessionConfig {
    * gets, and ends with a frame that compares the algorithms.
    */
   readonly playsMerge?: true;
+  /** Whether the run is about the authors' texts alone, so its captions and picture omit the trees. */
+  readonly hidesTrees?: true;
 }
 
 /** Reference to an operation by author index, which stays valid when replica IDs are reordered. */

@@ -1,3 +1,4 @@
+import { formatCount } from '#core/format.ts';
 import type { AlgorithmSource } from '#player/views/algorithm/source.ts';
 import { StepNotes } from '#player/views/algorithm/step-notes.ts';
 import { type Id, type InsertStep, listVisible } from '../../engine/algorithm.ts';
@@ -10,28 +11,38 @@ import { formatId } from '../tree/source.ts';
 import { createFocusedTree, type FocusedTree, findFocus, listApplied } from './focus.ts';
 
 const LINES = [
+  { id: 'state', depth: 0, text: 'Each replica, on disk before it sends' },
+  { id: 'state-id', depth: 1, text: 'a unique replica ID; the highest timestamp seen' },
+  { id: 'state-tree', depth: 1, text: 'a tree of characters, at first only start' },
   { id: 'insert', depth: 0, text: 'Insert at the cursor' },
-  { id: 'left', depth: 1, text: 'left = the character before the cursor' },
-  { id: 'time', depth: 1, text: 'time = highest time seen or used + 1' },
+  { id: 'left', depth: 1, text: 'left origin = character before the cursor, or start' },
+  { id: 'time', depth: 1, text: 'ID = (highest timestamp += 1, replica ID)' },
+  { id: 'publish', depth: 1, text: 'place it; send it with its ID and place' },
   { id: 'receive', depth: 0, text: 'Receive an operation' },
   { id: 'wait', depth: 1, text: 'wait for those that it depends on' },
   { id: 'apply', depth: 1, text: 'apply it once, at the place that was sent' },
   { id: 'causal-tree', depth: 0, text: 'Causal tree: place a character' },
-  { id: 'parent', depth: 1, text: 'become a child of left' },
-  { id: 'by-time', depth: 1, text: 'siblings: higher time first' },
+  { id: 'parent', depth: 1, text: 'make it a child of the left origin' },
+  { id: 'by-time', depth: 1, text: 'siblings: higher timestamp first' },
   { id: 'by-higher-id', depth: 2, text: 'if equal: higher replica ID first' },
   { id: 'fugue', depth: 0, text: 'Fugue: place a character' },
-  { id: 'right', depth: 1, text: 'right = next in text order, even if deleted' },
-  { id: 'if-free', depth: 1, text: 'if left never had a right child:' },
-  { id: 'right-child', depth: 2, text: 'become a right child of left' },
-  { id: 'left-child', depth: 1, text: 'else: become a left child of right' },
+  { id: 'right', depth: 1, text: 'right origin = next character, even a deleted one' },
+  { id: 'if-free', depth: 1, text: 'if the left origin has no right child, even a deleted one:' },
+  { id: 'right-child', depth: 2, text: 'make it a right child of the left origin' },
+  { id: 'left-child', depth: 1, text: 'else: make it a left child of the right origin' },
   { id: 'send', depth: 1, text: 'only the author picks; send parent and side' },
   { id: 'by-lower-id', depth: 1, text: 'siblings on a side: lower replica ID first' },
-  { id: 'delete', depth: 0, text: 'Delete, or undo my own deletion' },
-  { id: 'tombstone', depth: 1, text: 'count deletions not undone; keep the node' },
+  { id: 'delete', depth: 0, text: 'Delete a character' },
+  { id: 'tombstone', depth: 1, text: 'mark it as a tombstone, on every replica' },
+  {
+    id: 'undo',
+    depth: 1,
+    text: 'to undo: cancel my deletion; unmark it if no other remains',
+    isFolded: true,
+  },
   { id: 'read', depth: 0, text: 'Read a node, from start' },
   { id: 'read-left', depth: 1, text: 'in Fugue: read each left child' },
-  { id: 'output', depth: 1, text: 'output the character if its count is 0' },
+  { id: 'output', depth: 1, text: 'output its character unless it is a tombstone' },
   { id: 'read-right', depth: 1, text: 'read each remaining child' },
 ] as const;
 type Notes = StepNotes<(typeof LINES)[number]['id']>;
@@ -117,10 +128,10 @@ export default {
       else notes.run('wait', 'buffered');
     }
     const marked = applied.filter(({ kind }) => kind !== 'insert').length;
-    if (marked > 0) {
-      notes.note('delete', who);
-      notes.run('tombstone', marked === 1 ? '1 character' : `${marked} characters`);
-    }
+    const deleted = applied.filter(({ kind }) => kind === 'delete').length;
+    if (marked > 0) notes.note('delete', who);
+    if (deleted > 0) notes.run('tombstone', formatCount(deleted, 'character'));
+    if (marked > deleted) notes.run('undo', formatCount(marked - deleted, 'character'));
     if (step === 'traverse' || action?.type === 'compare') readTexts(notes, state);
     if (!merging && applied.length === marked) return notes;
 
@@ -128,13 +139,14 @@ export default {
     for (const [index, id] of config.algorithms.entries()) {
       if (index > 0 && id !== 'causal-tree' && id !== 'fugue') continue;
       const tree = createFocusedTree(state, index, author, focus);
-      const { value, leftOrigin, time } = tree.current!;
+      const { value, leftOrigin } = tree.current!;
       const subject = `${who}: ${quoteStart(value)} (${formatId(tree.current!, tree.authors)})`;
       if (isLocal && has('left-origin')) {
         notes.note('insert', who);
         notes.run('left', name(tree, leftOrigin));
-        notes.run('time', String(time));
+        notes.run('time', formatId(tree.current!, tree.authors));
       }
+      if (isLocal && has('attach')) notes.run('publish');
       if (id !== 'causal-tree' && id !== 'fugue') continue;
       notes.note(id, subject);
       if (id === 'fugue') readFugue(notes, tree, has, isLocal);

@@ -28,7 +28,9 @@ const hasIds = $derived(algorithms.some((id) => !id.startsWith('fugue')));
   {#if hasIds && hasSides}
     <li data-drawn-as=".filled"><i class="filled"></i>parent differs by algorithm</li>
   {/if}
-  <li data-drawn-as=".node.compared"><i class="compared"></i>compared sibling</li>
+  {#if hasIds || hasSides}
+    <li data-drawn-as=".node.compared"><i class="compared"></i>compared sibling</li>
+  {/if}
   {@render children?.()}
 </Legend>
 
