@@ -5,8 +5,8 @@ terms:
   "Symmetric NATs": endpoint-independent mapping
   "Relays: TURN": allocation, relayed address, permission
   "ICE: testing every candidate pair": candidates, checks, WebRTC
-  "In practice: fixing a failed connection": coturn, ICE restart, port forwarding
-  "Going further": NAT types, static port, port guessing, CGNAT, UPnP, IPv6, DERP
+  "In practice: fixing a failed connection": coturn, ICE restart
+  "Going further": port forwarding, NAT types, static port, port guessing, CGNAT, UPnP, IPv6, DERP
 
 decisions:
   - topic: NAT types
@@ -146,11 +146,13 @@ lecture:
         - Each phone shares a public address through a NAT, a router that performs network address translation.
         - A NAT accepts replies to packets that it saw leave, and drops everything else.
         - So each phone has to send before it can receive. How can a call ever start?
+      slides:
+        call/dropped: Each wall is a NAT. B’s carrier drops A’s packet, because it is not a reply to anything that B has sent.
     Address translation and STUN:
       opening:
         - Host B needs an address at which it can reach host A.
         - A knows only its private address, which countless other networks use too.
-        - In the pictures, a NAT is a wall, and a card shows a packet’s source and destination.
+        - In the pictures, a card shows a packet’s source and destination.
       slides:
         stun/mapped: A’s first outbound packet makes the NAT tie A’s socket to a public port. This mapping is the hole in the wall.
         stun/rewritten: The NAT rewrites the packet’s source to its own public address and the mapped port.
@@ -174,7 +176,7 @@ lecture:
         two-cones/signalled: The hosts exchange their public addresses through a server that both can reach. This is signalling.
         two-cones/a-sends: A sends a probe from the socket that it used for STUN, because B knows only that socket’s public port.
         two-cones/dies: B’s NAT drops A’s probe, because B has not sent to A. But A’s NAT now has an entry for B.
-        two-cones/b-sends: B sends its own probe without waiting for A’s, which adds an entry for A to B’s NAT.
+        two-cones/b-entry: B sends its own probe without waiting for A’s, which adds an entry for A to B’s NAT.
         two-cones/enters: The first probe was dropped, but it created the entry that accepts the second. Data now flows directly.
         try-again/enters: Programs repeat their probes to keep an entry alive. If A retries every 20 seconds, B’s late probe is accepted.
     Symmetric NATs:
@@ -220,10 +222,12 @@ lecture:
         home-and-phone/dies-too: The carrier’s NAT is symmetric, and the home router checks the source port, so both hosts’ probes are dropped.
         home-and-phone/end: With a relay the call connects. The fix for every type of NAT is to run a TURN server.
         home-and-phone-mapped/enters: A port mapping on the home router (UPnP or port forwarding) accepts any source, which gives a direct path.
+        home-and-phone/end/2: false
       conclusion:
         title: What a program has to do
         points:
           - Give ICE a TURN server, also over TLS on port 443 for networks that block UDP.
+          - Do not let that server relay into your private network.
           - Send a keepalive from both hosts every 15 seconds, because idle entries expire.
           - Restart ICE when a phone changes networks, because the selected addresses are no longer valid.
   summary:

@@ -7,7 +7,7 @@ import { PHONE } from '../support/windows.ts';
 /** A figure above its text in one column, and the reader's place when the window changes. */
 
 const ARTICLE = '/articles/nat-traversal/';
-const PASSAGE = '.passage[data-figure=punch][data-frame=b-sends]';
+const PASSAGE = '.passage[data-figure=punch][data-frame=b-entry]';
 
 test.use({ viewport: PHONE, hasTouch: true });
 
@@ -110,9 +110,9 @@ test('a dock keeps the picture and a slim bar, and opens the rest under the bar'
   });
 
   await test.step('after long prose it returns in a space of its own', async () => {
-    const resumed = page.locator('[data-resumes][data-figure=opening]');
+    const resumed = page.locator('[data-resumes][data-figure=yours]');
     await scroll(page, (await getBox(resumed)).top - PHONE.height);
-    const box = await getBox(page.locator('#opening'));
+    const box = await getBox(page.locator('#yours'));
     expect(box.top).toBeGreaterThan(
       (await getBox(resumed.locator('xpath=preceding::p[1]'))).bottom,
     );

@@ -166,7 +166,7 @@ test('steps, pointers and predictions move the figure beside the text', async ({
 
   await test.step('Step only looks around, and a pressed pointer does not scroll', async () => {
     const figure = new FigureView(page, 'punch');
-    const [dropped, sent] = ['dies', 'b-sends'].map((frame) => getPassage(page, 'punch', frame));
+    const [dropped, sent] = ['dies', 'b-entry'].map((frame) => getPassage(page, 'punch', frame));
     await read(dropped!);
     await figure.press('Step');
     await expect(dropped!).toHaveClass(/current left/);

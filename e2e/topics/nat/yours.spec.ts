@@ -113,7 +113,9 @@ test('the article’s failed pair offers its remedies in view, on a phone', asyn
   await page.setViewportSize({ width: 390, height: 844 });
   await openArticle(page, '/articles/nat-traversal/#yours');
   const figure = new FigureView(page, 'yours');
-  await read(page.locator('.passage[data-figure=yours][data-frame=end]'));
+  await read(
+    page.locator('.passage[data-figure=yours][data-frame=end]', { hasText: 'Find a fix' }),
+  );
   await expect(figure.button('Find a fix')).toBeInViewport({ ratio: 1 });
   await figure.press('Find a fix');
   await expect(figure.root.getByText(/UPnP/).filter({ visible: true }).first()).toBeInViewport();

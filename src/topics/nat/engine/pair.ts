@@ -83,6 +83,8 @@ export interface PairConfig {
   readonly neighbour?: Endpoint | undefined;
   /** Whether the peers stay idle until the reader makes them send. */
   readonly manual?: boolean | undefined;
+  /** Whether a manual peer without a signalled address probes the other's public IP and local port. */
+  readonly skipsStun?: boolean | undefined;
   /** Makes the relay a TURN server, and A its client. The main line may omit A's permission. */
   readonly turn?: { readonly createsPermission: boolean } | undefined;
 }

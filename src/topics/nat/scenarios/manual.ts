@@ -22,7 +22,8 @@ const HOLE_PUNCHING: readonly Message[] = [
   { host: 'b', message: 'probe' },
 ];
 
-function listPlannedMessages({ turn }: TraversalConfig): readonly Message[] {
+function listPlannedMessages({ turn, skipsStun }: TraversalConfig): readonly Message[] {
+  if (skipsStun) return [{ host: 'a', message: 'probe' }];
   if (!turn) return HOLE_PUNCHING;
   return TURN_MESSAGES.filter(({ message }) => turn.createsPermission || message !== 'permit');
 }
@@ -138,6 +139,28 @@ export const manualScenarios: readonly AnyScenario[] = [
       dropped: matchPacketEvent('drop', 'b', 'data'),
     },
     phases: { allocate: 0, data: 'b-sends' },
+    figures: ['Network', 'Simulator'],
+    poster: 'dropped',
+  }),
+  defineScenario(traversalEngine, {
+    ...common,
+    id: 'call',
+    title: 'A call without NAT traversal',
+    summary: 'A sends a probe to B’s public address, and B’s mobile carrier drops it.',
+    isVariant: true,
+    config: {
+      ...common.config,
+      b: 'symmetric',
+      names: { a: 'home router', b: 'mobile carrier' },
+      skipsStun: true,
+    },
+    course: sendInTurn,
+    labels: { dropped: matchPacketEvent('drop', 'a', 'probe') },
+    opening: {
+      from: 1,
+      prompt: 'Your phone, A, sends a test packet (a probe) to your friend’s, B. Will it arrive?',
+      buttonLabel: 'Follow the packet',
+    },
     figures: ['Network', 'Simulator'],
     poster: 'dropped',
   }),

@@ -30,6 +30,7 @@ const basicScenarios: readonly AnyScenario[] = [
     labels: {
       signalled: ({ events: [event] }) => event?.kind === 'signal' && event.to === 'a',
       dies,
+      'b-entry': matchPacketEvent('map', 'b', 'probe'),
       enters,
       connected: matchPacketEvent('receive', 'a', 'probe-answer'),
     },

@@ -23,14 +23,26 @@ export function caption(state: TraversalState, events: readonly TraversalEvent[]
   if (event?.kind === 'wait') return describeWait(net, event, events);
   if (!isManual && manualActionCount === 0 && isSettled(net)) return describeOutcome(state);
   if (!event) return describeInitialState(state);
+  const plain = config.skipsStun && manualActionCount === 1 && describeFirstPacket(net, event);
+  if (plain) return plain;
   const description = (config.turn && describeTurnEvent(net, event)) || describeEvent(net, event);
   return `${description}${isManual && event.kind === 'drop' ? suggestAfterDrop(state, event) : ''}`;
+}
+
+/** Describes a run's first packet to a reader who does not know yet what a mapping is. */
+function describeFirstPacket(net: NetState, event: NetEvent): string | null {
+  if (event.kind === 'map')
+    return `${formatSubject(net, event.device)} records the packet’s destination, so that it can accept a reply.`;
+  return event.kind === 'drop' && event.reason.code === 'no-mapping'
+    ? `${formatSubject(net, event.where)} drops the packet, because it accepts only replies.`
+    : null;
 }
 
 function describeInitialState({ config, net }: TraversalState): string {
   if (config.turn)
     return 'A and B will connect through a TURN server. First, A has to request an allocation.';
-  if (config.manual) return 'STUN tells a host its public address. Probes then test a direct path.';
+  if (config.manual && !config.skipsStun)
+    return 'STUN tells a host its public address. Probes then test a direct path.';
   const [a, b] = [describeLocation(config, 'a'), describeLocation(config, 'b')];
   if (config.family === 'nat64') return `A has only IPv6, and reaches IPv4 through NAT64. B ${b}.`;
   if (config.family === 'ipv6') return `Both hosts have public IPv6 addresses. A ${a}, and B ${b}.`;

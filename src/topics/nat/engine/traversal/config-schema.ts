@@ -68,6 +68,7 @@ export const pairConfigSchema: v.GenericSchema<unknown, TraversalConfig> = v.str
   keepalive: v.nullable(integerBetween(1000, 600_000)),
   neighbour: v.optional(v.strictObject({ ip: v.pipe(v.string(), v.maxLength(40)), port })),
   manual: v.optional(v.boolean()),
+  skipsStun: v.optional(v.boolean()),
   turn: v.optional(v.strictObject({ createsPermission: v.boolean() })),
   until: wait,
 });

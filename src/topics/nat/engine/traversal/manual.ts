@@ -4,6 +4,7 @@ import type { Endpoint } from '../net/address.ts';
 import { expireEntries, getNextExpiry } from '../net/expiry.ts';
 import { advance, dispatchToAgent, emit } from '../net/step.ts';
 import type { NetStep } from '../net/tasks.ts';
+import { getPublicIp } from '../net/topology.ts';
 import type { NetState, Packet } from '../net/types.ts';
 import {
   getLocalPort,
@@ -39,7 +40,7 @@ export function getSendRefusal({ config, net }: TraversalState, sent: Message): 
   if (config.turn) return getTurnRefusal(net, sent);
   const { host, message } = sent;
   if (message === 'allocate' || message === 'permit') return 'This run has no TURN server.';
-  if (message !== 'probe' || getProbeTarget(net, host)) return null;
+  if (message !== 'probe' || config.skipsStun || getProbeTarget(net, host)) return null;
   const peer = getOtherPeer(host).toUpperCase();
   return `${host.toUpperCase()} does not know ${peer}’s public address yet. ${peer} has to learn it from the STUN server first.`;
 }
@@ -55,8 +56,14 @@ function createPacket(state: TraversalState, { host, message }: Message): Packet
   switch (message) {
     case 'stun':
       return { ...packet, to: servers.stun, payload: { is: 'stun-request', transaction } };
-    case 'probe':
-      return { ...packet, to: getProbeTarget(net, host)!, payload: { is: 'probe', transaction } };
+    case 'probe': {
+      const peer = getOtherPeer(host);
+      const to = getProbeTarget(net, host) ?? {
+        ip: getPublicIp(net.topology, peer),
+        port: getLocalPort(config, peer),
+      };
+      return { ...packet, to, payload: { is: 'probe', transaction } };
+    }
     default:
       return {
         ...packet,

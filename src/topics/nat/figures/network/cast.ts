@@ -88,6 +88,14 @@ export function findCast(frames: readonly TraversalFrame[]): Cast {
       ({ action }) => action?.type !== 'send' || (action.host === 'a' && action.message === 'stun'),
     );
   if (all.turn) return all;
+  const isSingleProbe =
+    state.config.skipsStun &&
+    state.config.manual &&
+    frames.every(
+      ({ action, state }) =>
+        state.manualActionCount <= 1 && (action?.type !== 'send' || action.message === 'probe'),
+    );
+  if (isSingleProbe) return { ...all, servers: [] };
   return isAlone
     ? { ...all, hosts: ['a'], servers: all.servers.slice(0, 1) }
     : { ...all, showsIdleRelay: false };

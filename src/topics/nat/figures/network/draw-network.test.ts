@@ -133,6 +133,23 @@ test('the source is rewritten as the packet passes the hole', () => {
   });
 });
 
+test('an unsolicited probe ends at B’s wall, in a picture without servers', () => {
+  const { nodes, holes, crosses, walls } = drawAt('call', 'dropped').wide;
+  expect(nodes.filter(({ id }) => id.startsWith('server'))).toEqual([]);
+  expect(holes).toMatchObject([{ side: 'a' }]);
+  expect(crosses).toHaveLength(1);
+  expect(Math.abs(crosses[0]!.x - walls[1]!.from.x)).toBeLessThan(40);
+});
+
+test('every what-if of that probe is drawn', () => {
+  const frames = runScenario('call');
+  for (const { index, state } of frames)
+    for (const action of traversalEngine.enabled(state)) {
+      const run = act(frames.slice(0, index + 1), action);
+      expect(drawRun(run, findCast(run)).flatMap(listSceneFaults)).toEqual([]);
+    }
+});
+
 test('a filter by address is a funnel, and a port mapping is an open hole', () => {
   expect(drawAt('learned', 'enters').wide.funnels).toMatchObject([{ side: 'b' }]);
   const open = drawAt('asked-port', 'enters').wide.holes.filter(({ isOpen }) => isOpen);

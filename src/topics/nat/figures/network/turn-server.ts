@@ -2,7 +2,7 @@ import type { TurnAllocation } from '../../engine/ice/turn-server.ts';
 import { type Endpoint, formatEndpoint } from '../../engine/net/address.ts';
 import { TURN_PORT } from '../../engine/pair.ts';
 import { drawThrough } from '../picture/geometry.ts';
-import type { Hole, Label, Layer } from '../picture/scene.ts';
+import type { Area, Hole, Label, Layer } from '../picture/scene.ts';
 import type { Stop } from './history.ts';
 import type { Layout } from './layout.ts';
 
@@ -27,32 +27,28 @@ export const describeAllocation = (
   ['Permission for', allocation?.permissions[0]?.ip ?? 'nobody'],
 ];
 
+/** Space between the cards of two fields. */
+const FIELD_GAP = 2;
+
 export function drawTurnServer(layout: Layout, view: TurnView): Layer {
   const { box, ports } = layout.turn!;
   const { allocation, isChanged, used, format } = view;
   const isWide = layout.orientation === 'wide';
   const panel = isWide
     ? { x: box.x + 7, y: box.y + 71, width: box.width - 14, height: box.height - 77 }
-    : { x: box.x + 72, y: box.y + 20, width: box.width - 76, height: box.height - 24 };
-  const pitch = (panel.height - 5) / 6;
+    : { x: box.x + 72, y: box.y + 19, width: box.width - 76, height: box.height - 21 };
+  const pitch = (panel.height + FIELD_GAP) / 3;
   const inPanel = { x: panel.x, dx: 6, anchor: 'start' } as const;
-  const fields = describeAllocation(allocation, format).flatMap(([name, value], i): Label[] => [
-    {
-      ...inPanel,
-      id: name,
-      kind: 'note',
-      text: name,
-      y: panel.y + (2 * i + 1) * pitch - 1,
-      isFixed: true,
-    },
-    {
-      ...inPanel,
-      id: `${name} ${value}`,
-      kind: 'address',
-      text: value,
-      y: panel.y + (2 * i + 2) * pitch - 1,
-    },
-  ]);
+  const fields = describeAllocation(allocation, format).map(([name, value], i) => {
+    const card = { ...panel, id: name, y: panel.y + i * pitch, height: pitch - FIELD_GAP };
+    const y = card.y + card.height / 2;
+    const area: Area = { ...card, kind: isChanged ? 'changed' : 'panel' };
+    const labels: readonly Label[] = [
+      { ...inPanel, id: name, kind: 'note', text: `${name}:`, y: y - 3, isFixed: true },
+      { ...inPanel, id: `${name} ${value}`, kind: 'address', text: value, y: y + 11 },
+    ];
+    return { area, labels };
+  });
   const title = { id: 'turn', kind: 'inverse', text: 'TURN server', isFixed: true } as const;
   const createPort = (i: 0 | 1, port: number): Hole => ({
     ...ports[i],
@@ -63,10 +59,7 @@ export function drawTurnServer(layout: Layout, view: TurnView): Layer {
       (i === 1 && isChanged) || used.some((stop) => stop.node === 'relay' && stop.port === port),
   });
   return {
-    areas: [
-      { ...box, id: 'turn', kind: 'server' },
-      { ...panel, id: 'allocation', kind: isChanged ? 'changed' : 'panel' },
-    ],
+    areas: [{ ...box, id: 'turn', kind: 'server' }, ...fields.map(({ area }) => area)],
     nodes: isWide ? [{ id: 'turn', x: box.x + 24, y: box.y + 21 }] : [],
     pipes: allocation
       ? [{ id: 'allocation', from: ports[0], to: ports[1], side: 'a', strength: 1 }]
@@ -76,7 +69,7 @@ export function drawTurnServer(layout: Layout, view: TurnView): Layer {
       ...(allocation ? [createPort(1, allocation.relayed.port)] : []),
     ],
     labels: [
-      ...fields,
+      ...fields.flatMap(({ labels }) => labels),
       ...(isWide
         ? [
             { ...title, x: box.x + 24, dx: 20, y: box.y + 18, anchor: 'start' } as const,

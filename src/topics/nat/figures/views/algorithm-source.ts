@@ -21,6 +21,9 @@ import type { TraversalFrame } from '../../scenarios/peer.ts';
  */
 
 const LINES = [
+  { id: 'state', depth: 0, text: 'In memory, lost in a restart' },
+  { id: 'state-mappings', depth: 1, text: 'mappings: key → private and public endpoint' },
+  { id: 'state-entries', depth: 1, text: 'entries of a mapping: allowed source, timeout' },
   { id: 'outbound', depth: 0, text: 'Outbound packet' },
   { id: 'request', depth: 1, text: 'if it requests a mapping: grant a free port', isFolded: true },
   {
