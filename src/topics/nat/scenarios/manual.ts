@@ -145,7 +145,7 @@ export const manualScenarios: readonly AnyScenario[] = [
   defineScenario(traversalEngine, {
     ...common,
     id: 'call',
-    title: 'A call without NAT traversal',
+    title: 'A call between two phones',
     summary: 'A sends a probe to B’s public address, and B’s mobile carrier drops it.',
     isVariant: true,
     config: {

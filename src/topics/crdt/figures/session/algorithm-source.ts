@@ -10,19 +10,13 @@ import type { SessionState } from '../../engine/session/types.ts';
 import { formatId } from '../tree/source.ts';
 import { createFocusedTree, type FocusedTree, findFocus, listApplied } from './focus.ts';
 
+/** The state comes last, because a low view closes the later blocks first. */
 const LINES = [
-  { id: 'state', depth: 0, text: 'Each replica, on disk before it sends' },
-  { id: 'state-id', depth: 1, text: 'a unique replica ID; the highest timestamp seen' },
-  { id: 'state-tree', depth: 1, text: 'a tree of characters, at first only start' },
   { id: 'insert', depth: 0, text: 'Insert at the cursor' },
   { id: 'left', depth: 1, text: 'left origin = character before the cursor, or start' },
   { id: 'time', depth: 1, text: 'ID = (highest timestamp += 1, replica ID)' },
-  { id: 'publish', depth: 1, text: 'place it; send it with its ID and place' },
-  { id: 'receive', depth: 0, text: 'Receive an operation' },
-  { id: 'wait', depth: 1, text: 'wait for those that it depends on' },
-  { id: 'apply', depth: 1, text: 'apply it once, at the place that was sent' },
   { id: 'causal-tree', depth: 0, text: 'Causal tree: place a character' },
-  { id: 'parent', depth: 1, text: 'make it a child of the left origin' },
+  { id: 'parent', depth: 1, text: 'make it a child of the left origin; send it' },
   { id: 'by-time', depth: 1, text: 'siblings: higher timestamp first' },
   { id: 'by-higher-id', depth: 2, text: 'if equal: higher replica ID first' },
   { id: 'fugue', depth: 0, text: 'Fugue: place a character' },
@@ -32,6 +26,9 @@ const LINES = [
   { id: 'left-child', depth: 1, text: 'else: make it a left child of the right origin' },
   { id: 'send', depth: 1, text: 'only the author picks; send parent and side' },
   { id: 'by-lower-id', depth: 1, text: 'siblings on a side: lower replica ID first' },
+  { id: 'receive', depth: 0, text: 'Receive an operation' },
+  { id: 'wait', depth: 1, text: 'wait for those that it depends on' },
+  { id: 'apply', depth: 1, text: 'apply it once, at the place that was sent' },
   { id: 'delete', depth: 0, text: 'Delete a character' },
   { id: 'tombstone', depth: 1, text: 'mark it as a tombstone, on every replica' },
   {
@@ -44,6 +41,9 @@ const LINES = [
   { id: 'read-left', depth: 1, text: 'in Fugue: read each left child' },
   { id: 'output', depth: 1, text: 'output its character unless it is a tombstone' },
   { id: 'read-right', depth: 1, text: 'read each remaining child' },
+  { id: 'state', depth: 0, text: 'Each replica, on disk before it sends' },
+  { id: 'state-id', depth: 1, text: 'a unique replica ID; the highest timestamp seen' },
+  { id: 'state-tree', depth: 1, text: 'a tree of characters, at first only start' },
 ] as const;
 type Notes = StepNotes<(typeof LINES)[number]['id']>;
 
@@ -146,7 +146,6 @@ export default {
         notes.run('left', name(tree, leftOrigin));
         notes.run('time', formatId(tree.current!, tree.authors));
       }
-      if (isLocal && has('attach')) notes.run('publish');
       if (id !== 'causal-tree' && id !== 'fugue') continue;
       notes.note(id, subject);
       if (id === 'fugue') readFugue(notes, tree, has, isLocal);

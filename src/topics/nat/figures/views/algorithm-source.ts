@@ -21,9 +21,6 @@ import type { TraversalFrame } from '../../scenarios/peer.ts';
  */
 
 const LINES = [
-  { id: 'state', depth: 0, text: 'In memory, lost in a restart' },
-  { id: 'state-mappings', depth: 1, text: 'mappings: key → private and public endpoint' },
-  { id: 'state-entries', depth: 1, text: 'entries of a mapping: allowed source, timeout' },
   { id: 'outbound', depth: 0, text: 'Outbound packet' },
   { id: 'request', depth: 1, text: 'if it requests a mapping: grant a free port', isFolded: true },
   {
@@ -53,6 +50,10 @@ const LINES = [
   { id: 'drop', depth: 1, text: 'drop' },
   { id: 'timeout', depth: 0, text: 'When a timeout ends' },
   { id: 'delete', depth: 1, text: 'delete the entry, and an empty mapping' },
+  // Last, because a low view closes the later blocks first.
+  { id: 'state', depth: 0, text: 'In memory, lost in a restart' },
+  { id: 'state-mappings', depth: 1, text: 'mappings: key → private and public endpoint' },
+  { id: 'state-entries', depth: 1, text: 'entries of a mapping: allowed source, timeout' },
 ] as const satisfies readonly AlgorithmLine[];
 
 type Notes = StepNotes<(typeof LINES)[number]['id']>;
