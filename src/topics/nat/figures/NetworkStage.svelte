@@ -39,10 +39,8 @@ const cast = $derived(findCast(run));
 const hasPeer = $derived(cast.hosts.length > 1);
 const rowCount = $derived(hasPeer ? countTableRows(run) : 1);
 const hasTimers = $derived(run.some(({ events }) => events.some(({ kind }) => kind === 'expire')));
-/** A run without servers only poses the problem, so it has no tables or buttons. */
-const hasServers = $derived(cast.servers.length > 0);
 /** The hosts of a plain pair have buttons, with which the reader takes over the probes. */
-const hasSendButtons = $derived(hasPeer && hasServers && !cast.turn && !editorPanel);
+const hasSendButtons = $derived(hasPeer && !cast.isSingleProbe && !cast.turn && !editorPanel);
 
 const current = $derived(frame.state);
 const tables = $derived(createTables(run, frame.index, cast, rowCount));
@@ -71,7 +69,7 @@ const onpress = (action: TraversalAction): void => press(controller!, stage, act
   index={frame.index}
   {cast}
   {selectedDevice}
-  panel={cast.turn ? controller && turnPanel : hasServers ? panel : undefined}
+  panel={cast.turn ? controller && turnPanel : cast.isSingleProbe ? undefined : panel}
   {legend}
   panelPlace="below"
   isPanelBrief={!editorPanel}
@@ -116,7 +114,7 @@ const onpress = (action: TraversalAction): void => press(controller!, stage, act
 
 {#snippet legend()}<NetworkLegend
     {hasPeer}
-    holeName={hasServers ? 'mapping' : 'open port'}
+    holeName={cast.isSingleProbe ? 'open port' : 'mapping'}
   />{/snippet}
 
 {#snippet settings()}

@@ -25,6 +25,8 @@ export interface Cast {
   readonly kinds: Readonly<Record<string, string>>;
   /** Whether the relay is drawn even while no packet is on its way to it. */
   readonly showsIdleRelay?: boolean;
+  /** Whether the run is one probe without servers, which needs no tables or buttons. */
+  readonly isSingleProbe?: boolean;
   /** Present if the relay is a TURN server. */
   readonly turn?: { readonly hasDirectPath: boolean } | undefined;
 }
@@ -95,7 +97,7 @@ export function findCast(frames: readonly TraversalFrame[]): Cast {
       ({ action, state }) =>
         state.manualActionCount <= 1 && (action?.type !== 'send' || action.message === 'probe'),
     );
-  if (isSingleProbe) return { ...all, servers: [] };
+  if (isSingleProbe) return { ...all, servers: [], isSingleProbe };
   return isAlone
     ? { ...all, hosts: ['a'], servers: all.servers.slice(0, 1) }
     : { ...all, showsIdleRelay: false };

@@ -77,6 +77,7 @@ const FORMS = {
       ],
     },
     bare: { size: 200, host: 98, lanes: [98], servers: [] },
+    probe: { size: 226, host: 114, lanes: [114], servers: [] },
     pair: {
       size: 272,
       host: 120,
@@ -112,6 +113,7 @@ const FORMS = {
       ],
     },
     bare: { size: 150, host: 84, lanes: [168], servers: [] },
+    probe: { size: 150, host: 84, lanes: [168], servers: [] },
     pair: {
       size: 190,
       host: 92,
@@ -150,10 +152,14 @@ export const LABEL_ROOM = 34;
 /** Half the length of a TURN server, and its extent across. */
 const TURN_BOX = { wide: [104, 112, 300], narrow: [56, 140, 366] } as const;
 
-function chooseForm({ hosts, servers, turn }: Cast, hasShared: boolean): keyof typeof FORMS.wide {
+function chooseForm(
+  { hosts, servers, turn, isSingleProbe }: Cast,
+  hasShared: boolean,
+): keyof typeof FORMS.wide {
   if (hosts.length === 1) return servers.length > 1 ? 'tests' : 'alone';
   if (hasShared) return 'shared';
   if (turn) return 'turn';
+  if (isSingleProbe) return 'probe';
   return servers.length > 0 ? 'pair' : 'bare';
 }
 
