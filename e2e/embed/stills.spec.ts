@@ -13,7 +13,7 @@ import { decodePicture } from '../support/still.ts';
 
 const PATH = '/embed/nat/two-cones/';
 /** Frame without a label. */
-const UNLABELLED = 24;
+const UNLABELLED = 21;
 
 const openShare = (page: Page, frame: number | string) =>
   FigureView.open(page, `${PATH}?f=${frame}&share=1`);
