@@ -105,7 +105,7 @@ test('PNG is 1,920 pixels wide and not blank, and JSON holds every action and ca
   expect(document.run.deviations).toHaveLength(1);
   expect(document.frames).toHaveLength(Number(await figure.slider.getAttribute('max')) + 1);
   expect(document.frames[5].caption).toBe(run.captionAt(5));
-  await expect(figure.root.getByRole('status')).toHaveText(/^Saved .+\.json\.$/);
+  await expect(figure.root.getByRole('status').first()).toHaveText(/^Saved .+\.json\.$/);
 });
 
 test('the list has every frame with its caption, and moves the figure', async ({ page }) => {
