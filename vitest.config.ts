@@ -9,6 +9,7 @@ const VITE_TESTS = [
   'src/embed/**/*.test.ts',
   'src/player/player.test.ts',
   'src/catalog/questions.test.ts',
+  'src/site/talk/presentation.test.ts',
   'src/topics/crdt/engine/session/{author-log,writing}.test.ts',
   'src/topics/lsm/figures/{simulator/list/run,store/labels}.test.ts',
   'src/topics/nat/figures/simulator/controls.test.ts',

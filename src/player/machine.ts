@@ -32,6 +32,8 @@ interface PlayTarget extends Passage {
   readonly speed: number;
   /** Frames that are shown instead of the stops. */
   readonly via?: readonly number[];
+  /** Time for which each of them is shown. */
+  readonly beatMs?: number;
 }
 
 export type PlayerEvent =
@@ -161,6 +163,7 @@ export const playerMachine = createMachine(
   {
     delays: {
       beat: ({ context }) =>
+        context.playTarget?.beatMs ??
         (context.playTarget?.durationsMs?.[context.frame] ??
           getBeat(context)?.durationMs ??
           1000 / FRAMES_PER_SECOND) / getPlaybackRate(context),
@@ -178,7 +181,7 @@ export const playerMachine = createMachine(
           if (event.type === 'PLAY_VIA') {
             const { via, beatMs } = event;
             const speed = 1000 / FRAMES_PER_SECOND / beatMs;
-            return { kind: 'catch-up', frame: via.at(-1)!, via, speed };
+            return { kind: 'catch-up', frame: via.at(-1)!, via, beatMs, speed };
           }
           if (event.type !== 'PLAY_TO') return null;
           const { kind = 'story', frame, durationsMs } = event;

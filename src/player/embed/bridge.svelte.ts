@@ -3,6 +3,7 @@ import { resolveFrame } from '#core/timeline.ts';
 import { isOfflinePage } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
 import { retryLoad } from '../retry-load.ts';
+import { TALK_FRAME_NAME } from '../talk/talk.ts';
 import { bindKeys, resolveStops, setStops } from './clicker.ts';
 import { type EmbedContext, isFramed, postToHost } from './context.ts';
 import { createHeightReporter } from './height.ts';
@@ -30,11 +31,16 @@ export async function applyParameters(context: EmbedContext): Promise<void> {
   if (searchParams.get('ask') === '1')
     (await retryLoad(() => import('../ask/start-question.ts'))).startQuestion(context);
   // A host reveals the iframe at `ready`, so the layout is fetched before that.
-  await LAYOUTS[searchParams.get('view') ?? '']?.();
+  await Promise.all([LAYOUTS[searchParams.get('view') ?? '']?.(), joinTalk(context)]);
   if (searchParams.get('print') !== 'strip') return;
   const { default: Strip } = await retryLoad(() => import('./Strip.svelte'));
   mount(Strip, { target: root.parentElement!, props: { player, stage } });
   document.documentElement.dataset.print = 'strip';
+}
+
+async function joinTalk(context: EmbedContext): Promise<void> {
+  if (window.name !== TALK_FRAME_NAME) return;
+  (await retryLoad(() => import('../talk/cued-figure.svelte.ts'))).followCues(context);
 }
 
 /** Clips the run, and reports an invalid link, clip or stop to the host. */

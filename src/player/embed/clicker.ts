@@ -30,7 +30,7 @@ export function setStops(context: EmbedContext, stops: string): void {
 }
 
 /** Goes to the adjacent stop, or sends `edge` if there is none. */
-function goToAdjacentStop(context: EmbedContext, dir: 'next' | 'prev'): void {
+export function goToAdjacentStop(context: EmbedContext, dir: 'next' | 'prev'): void {
   const { player, searchParams } = context;
   const stops = resolveStops(context);
   const frame =

@@ -3,6 +3,8 @@ export interface Talk {
   /** Name of a downloaded file, without its extension. */
   readonly name: string;
   readonly title: string;
+  /** Shown on the first slide, which is the title slide. */
+  readonly speaker?: string | undefined;
   /** Path of the page that the talk comes from. */
   readonly home: string;
   readonly slides: readonly Slide[];
@@ -17,7 +19,18 @@ export interface Slide {
   readonly anchor?: string | undefined;
   /** Sentences of a text slide. */
   readonly points?: readonly string[];
+  /** Rows of a text slide's table, of which the first has the headings. */
+  readonly table?: readonly (readonly string[])[] | undefined;
+  /** Path of a page of the site, whose address a text slide shows. */
+  readonly link?: string | undefined;
   readonly figure?: SlideFigure;
+  /**
+   * Text below the figure, in place of the frame's caption. If it is empty, captions appear only
+   * while the figure plays.
+   */
+  readonly caption?: string | undefined;
+  /** Words that are bold wherever they first occur in a point or in `caption`. */
+  readonly terms?: readonly string[] | undefined;
   /** What is deliberately wrong with the protocol that the figure shows. */
   readonly flaw?: string | undefined;
   /** Possible answers, if the title is a question. */
@@ -34,6 +47,8 @@ export interface SlideFigure {
   readonly query: string;
   /** Labels or indices of the frames at which the clicker stops; at least one. */
   readonly stops: readonly string[];
+  /** Frame from which the figure plays to its first stop. Default: the previous stop, or else 0. */
+  readonly from?: string | undefined;
 }
 
 /** Receives the finished share of a task, from 0 to 1. It cancels the task by throwing. */

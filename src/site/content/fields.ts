@@ -14,16 +14,41 @@ const works = v.optional(
 );
 
 const points = v.pipe(v.array(text), v.maxLength(5, 'A slide has room for five sentences'));
+const cell = v.pipe(v.union([v.string(), v.number()]), v.toString());
+const textSlide = createObject({
+  title: text,
+  points: v.optional(points),
+  table: v.optional(v.pipe(v.array(v.array(cell)), v.maxLength(7, 'A slide has room for 7 rows'))),
+  notes: optionalText,
+});
+const figureSlide = createObject({
+  at: v.pipe(text, v.regex(/^[\w-]+\/[\w-]+$/, 'Write it as scenario/frame')),
+  title: text,
+  text: optionalText,
+  from: v.optional(cell),
+  show: v.optional(v.picklist(['timeline', 'algorithm'])),
+  choices: v.optional(v.array(cell)),
+  notes: optionalText,
+});
+const listedSlide = v.lazy((slide) =>
+  typeof slide === 'object' && slide && 'at' in slide ? figureSlide : textSlide,
+);
+const slideEdits = v.record(v.string(), v.union([text, v.literal(false)]));
 const lectureSection = createObject({
+  title: optionalText,
   opening: v.optional(points),
-  slides: v.optional(v.record(v.string(), v.union([text, v.literal(false)]))),
+  slides: v.optional(
+    v.lazy((slides) => (Array.isArray(slides) ? v.array(listedSlide) : slideEdits)),
+  ),
   conclusion: v.optional(createObject({ title: text, points })),
 });
 const lecture = createObject({
   sections: v.optional(v.record(v.string(), lectureSection), {}),
   broken: textsByKey,
   summary: v.optional(points),
+  sources: v.optional(points),
 });
+export type ListedSlide = v.InferOutput<typeof listedSlide>;
 
 /** `docs/articles.md` describes each field. */
 const SCHEMA = createObject({

@@ -1,16 +1,22 @@
 <!-- @component The current slide. The figure of the next scene loads behind it. -->
 <script lang="ts">
-import { describeFlaw, type Slide } from '#player/talk/talk.ts';
-import { listScenes, type Position, type Scene } from './positions.ts';
+import type { Cue } from '#player/talk/cue.ts';
+import { describeFlaw } from '#player/talk/talk.ts';
+import { markTerms } from '#player/talk/terms.ts';
+import { findStart, listScenes, type Scene } from './positions.ts';
+import type { Presentation } from './presentation.svelte.ts';
 import TalkFigure from './TalkFigure.svelte';
+import TextSlide from './TextSlide.svelte';
 
 interface Props {
-  slides: readonly Slide[];
-  position: Position;
-  onkey: (key: string) => void;
+  presentation: Presentation;
+  speaker: string | undefined;
 }
-const { slides, position, onkey }: Props = $props();
-const slide = $derived(slides[position.slide]!);
+const { presentation, speaker }: Props = $props();
+const { slides, slide, position, playingMs } = $derived(presentation);
+const startsSection = $derived(
+  slide.section !== slides[position.slide - 1]?.section && slide.section !== slide.title,
+);
 
 /** Without stops of its own, a figure passes each key of the clicker on to the talk. */
 const PARAMETERS = { view: 'slide', stops: '' };
@@ -23,41 +29,52 @@ const loaded = $derived(upcoming.slice(0, readyScenes.includes(upcoming[0]!) ? 2
 /** Returns the index of the slide that a scene shows now, or will show next. */
 const findSlide = ({ first }: Scene): number =>
   slides.findIndex(({ figure }, index) => figure && index >= Math.max(first, position.slide));
+
+/** Returns the cue of a slide. A later slide waits at the frame from which it will play. */
+function getCue(index: number): Cue {
+  const { figure, caption: text, terms } = slides[index]!;
+  const caption = text === undefined ? undefined : markTerms([text], terms)[0];
+  if (index !== position.slide)
+    return { frame: findStart(slides, { slide: index, stop: 0 }).from, caption };
+  const start = presentation.isPlayed ? findStart(slides, position) : {};
+  return { frame: figure!.stops[position.stop]!, ...start, caption };
+}
 </script>
 
 <div class="slide">
-  <div
-    class={['words', { text: !slide.figure, 'cover dark-band': position.slide === 0 }]}
-    aria-live="polite"
-  >
-    <h1>{slide.title}</h1>
-    {#if slide.flaw}<p class="flaw">{describeFlaw(slide.flaw)}</p>{/if}
-    {#if slide.points?.length}
-      <ul>
-        {#each slide.points as point, i (i)}<li>{point}</li>{/each}
-      </ul>
-    {/if}
-    {#if slide.choices}
-      <ol>
-        {#each slide.choices as choice, i (i)}<li>{choice}</li>{/each}
-      </ol>
+  <div class="words" aria-live="polite">
+    {#if slide.figure}
+      <h1>
+        {#if startsSection}<small>{slide.section}</small>{/if}
+        {slide.title}
+      </h1>
+      {#if slide.flaw}<p class="flaw">{describeFlaw(slide.flaw)}</p>{/if}
+      {#if slide.choices}
+        <ol>
+          {#each slide.choices as choice, i (i)}<li>{choice}</li>{/each}
+        </ol>
+      {/if}
+    {:else}
+      <TextSlide {slide} isCover={position.slide === 0} {speaker} />
     {/if}
   </div>
   {#each loaded as scene (scene)}
     {@const index = findSlide(scene)}
     {@const isCurrent = index === position.slide}
-    {@const figure = slides[index]!.figure!}
     <div class="scene" inert={!isCurrent}>
       <TalkFigure
-        {figure}
-        frame={figure.stops[isCurrent ? position.stop : 0]!}
+        figure={slides[index]!.figure!}
+        cue={getCue(index)}
         parameters={PARAMETERS}
         title={isCurrent ? 'The current figure' : 'The next figure'}
-        {onkey}
+        onkey={presentation.press}
+        onedge={(dir) => presentation.press({ key: dir === 'next' ? 'PageDown' : 'PageUp' })}
+        onplaying={(ms) => isCurrent && (presentation.playingMs = ms)}
         onready={() => (readyScenes = [...readyScenes, scene])}
       />
     </div>
   {/each}
+  {#if playingMs > 0}<i class="progress" style:animation-duration="{playingMs}ms"></i>{/if}
 </div>
 
 <style>
@@ -81,6 +98,11 @@ h1 {
   font: 700 1.1em / 1.2 var(--sans);
   letter-spacing: 0;
   text-wrap: pretty;
+}
+small {
+  display: block;
+  color: var(--accent);
+  font-size: 0.75em;
 }
 .flaw {
   max-width: 17em;
@@ -116,36 +138,18 @@ ol {
 .scene[inert] {
   opacity: 0;
 }
-.text {
-  display: grid;
+/* Tells the presenter that the figure is still playing, so that a press would finish it. */
+.progress {
   position: absolute;
-  inset: 0;
-  z-index: 1;
-  align-content: safe center;
-  padding: 1em 9vw 2em;
-  overflow-y: auto;
-
-  h1 {
-    font: 800 2.1em / 1.1 var(--display);
-    letter-spacing: -0.03em;
-  }
+  inset: auto 0 0;
+  height: 0.2em;
+  background: var(--active);
+  transform-origin: left;
+  animation: grow linear both;
 }
-ul {
-  margin: 0.4em 0 0;
-  padding-left: 1em;
-  font-size: 1.25em;
-  line-height: 1.3;
-  text-wrap: pretty;
-
-  li {
-    margin-top: 0.65em;
+@keyframes grow {
+  from {
+    transform: scaleX(0);
   }
-  &:has(li:only-child) {
-    padding: 0;
-    list-style: none;
-  }
-}
-.cover h1 {
-  font-size: 2.8em;
 }
 </style>

@@ -1,27 +1,37 @@
-<!-- @component An iframe with a figure, which follows `frame` and passes on the keys that it gets. -->
+<!-- @component An iframe with a figure, which follows `cue` and passes on the keys that it gets. -->
 <script lang="ts">
 import { untrack } from 'svelte';
-import type { FigureMessage } from '#player/embed/messages.ts';
+import type { FigureMessage, HostCommand } from '#player/embed/messages.ts';
+import type { Cue, PlaybackReport, TalkCommand } from '#player/talk/cue.ts';
 import { type SlideFigure, TALK_FRAME_NAME } from '#player/talk/talk.ts';
 import { getFigureSource, hasFailedToLoad } from './figure-source.ts';
+import type { KeyPress } from './keys.ts';
+import { theme } from './theme.svelte.ts';
 
 interface Props {
   figure: SlideFigure;
-  frame: string;
+  cue: Cue;
   /** URL parameters that select the layout and the controls. */
   parameters: Readonly<Record<string, string>>;
   title: string;
-  onkey: (key: string) => void;
+  onkey: (press: KeyPress) => void;
+  /** Called for a step past the figure's first or last stop. */
+  onedge: (dir: 'next' | 'prev') => void;
+  onplaying?: (durationMs: number) => void;
   /** Called when the figure runs. */
   onready?: (iframe: HTMLIFrameElement) => void;
 }
-const { figure, frame, parameters, title, onkey, onready }: Props = $props();
+const { figure, cue, parameters, title, onkey, onedge, onplaying, onready }: Props = $props();
 
 // Another address would load the figure again, so later frames are sent as messages.
-const source = untrack(() => {
-  const { theme = 'auto' } = document.documentElement.dataset;
-  return getFigureSource(figure, { ...parameters, f: frame, steps: '1', theme });
-});
+const source = untrack(() =>
+  getFigureSource(figure, {
+    ...parameters,
+    f: cue.from ?? cue.frame,
+    steps: '1',
+    theme: theme.name,
+  }),
+);
 const CHECK_INTERVAL_MS = 400;
 let iframe = $state() as HTMLIFrameElement;
 let isReady = $state(false);
@@ -48,18 +58,25 @@ $effect(() => {
   return () => clearInterval(timer);
 });
 
-function onmessage({ source, data }: MessageEvent<FigureMessage>): void {
+function onmessage({ source, data }: MessageEvent<FigureMessage | PlaybackReport>): void {
   if (source !== iframe.contentWindow) return;
-  if (data.type === 'key') onkey(data.key);
-  if (data.type === 'edge') onkey(data.dir === 'next' ? 'PageDown' : 'PageUp');
+  if (data.type === 'key') onkey(data);
+  if (data.type === 'edge') onedge(data.dir);
+  if (data.type === 'talk:playing') onplaying?.(data.durationMs);
   if (data.type !== 'ready') return;
   isReady = true;
   onready?.(iframe);
 }
 
-$effect(() => {
-  if (isReady) iframe.contentWindow?.postMessage({ lockstep: 1, type: 'goto', f: frame }, '*');
-});
+/** A command that comes while the figure loads is ignored. */
+export function send(command: TalkCommand | HostCommand): void {
+  if (isReady) iframe.contentWindow?.postMessage(command, '*');
+}
+
+/** An equal cue must not be sent again, since the figure would play again. */
+const cueText = $derived(JSON.stringify(cue));
+$effect(() => send({ type: 'talk:cue', cue: JSON.parse(cueText) }));
+$effect(() => send({ lockstep: 1, type: 'set', theme: theme.name }));
 </script>
 
 <svelte:window {onmessage} ononline={retry} onkeydowncapture={retry} onclickcapture={retry} />

@@ -1,16 +1,18 @@
-<!-- @component A second copy of the slide's figure with all its controls, so the slide stays as it is. -->
+<!-- @component A second copy of a slide's figure with all its controls, so the slide stays as it is. -->
 <script lang="ts">
-import type { SlideFigure } from '#player/talk/talk.ts';
+import type { Position } from './positions.ts';
+import type { Presentation } from './presentation.svelte.ts';
 import TalkFigure from './TalkFigure.svelte';
 
 interface Props {
-  figure: SlideFigure;
-  frame: string;
-  onkey: (key: string) => void;
-  /** Called when the figure runs, and takes the keys. */
-  onready: () => void;
+  presentation: Presentation;
+  /** Place in the talk at which it was last opened. */
+  position: Position;
 }
-const { figure, frame, onkey, onready }: Props = $props();
+const { presentation, position }: Props = $props();
+const figure = $derived(presentation.slides[position.slide]!.figure!);
+let shown: TalkFigure;
+let figureWindow = $state.raw<Window | null>(null);
 
 /** A larger screen enlarges a figure of this size, so that an audience can read it. */
 const LAYOUT_PX = { width: 1100, height: 640 };
@@ -18,24 +20,36 @@ let width = $state(0);
 let height = $state(0);
 const scale = $derived(Math.max(1, Math.min(width / LAYOUT_PX.width, height / LAYOUT_PX.height)));
 
-/** The clicker now steps this figure, and Escape leaves it unless that closes one of its menus. */
+export const press = (dir: 'next' | 'prev'): void => shown.send({ type: 'talk:press', dir });
+
+/** Escape leaves the figure, unless it closes one of its menus. */
 function connect({ contentWindow }: HTMLIFrameElement): void {
-  onready();
-  contentWindow!.focus();
-  contentWindow!.addEventListener('keydown', ({ key, defaultPrevented }) => {
-    if (key === 'Escape' && !defaultPrevented) onkey(key);
+  figureWindow = contentWindow;
+  contentWindow!.addEventListener('keydown', (event) => {
+    if (event.key === 'Escape' && !event.defaultPrevented) presentation.press(event);
   });
 }
+
+$effect(() => {
+  if (presentation.isTrying) figureWindow?.focus();
+});
 </script>
 
-<div class="cover" bind:clientWidth={width} bind:clientHeight={height}>
+<div
+  class="cover"
+  inert={!presentation.isTrying}
+  bind:clientWidth={width}
+  bind:clientHeight={height}
+>
   <div class="scaled" style:--scale={scale}>
     <TalkFigure
+      bind:this={shown}
       {figure}
-      {frame}
+      cue={{ frame: figure.stops[position.stop]! }}
       parameters={{ view: 'fit', ask: '0' }}
       title="The figure with its controls"
-      {onkey}
+      onkey={presentation.press}
+      onedge={presentation.settle}
       onready={connect}
     />
   </div>
@@ -47,6 +61,10 @@ function connect({ contentWindow }: HTMLIFrameElement): void {
   inset: 0;
   z-index: 2;
   background: var(--board);
+
+  &[inert] {
+    visibility: hidden;
+  }
 }
 .scaled {
   width: calc(100% / var(--scale));

@@ -6,6 +6,8 @@ import type { SlideFigure } from '#player/talk/talk.ts';
 /** A paragraph, with the frame that it points to, if any. */
 export interface Paragraph {
   readonly text: string;
+  /** The text without its sentences about code, a table or a list, if it has no pointer. */
+  readonly standalone?: string;
   /** The sentence that contains the pointer, or the question of a prediction. */
   readonly sentence?: string;
   readonly figure?: SlideFigure;
@@ -23,8 +25,8 @@ export interface Section {
   readonly results: string[];
 }
 
-/** Returns the kind of figure that a scenario's embed page shows. */
-export type FindKind = (topic: string, scenario: string) => string;
+/** Returns the topic of a scenario, and the kind of figure that its embed page shows. */
+export type FindFigure = (scenario: string) => Pick<SlideFigure, 'topic' | 'kind'>;
 
 export const INTRODUCTION = 'Introduction';
 /** Bold text of fewer words is the name of a button or a term. */
@@ -43,22 +45,30 @@ function findSentence(block: HTMLElement, element: HTMLElement, html: string): s
   return segmenter.segment(getText(block)).containing(offset)?.segment.trim() ?? getText(element);
 }
 
-function readFigure(pointer: HTMLElement, findKind: FindKind): SlideFigure {
-  const { pathname, searchParams } = new URL(pointer.getAttribute('href')!, 'file:///');
-  const [topic, scenario, frame] = pathname.split('/').slice(-4) as [string, string, string];
-  return {
-    topic,
-    scenario,
-    kind: findKind(topic, scenario),
-    query: `${searchParams}`,
-    stops: [frame],
-  };
+/** Words with which a sentence refers to something else on the article's page. */
+const REFERENCE =
+  /\b(th(e|is|ese) (following|next figure|table|commands?|queries|query|code|list)|(figure|table|code|list) (below|above))\b|:$/i;
+
+/** Returns a paragraph's text without what announces a block, since no slide would show that. */
+function omitAnnouncements(block: HTMLElement): string {
+  const next = block.nextElementSibling;
+  const isBeforeBlock = next?.matches('pre, table') || next?.querySelector('pre, table');
+  const sentences = splitSentences(getText(block));
+  // A figure may contain a table too, but has slides of its own.
+  if (isBeforeBlock && !next!.classList.contains('dock')) sentences.pop();
+  return sentences.filter((sentence) => !REFERENCE.test(sentence)).join(' ');
 }
 
-function readParagraph(block: HTMLElement, html: string, findKind: FindKind): Paragraph {
+function readFigure(pointer: HTMLElement, findFigure: FindFigure): SlideFigure {
+  const { pathname, searchParams } = new URL(pointer.getAttribute('href')!, 'file:///');
+  const [scenario, frame] = pathname.split('/').slice(-3) as [string, string];
+  return { ...findFigure(scenario), scenario, query: `${searchParams}`, stops: [frame] };
+}
+
+function readParagraph(block: HTMLElement, html: string, findFigure: FindFigure): Paragraph {
   const pointer = block.querySelector('a[data-points]');
-  if (!pointer) return { text: getText(block) };
-  const figure = readFigure(pointer, findKind);
+  if (!pointer) return { text: getText(block), standalone: omitAnnouncements(block) };
+  const figure = readFigure(pointer, findFigure);
   if (!pointer.classList.contains('to-frame'))
     return { text: getText(block), sentence: findSentence(block, pointer, html), figure };
   for (const label of block.querySelectorAll('.to-frame, .kicker')) label.remove();
@@ -78,7 +88,14 @@ function listResults(block: HTMLElement, html: string): string[] {
     .map((bold) => findSentence(block, bold, html));
 }
 
-export function readSections(html: string, findKind: FindKind): readonly Section[] {
+function removeFootnotes(html: string): string {
+  const root = parse(html);
+  for (const part of root.querySelectorAll('[data-footnotes], [data-footnote-ref]')) part.remove();
+  return root.toString();
+}
+
+export function readSections(article: string, findFigure: FindFigure): readonly Section[] {
+  const html = removeFootnotes(article);
   const root = parse(html);
   // A figure has a slide of its own only if the text does not point into it.
   for (const figure of root.querySelectorAll('.key-frame'))
@@ -90,7 +107,7 @@ export function readSections(html: string, findKind: FindKind): readonly Section
       sections.push({ title: getText(block), anchor: block.id, paragraphs: [], results: [] });
     else if (!block.parentNode!.closest('li') && getText(block)) {
       if (!block.classList.contains('answer')) results.push(...listResults(block, html));
-      paragraphs.push(readParagraph(block, html, findKind));
+      paragraphs.push(readParagraph(block, html, findFigure));
     }
   }
   return sections;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseArticles } from '../content/parse-articles.ts';
 import { readSections } from './article-sections.ts';
 import { createLecture } from './lecture.ts';
-import { findPosition, listPositions, listScenes } from './positions.ts';
+import { findPosition, findStart, listPositions, listScenes } from './positions.ts';
 
 const point = (path: string, text: string, name = 'points') =>
   `<a class="${name}" data-points="x" href="/base/embed/paxos/${path}/">${text}</a>`;
@@ -16,20 +16,19 @@ const HTML = `<p>Two clients ask. Who wins?</p>
   <div class="dock"><p class="key-frame">${point('duel/7', 'A duel')}</p></div>
   <h2 id="more">Going further</h2><p>${point('vote/end', 'More')}</p>`;
 
-function createSlides(yaml = '') {
+const findFigure = () => ({ topic: 'paxos', kind: 'Board' });
+
+function createSlides(yaml = '', html = HTML) {
   const [article] = parseArticles({
     'a.mdx': '---\ntitle: T\ndescription: D\n---\n',
     'a.yaml': yaml,
   });
-  return createLecture(
-    article!,
-    readSections(HTML, () => 'Board'),
-  ).slides;
+  return createLecture(article!, readSections(html, findFigure), findFigure).slides;
 }
 
 test('an article without edits is a whole lecture', () => {
   expect(createSlides()).toMatchObject([
-    { title: 'T', points: ['D'] },
+    { title: 'T', points: ['D', expect.stringContaining('generated')] },
     { points: ['Two clients ask.', 'Who wins?'] },
     { title: 'Votes', anchor: 'votes', points: ['Let them vote.'] },
     {
@@ -62,7 +61,61 @@ test('the data file replaces, omits and marks slides', () => {
   ]);
 });
 
+test('a list of slides replaces those of a section, and the lecture ends with its sources', () => {
+  const slides =
+    createSlides(`sources: [{ title: A, by: X, url: 'https://a.example/' }, { title: B, by: Y, url: 'https://b.example/' }]
+lecture:
+    broken: { other: no disk }
+    summary: [S]
+    sources: [B]
+    sections:
+      Introduction: { slides: [] }
+      Votes:
+        title: Voting
+        slides:
+          - { at: vote/0, title: Start, text: A **quorum** decides. }
+          - { at: vote/end, title: Who?, choices: [1, 2], show: timeline, from: 3 }
+          - { at: other/end, title: Other, notes: N }
+          - { title: Table, table: [[a, b], [1, '']] }`);
+  expect(slides).toMatchObject([
+    { points: ['D'] },
+    { section: 'Voting', caption: 'A quorum decides.', terms: ['quorum'], notes: 'Let them vote.' },
+    {
+      figure: {
+        scenario: 'vote',
+        kind: 'Board',
+        query: 'show=timeline',
+        stops: ['end'],
+        from: '3',
+      },
+      caption: '',
+      choices: ['1', '2'],
+      notes: 'B. It is later. Much.',
+    },
+    { flaw: 'no disk', notes: 'N' },
+    {
+      table: [
+        ['a', 'b'],
+        ['1', ''],
+      ],
+    },
+    { points: ['S'] },
+    { points: ['B (Y)'], link: '/articles/a/' },
+  ]);
+});
+
+test('no slide has a footnote, or announces code, a table or a list', () => {
+  const html = `<h2 id="a">A</h2><p>One.<sup><a data-footnote-ref>1</a></sup> Run it.</p><pre>ls</pre>
+    <h2 id="b">B</h2><p>Two. There are three, and they are:</p><ul><li>x</li></ul>
+    <h2 id="c">C</h2><p>The table has all levels. Three.</p>
+    <section data-footnotes><h2>Footnotes</h2><ol><li><p>Note <a>↩</a></p></li></ol></section>`;
+  const points = createSlides('', html).map(({ points }) => points);
+  expect(points.slice(1, -1)).toEqual([['One.'], ['Two.'], ['Three.']]);
+});
+
 test.each([
+  ['sections: { Votes: { slides: [{ at: vote, title: X }] } }', 'scenario/frame'],
+  ['sections: { Votes: { slides: [{ at: vote/0, title: X, txt: Y }] } }', 'text'],
   ['sections: { Vote: {} }', 'Votes'],
   ['sections: { Votes: { slides: { vote/x: X } } }', 'vote/stuck/2'],
   ['broken: { votes: X }', 'duel'],
@@ -80,4 +133,27 @@ test('slides of one run share a scene, and any address opens a slide', () => {
     findPosition(listPositions(slides), hash),
   );
   expect(found).toEqual([0, 3, 3, 7, 0]);
+});
+
+test('a press plays a new run from its start, and a known run from where it was left', () => {
+  const shows = (scenario: string, stops: string[], rest = {}) => ({
+    title: '',
+    section: '',
+    figure: { ...findFigure(), scenario, query: '', stops, ...rest },
+  });
+  const slides = [
+    shows('duel', ['5', '9']),
+    shows('duel', ['12']),
+    { title: '', section: '' },
+    shows('duel', ['14']),
+    shows('duel', ['20'], { query: 'show=timeline' }),
+    shows('duel', ['20'], { query: 'a=own' }),
+    shows('vote', ['8'], { from: '6' }),
+    shows('other', ['3', '4'], { query: 'ask=1' }),
+  ];
+  const starts = listPositions(slides)
+    .filter(({ slide }) => slide !== 2)
+    .map((position) => findStart(slides, position))
+    .map(({ from, hasLeadIn }) => (hasLeadIn ? `show ${from}` : from));
+  expect(starts).toEqual(['show 0', '5', '9', 'show 12', 'show 14', 'show 0', 'show 6', '3', '3']);
 });

@@ -1,17 +1,34 @@
+import { topicListings } from '#catalog/listings.ts';
 import type { Slide, Talk } from '#player/talk/talk.ts';
 import type { Article } from '../content/parse-articles.ts';
 import { checkName } from '../content/source-error.ts';
-import { INTRODUCTION, type Paragraph, type Section, splitSentences } from './article-sections.ts';
+import {
+  type FindFigure,
+  INTRODUCTION,
+  type Paragraph,
+  type Section,
+  splitSentences,
+} from './article-sections.ts';
+import {
+  createListedSlide,
+  extractTerms,
+  joinTexts,
+  nameFrame,
+  type SlideContent,
+} from './listed-slides.ts';
 
-/** Generates a lecture from an article's sections. Its field `lecture` can replace any sentence. */
+/** Generates a lecture from an article's sections. Its field `lecture` can replace any slide. */
 
 type LectureSource = Pick<Article, 'slug' | 'data' | 'locate'>;
+type Groups = readonly (readonly Paragraph[])[];
 
 /** Heading at which an article's main story, and so its lecture, ends. */
 const APPENDIX = 'Going further';
 /** What fits on a slide of text. */
 const MAX_WORDS = 70;
 const MAX_POINTS = 5;
+const GENERATED_NOTE =
+  'These slides are generated from the article, and have not been edited as a lecture.';
 
 /** Returns as many of the first sentences as fit on a slide; at least one. */
 function fitSentences(sentences: readonly string[]): readonly string[] {
@@ -20,11 +37,8 @@ function fitSentences(sentences: readonly string[]): readonly string[] {
   return sentences.slice(0, MAX_POINTS).filter((_, i) => i === 0 || countWords(i + 1) <= MAX_WORDS);
 }
 
-const joinTexts = (paragraphs: readonly Paragraph[]): string =>
-  paragraphs.map(({ text }) => text).join('\n\n');
-
 /** Groups each paragraph that has a frame with those after it. The first group has no frame. */
-function groupParagraphs(paragraphs: readonly Paragraph[]): readonly (readonly Paragraph[])[] {
+function groupParagraphs(paragraphs: readonly Paragraph[]): Groups {
   const groups: Paragraph[][] = [[]];
   for (const paragraph of paragraphs) {
     if (paragraph.figure) groups.push([]);
@@ -34,52 +48,63 @@ function groupParagraphs(paragraphs: readonly Paragraph[]): readonly (readonly P
 }
 
 /** Names each slide `scenario/frame`. A second slide with the same frame ends in `/2`. */
-function listKeys(passages: readonly Paragraph[]): readonly string[] {
-  const names = passages.map(({ figure }) => `${figure!.scenario}/${figure!.stops[0]}`);
+function listKeys(groups: Groups): readonly string[] {
+  const names = groups.map(([passage]) => nameFrame(passage!));
   return names.map((name, i) => {
     const earlier = names.slice(0, i).filter((other) => other === name).length;
     return earlier > 0 ? `${name}/${earlier + 1}` : name;
   });
 }
 
-function createSectionSlides(source: Section, { data, locate }: LectureSource): Slide[] {
-  const { opening, slides = {}, conclusion } = data.lecture.sections[source.title] ?? {};
-  const title = source.title === INTRODUCTION ? 'The problem' : source.title;
-  const place = { section: title, anchor: source.anchor };
-  const [lead = [], ...groups] = groupParagraphs(source.paragraphs);
-  const keys = listKeys(groups.map(([passage]) => passage!));
-  for (const key of Object.keys(slides))
-    checkName(
-      locate('lecture', 'sections', source.title, 'slides', key),
-      'slide of this section',
-      key,
-      keys,
-    );
-
-  const figureSlides = groups.flatMap((group, i): Slide[] => {
+/** Creates a slide for each passage. `edits` has other headlines by key, or `false` to omit one. */
+function generateSlides(
+  groups: Groups,
+  edits: Readonly<Record<string, string | false>>,
+): readonly SlideContent[] {
+  const keys = listKeys(groups);
+  return groups.flatMap((group, i) => {
     const { figure, choices, answer, sentence } = group[0]!;
-    const words = slides[keys[i]!] ?? sentence!;
+    const words = edits[keys[i]!] ?? sentence!;
     if (words === false) return [];
-    const flaw = data.lecture.broken[figure!.scenario];
     const title = answer ? `Answer: ${answer} ${words}` : words;
-    return [
-      {
-        ...place,
-        title,
-        figure: figure!,
-        flaw,
-        notes: joinTexts(group),
-        ...(choices && { choices }),
-      },
-    ];
+    return { title, figure: figure!, notes: joinTexts(group), ...(choices && { choices }) };
   });
-  const points = opening ?? fitSentences(splitSentences(lead[0]?.text ?? ''));
-  const hasOpening = points.length > 0 || source.anchor !== undefined;
-  return [
-    ...(hasOpening ? [{ ...place, title, points, notes: joinTexts(lead) }] : []),
-    ...figureSlides,
-    ...(conclusion ? [{ ...place, ...conclusion, notes: joinTexts(groups.at(-1) ?? lead) }] : []),
-  ];
+}
+
+/** Returns the sentences of a section's first paragraph, without any about a block that no slide has. */
+const selectOpening = ([first]: readonly Paragraph[]): readonly string[] =>
+  fitSentences(splitSentences(first?.standalone ?? first?.text ?? ''));
+
+function createSectionSlides(
+  source: Section,
+  { data, locate }: LectureSource,
+  findFigure: FindFigure,
+): readonly Slide[] {
+  const edited = data.lecture.sections[source.title] ?? {};
+  const { opening, slides = {}, conclusion } = edited;
+  const title = edited.title ?? (source.title === INTRODUCTION ? 'The problem' : source.title);
+  const [lead = [], ...groups] = groupParagraphs(source.paragraphs);
+  const contents: SlideContent[] = [];
+  if (Array.isArray(slides)) {
+    if (opening) contents.push({ title, points: opening });
+    contents.push(...slides.map((slide) => createListedSlide(slide, groups, findFigure)));
+  } else {
+    for (const key of Object.keys(slides)) {
+      const place = locate('lecture', 'sections', source.title, 'slides', key);
+      checkName(place, 'slide of this section', key, listKeys(groups));
+    }
+    const points = opening ?? selectOpening(lead);
+    if (points.length > 0 || source.anchor !== undefined) contents.push({ title, points });
+    contents.push(...generateSlides(groups, slides));
+  }
+  if (conclusion) contents.push({ ...conclusion, notes: joinTexts(groups.at(-1) ?? lead) });
+  return contents.map((content, i) => ({
+    ...extractTerms(content),
+    section: title,
+    anchor: source.anchor,
+    ...(content.figure && { flaw: data.lecture.broken[content.figure.scenario] }),
+    ...(i === 0 && { notes: [joinTexts(lead), content.notes].filter(Boolean).join('\n\n') }),
+  }));
 }
 
 /** Returns the author's summary: the paragraph “In summary”, or else the bold results. */
@@ -90,29 +115,63 @@ function findSummary(sections: readonly Section[], { data }: LectureSource): rea
   return results.length > 0 ? fitSentences(results) : [data.ending.lesson ?? data.description];
 }
 
-function checkNames(sections: readonly Section[], { data, locate }: LectureSource): void {
+/** Creates the last slide, with the selected sources or else the first ones; none without sources. */
+function createSourceSlides({ slug, data, locate }: LectureSource): readonly Slide[] {
+  const works = [...data.sources, ...data.further];
+  const titles =
+    data.lecture.sources ?? data.sources.slice(0, MAX_POINTS).map(({ title }) => title);
+  if (titles.length === 0) return [];
+  const known = works.map(({ title }) => title);
+  for (const [i, title] of titles.entries())
+    checkName(locate('lecture', 'sources', i), 'title of a source', title, known);
+  const mainOf = topicListings.find(({ article }) => article === slug);
+  const cited = titles.map((title) => works[known.indexOf(title)]!);
+  return [
+    {
+      title: 'Sources',
+      section: 'Summary',
+      points: cited.map(({ title, by }) => `${title} (${by})`),
+      terms: titles,
+      link: mainOf ? `/simulators/${mainOf.id}/` : `/articles/${slug}/`,
+      notes: cited.map(({ title, url }) => `${title}: ${url}`).join('\n\n'),
+    },
+  ];
+}
+
+function checkHeadings(sections: readonly Section[], { data, locate }: LectureSource): void {
   const titles = sections.map(({ title }) => title);
   for (const title of Object.keys(data.lecture.sections))
     checkName(locate('lecture', 'sections', title), 'heading', title, titles);
-  const paragraphs = sections.flatMap(({ paragraphs }) => paragraphs);
-  const scenarios = new Set(paragraphs.flatMap(({ figure }) => figure?.scenario ?? []));
-  for (const scenario of Object.keys(data.lecture.broken))
-    checkName(locate('lecture', 'broken', scenario), 'scenario of the lecture', scenario, [
-      ...scenarios,
-    ]);
+}
+
+function checkFlaws(
+  shown: readonly Pick<Slide, 'figure'>[],
+  { data, locate }: LectureSource,
+): void {
+  const scenarios = [...new Set(shown.flatMap(({ figure }) => figure?.scenario ?? []))];
+  for (const name of Object.keys(data.lecture.broken))
+    checkName(locate('lecture', 'broken', name), 'scenario of the lecture', name, scenarios);
 }
 
 /** Creates the lecture. Throws a `SourceError` if the field `lecture` names what the text lacks. */
-export function createLecture(article: LectureSource, allSections: readonly Section[]): Talk {
+export function createLecture(
+  article: LectureSource,
+  allSections: readonly Section[],
+  findFigure: FindFigure,
+): Talk {
   const end = allSections.findIndex(({ title }) => title === APPENDIX);
   const sections = end < 0 ? allSections : allSections.slice(0, end);
-  checkNames(sections, article);
+  checkHeadings(sections, article);
   const { title, description, standfirst = description, lecture } = article.data;
+  const story = sections.flatMap((section) => createSectionSlides(section, article, findFigure));
+  checkFlaws([...story, ...sections.flatMap(({ paragraphs }) => paragraphs)], article);
   const summary = lecture.summary ?? findSummary(sections, article);
+  const points = lecture.summary ? [standfirst] : [standfirst, GENERATED_NOTE];
   const slides: Slide[] = [
-    { title, section: title, points: [standfirst], notes: description },
-    ...sections.flatMap((section) => createSectionSlides(section, article)),
-    { title: 'Summary', section: 'Summary', points: summary },
+    { title, section: title, points, notes: description },
+    ...story,
+    extractTerms({ title: 'Summary', section: 'Summary', points: summary }),
+    ...createSourceSlides(article),
   ];
   return { name: article.slug, title, home: `/articles/${article.slug}/`, slides };
 }

@@ -45,3 +45,26 @@ export function listScenes(slides: readonly Slide[]): readonly Scene[] {
   }
   return scenes;
 }
+
+/** Identifies a figure's run, whichever view shows it. */
+function nameRun(figure: SlideFigure): string {
+  return getFigureAddress(figure, { show: '' }).split(/[?&]/).toSorted().join();
+}
+
+/** Finds the frame from which a forward press plays to a figure's stop. */
+export function findStart(
+  slides: readonly Slide[],
+  { slide, stop }: Position,
+): { readonly from: string; readonly hasLeadIn: boolean } {
+  const figure = slides[slide]!.figure!;
+  if (stop > 0) return { from: figure.stops[stop - 1]!, hasLeadIn: false };
+  // A question covers the picture's caption from the start, and would announce the wrong moment.
+  if (new URLSearchParams(figure.query).get('ask') === '1')
+    return { from: figure.stops[0]!, hasLeadIn: false };
+  if (figure.from !== undefined) return { from: figure.from, hasLeadIn: true };
+  const index = slides.slice(0, slide).findLastIndex((each) => each.figure);
+  const previous = slides[index]?.figure;
+  if (!previous || nameRun(previous) !== nameRun(figure)) return { from: '0', hasLeadIn: true };
+  const isOnScreen = index === slide - 1 && previous.query === figure.query;
+  return { from: previous.stops.at(-1)!, hasLeadIn: !isOnScreen };
+}

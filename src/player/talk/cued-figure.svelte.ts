@@ -1,0 +1,111 @@
+import { mount } from 'svelte';
+import { resolveFrame } from '#core/timeline.ts';
+import { goToAdjacentStop } from '../embed/clicker.ts';
+import { type EmbedContext, postToHost } from '../embed/context.ts';
+import type { Player } from '../player.svelte.ts';
+import type { Cue, PlaybackReport, TalkCommand } from './cue.ts';
+import { planPlayback } from './pace.ts';
+import SlideText from './SlideText.svelte';
+
+/** The side of a figure inside a talk: it plays to each cue, and leaves the clicker to the talk. */
+
+/** Time for which the audience sees a new run before its first event. */
+const LEAD_IN_MS = 1800;
+/** The captions of shorter beats would only flicker. */
+const MIN_NARRATED_BEAT_MS = 1500;
+
+const isMotionOff = (): boolean =>
+  matchMedia('(prefers-reduced-motion: reduce)').matches ||
+  document.documentElement.dataset.motion === 'off';
+
+function report(durationMs: number): void {
+  window.parent.postMessage({ type: 'talk:playing', durationMs } satisfies PlaybackReport, '*');
+}
+
+class CuePlayer {
+  readonly #player: Player;
+  #leadIn: ReturnType<typeof setTimeout> | undefined;
+  caption = $state.raw<Cue['caption']>();
+  /** Beat of the playback that has begun and has not been reported as finished. */
+  beatMs = $state<number | null>(null);
+
+  constructor(player: Player) {
+    this.#player = player;
+    $effect.root(() => {
+      $effect(() => {
+        if (this.beatMs === null || player.mode === 'playing') return;
+        this.beatMs = null;
+        report(0);
+      });
+    });
+  }
+
+  show({ frame, from = frame, hasLeadIn, caption }: Cue): void {
+    const player = this.#player;
+    clearTimeout(this.#leadIn);
+    [this.caption, this.beatMs] = [caption, null];
+    const [start, end] = [this.#resolve(from), this.#resolve(frame)];
+    if (start === null || end === null || start >= end || isMotionOff()) {
+      player.goto(frame);
+      report(0);
+      return;
+    }
+    player.goto(start);
+    const { isContinuous = false } = player.scenario.engine;
+    const plan = planPlayback(player.stops, start, end, isContinuous);
+    const play = (): void => {
+      player.send({ type: 'PLAY_VIA', ...plan });
+      this.beatMs = plan.beatMs;
+    };
+    if (hasLeadIn) this.#leadIn = setTimeout(play, LEAD_IN_MS);
+    else play();
+    report((hasLeadIn ? LEAD_IN_MS : 0) + (plan.via.length - 1) * plan.beatMs);
+  }
+
+  /** Returns a frame's index within the clip; `null` if the run has no such frame. */
+  #resolve(name: string): number | null {
+    const { timeline, branchId, first, last } = this.#player;
+    try {
+      return Math.max(first, Math.min(last, resolveFrame(timeline, branchId, name)));
+    } catch {
+      return null;
+    }
+  }
+}
+
+/** Keys of a clicker that a focused menu or slider would take, or the browser. */
+const CLICKER_KEYS = /^(PageUp|PageDown|F5)$/;
+
+function forwardClickerKey(event: KeyboardEvent): void {
+  const { key, code, keyCode, shiftKey, ctrlKey, metaKey, target } = event;
+  const isFreeEnter = key === 'Enter' && target === document.body;
+  if (ctrlKey || metaKey || !(CLICKER_KEYS.test(key) || isFreeEnter)) return;
+  event.preventDefault();
+  event.stopImmediatePropagation();
+  postToHost({ type: 'key', key, code, keyCode, shiftKey });
+}
+
+/** Call before `connectHost`, so that the first cue and every key arrive here. */
+export function followCues(context: EmbedContext): void {
+  const { player, root } = context;
+  const cued = new CuePlayer(player);
+  mount(SlideText, {
+    target: root.querySelector(':scope > .caption')!,
+    props: {
+      get runs() {
+        return cued.caption;
+      },
+      get isNarrating() {
+        return (cued.beatMs ?? 0) >= MIN_NARRATED_BEAT_MS;
+      },
+    },
+  });
+  const { timeline } = player;
+  addEventListener('keydown', forwardClickerKey, { capture: true });
+  addEventListener('message', ({ source, data }: MessageEvent<TalkCommand | null>) => {
+    if (source !== window.parent) return;
+    if (data?.type === 'talk:press') goToAdjacentStop(context, data.dir);
+    // A what-if with the presenter's own actions stays where it is.
+    if (data?.type === 'talk:cue' && player.timeline === timeline) cued.show(data.cue);
+  });
+}
