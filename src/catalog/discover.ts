@@ -2,17 +2,28 @@
 export type Modules<Value> = Readonly<Record<string, Value>>;
 
 /**
- * Equivalent of an eager `import.meta.glob` for plain Node, which runs the commands, scripts and
- * tests. Callers use it where `import.meta.env` is undefined; bundlers drop that branch.
+ * Equivalent of `import.meta.glob` for plain Node, which runs the commands, scripts and tests.
+ * Callers use it where `import.meta.env` is undefined; bundlers drop that branch.
  */
+export function listImporters<Value>(
+  pattern: string,
+  name = 'default',
+): Modules<() => Promise<Value>> {
+  const paths = process
+    .getBuiltinModule('node:fs')
+    .globSync(pattern, { cwd: import.meta.dirname })
+    .map((path) => path.replaceAll('\\', '/'));
+  return Object.fromEntries(
+    paths.map((path) => [path, async () => (await import(/* @vite-ignore */ path))[name]]),
+  );
+}
+
+/** The same for an eager `import.meta.glob`. */
 export async function importExports<Value>(
   pattern: string,
   name = 'default',
 ): Promise<Modules<Value>> {
-  const paths = process.getBuiltinModule('node:fs').globSync(pattern, { cwd: import.meta.dirname });
-  const entries = paths.map(async (found) => {
-    const path = found.replaceAll('\\', '/');
-    return [path, (await import(/* @vite-ignore */ path))[name]];
-  });
+  const importers = Object.entries(listImporters<Value>(pattern, name));
+  const entries = importers.map(async ([path, load]) => [path, await load()]);
   return Object.fromEntries(await Promise.all(entries));
 }

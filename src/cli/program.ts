@@ -1,14 +1,10 @@
 import { Option, Command as Program } from 'commander';
-import { articleTopics } from '#catalog/article-topics.ts';
 import { BadInput, type CliCommand, type CommandContext } from '#core/command.ts';
-import type { Topic } from '#core/topic.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { nodeContext } from './context.ts';
 import { addExport } from './export.ts';
 import { formatExamples } from './help.ts';
-import { openCommand } from './open.ts';
-import { readCommand } from './read.ts';
-import { exploreCommand, listCommand, runCommand } from './scenarios.ts';
+import { type Commands, loadCommands } from './load-commands.ts';
 import { addServe } from './serve.ts';
 
 const EXIT_SUCCESS = 0;
@@ -74,34 +70,11 @@ function collectOptions(program: Program, { options }: CliCommand): Record<strin
   );
 }
 
-async function addTopicCommands(
-  program: Program,
-  topic: Topic,
-  invocation: Invocation,
-): Promise<void> {
-  const commands = (await topic.commands?.()) ?? [];
-  if (commands.length === 0) return;
-  const group = program.command(topic.id).description(topic.title);
-  for (const command of commands) addCommand(group, command, invocation);
-}
-
-const GENERAL_COMMANDS = [listCommand, runCommand, exploreCommand, openCommand, readCommand];
-
-/**
- * Lists the topics whose commands must be loaded for a command line with this first argument. Only
- * the help and the message for an unknown command need all of them.
- */
-function listNeededTopics(firstArgument: string | undefined): readonly Topic[] {
-  if (GENERAL_COMMANDS.some(({ name }) => name === firstArgument)) return [];
-  const named = articleTopics.find(({ id }) => id === firstArgument);
-  return named ? [named] : articleTopics;
-}
-
-async function createProgram(
+function createProgram(
   name: string,
-  topics: readonly Topic[],
+  { groups, general }: Commands,
   invocation: Invocation,
-): Promise<Program> {
+): Program {
   const program = new Program(name)
     .description(
       'Run the simulations of Lockstep without a browser. Each command prints one JSON document. The exit status is 0 on success, 1 if a check fails, 2 for invalid input, and 3 for an unexpected error.',
@@ -115,8 +88,11 @@ async function createProgram(
       outputError: () => {},
     })
     .addHelpText('after', formatExamples(name));
-  for (const topic of topics) await addTopicCommands(program, topic, invocation);
-  for (const command of GENERAL_COMMANDS) addCommand(program, command, invocation);
+  for (const { topic, commands } of groups) {
+    const group = program.command(topic.id).description(topic.title);
+    for (const command of commands) addCommand(group, command, invocation);
+  }
+  for (const command of general) addCommand(program, command, invocation);
   addServe(program, invocation.out);
   addExport(program, invocation.context, invocation.out);
   return program;
@@ -132,7 +108,7 @@ export async function runCli(
   environment = processEnvironment,
 ): Promise<number> {
   const invocation = { ...environment, status: EXIT_SUCCESS };
-  const program = await createProgram(name, listNeededTopics(args[0]), invocation);
+  const program = createProgram(name, await loadCommands(args[0]), invocation);
   try {
     await program.parseAsync(args, { from: 'user' });
     return invocation.status;

@@ -17,5 +17,4 @@ export const flp: Topic = {
     raceScenario,
   ],
   challenges,
-  commands: async () => (await import('./cli/commands.ts')).commands,
 };

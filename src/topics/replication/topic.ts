@@ -7,5 +7,4 @@ export const replication: Topic = {
   ...listing,
   scenarios,
   challenges,
-  commands: async () => (await import('./cli/commands.ts')).commands,
 };

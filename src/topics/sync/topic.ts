@@ -7,5 +7,4 @@ export const sync: Topic = {
   ...listing,
   scenarios,
   challenges,
-  commands: async () => (await import('./cli/commands.ts')).commands,
 };
