@@ -13,6 +13,7 @@ import { devServer } from './scripts/dev/plugin.ts';
 import { headers } from './scripts/headers.ts';
 import { dropKnownWarnings } from './scripts/known-warnings.ts';
 import { lazyImports } from './scripts/lazy-imports.ts';
+import { licences, listChunkPackages } from './scripts/licences.ts';
 import { narrativePlugin } from './scripts/narrative/plugin.ts';
 import { withSyntaxHints } from './scripts/narrative/syntax-errors.ts';
 import { optimizeHtml } from './scripts/optimize-html.ts';
@@ -47,6 +48,7 @@ export default defineConfig({
     optimizeHtml(),
     headers(),
     searchIndex(),
+    licences(),
     basePath(),
     devServer(),
   ],
@@ -67,14 +69,21 @@ export default defineConfig({
       // The largest script is QuickJS with its WebAssembly, which only the FLP exercises load.
       chunkSizeWarningLimit: 750,
     },
-    worker: { format: 'es', rolldownOptions: { onLog: dropKnownWarnings } },
+    worker: {
+      format: 'es',
+      rolldownOptions: { onLog: dropKnownWarnings, output: { postFooter: listChunkPackages } },
+    },
     environments: {
       // Compiles the home page and its imports in parallel, before the first request.
       ssr: { dev: { preTransformRequests: true, warmup: ['./src/pages/index.astro'] } },
       client: {
         build: {
           rolldownOptions: {
-            output: { codeSplitting: { groups: CHUNK_GROUPS }, postBanner: getCompileHint },
+            output: {
+              codeSplitting: { groups: CHUNK_GROUPS },
+              postBanner: getCompileHint,
+              postFooter: listChunkPackages,
+            },
           },
         },
       },

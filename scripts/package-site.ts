@@ -3,6 +3,7 @@ import { hash } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync, constants } from 'node:zlib';
+import { formatNotices, LICENCES_FILE, parseNotices } from '#player/offline/licences.ts';
 import { SHEET_FOLDER } from '#player/offline/linked-styles.ts';
 import { ARCHIVE_FILE, type ArchiveIndex, FAILURE_FILE } from '../src/cli/server/site-archive.ts';
 import { npmCommand } from './programs.mjs';
@@ -47,8 +48,18 @@ function createArchive(folder: string): Buffer {
   return brotliCompressSync(archive, { params: BROTLI_PARAMETERS });
 }
 
-/** Builds and archives the site. Throws an `Error` with the last lines of a failed build. */
-function buildArchive(): Buffer {
+/** Writes the archive of a built site into `lib`, and adds the site's notices to the package's. */
+function copySite(folder: string, lib: string): void {
+  writeFileSync(join(lib, ARCHIVE_FILE), createArchive(folder));
+  const ownFile = join(lib, 'LICENSES.txt');
+  const notices = [ownFile, join(folder, LICENCES_FILE)].flatMap((path) => [
+    ...parseNotices(readFileSync(path, 'utf8')),
+  ]);
+  writeFileSync(ownFile, formatNotices(new Map(notices)));
+}
+
+/** Builds the site and copies it. Throws an `Error` with the last lines of a failed build. */
+function buildSite(lib: string): void {
   console.error('Building the site for the package, which takes a few minutes …');
   const { status, signal, error, stdout, stderr } = spawnSync(
     ...npmCommand('run', '--silent', 'build', '--', '--outDir', BUILD_FOLDER),
@@ -56,9 +67,10 @@ function buildArchive(): Buffer {
     { env: { ...process.env, SITE_URL: '', NO_COLOR: '1' }, encoding: 'utf8', maxBuffer: 2 ** 28 },
   );
   try {
-    if (status === 0) return createArchive(BUILD_FOLDER);
     const lines = (stderr || stdout || '').trimEnd().split('\n').slice(-REPORTED_LINES);
-    throw new Error([...lines, error?.message ?? `Exit status: ${signal ?? status}`].join('\n'));
+    if (status !== 0)
+      throw new Error([...lines, error?.message ?? `Exit status: ${signal ?? status}`].join('\n'));
+    copySite(BUILD_FOLDER, lib);
   } finally {
     rmSync(BUILD_FOLDER, { recursive: true, force: true });
   }
@@ -71,7 +83,8 @@ function buildArchive(): Buffer {
 export function addSite(lib: string, isOptional: boolean): void {
   const { BUILT_SITE } = process.env;
   try {
-    writeFileSync(join(lib, ARCHIVE_FILE), BUILT_SITE ? createArchive(BUILT_SITE) : buildArchive());
+    if (BUILT_SITE) copySite(BUILT_SITE, lib);
+    else buildSite(lib);
   } catch (error) {
     if (!isOptional) throw error;
     const { message } = error as Error;

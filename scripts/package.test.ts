@@ -187,6 +187,12 @@ describe('the packed site, on the oldest supported Node', () => {
     expect(/data-address="([^"]+)/.exec(html)![1]!.replaceAll('&#38;', '&')).toBe(address);
   });
 
+  test('has the licence notices of its command and of its site', () => {
+    const notices = readFileSync(join(installed(), 'lib', 'LICENSES.txt'), 'utf8');
+    for (const name of ['commander', 'xstate', 'mediabunny', '@fontsource/recursive'])
+      expect(notices).toContain(`\n${name}@`);
+  });
+
   test('overwrites no page of the user’s', () => {
     writeFileSync(join(project, 'index.html'), '<html>mine');
     expect(runRefused('export', 'lsm', '--out', 'index.html')).toContain('index.html');

@@ -1,11 +1,13 @@
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type InputOptions, type Plugin, rolldown } from 'rolldown';
 import { importGlobPlugin } from 'rolldown/experimental';
 import { dts } from 'rolldown-plugin-dts';
+import { formatNotices } from '#player/offline/licences.ts';
 import manifest from '../package.json' with { type: 'json' };
+import { createNotices, findPackages } from './licences.ts';
 import { emitDeclarations } from './package-types.ts';
 
 /** Builds what the npm package holds, `lib/`: a command, the entry points and their types. */
@@ -29,20 +31,6 @@ const workers: Plugin = {
     });
   },
 };
-
-/** Licence texts of the packages that modules come from, by the package's name. */
-function collectLicences(modules: readonly string[]): ReadonlyMap<string, string> {
-  const found = new Map<string, string>();
-  for (const path of modules) {
-    const [, home, name] = /^(.*\/node_modules\/((?:@[^/]+\/)?[^/]+))\//.exec(path) ?? [];
-    if (!home || !name || found.has(name)) continue;
-    const file = readdirSync(home).find((each) => /^licen[cs]e/i.test(each));
-    const { license, author } = JSON.parse(readFileSync(join(home, 'package.json'), 'utf8'));
-    const holder = author?.name ?? author ?? 'its authors';
-    found.set(name, file ? readFileSync(join(home, file), 'utf8').trim() : `${license}, ${holder}`);
-  }
-  return found;
-}
 
 async function write(options: InputOptions, banner?: string): Promise<readonly string[]> {
   const bundle = await rolldown({ cwd: root, checks: { pluginTimings: false }, ...options });
@@ -80,6 +68,5 @@ await write({
   input: [...(await emitDeclarations(entries, join(root, '.cache', 'package-types')))],
   plugins: [dts({ generator: 'oxc', dtsOnly: true, tsconfig: false })],
 });
-const licences = Array.from(collectLicences(modules), ([name, text]) => `${name}\n\n${text}\n`);
-writeFileSync(join(folder, 'LICENSES.txt'), licences.sort().join(`\n${'-'.repeat(72)}\n\n`));
+writeFileSync(join(folder, 'LICENSES.txt'), formatNotices(createNotices(findPackages(modules))));
 console.log(`${basename(folder)}/ is built.`);

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from '@playwright/test';
 import { articleTopics } from '#catalog/article-topics.ts';
+import { listPackages, parseNotices } from '#player/offline/licences.ts';
 import { packPage } from '#player/offline/pack-page.ts';
 import { packTalk } from '#player/offline/pack-talk.ts';
 import { getBuiltFile } from '../support/built-site.ts';
@@ -14,6 +15,18 @@ const listTopicsIn = (html: string) =>
     .filter(({ scenarios }) => scenarios.some(({ summary }) => html.includes(summary)))
     .map(({ id }) => id);
 
+/** A download has the notices of the packages in it, and not those of the site's exporters. */
+function expectOwnNotices(html: string) {
+  const ids = [...parseNotices(/id="licences">(.*?)<\/script>/s.exec(html)![1]!).keys()];
+  const names = ids.map((id) => id.replace(/(?<=.)@.*/, ''));
+  expect(names).toEqual(
+    expect.arrayContaining(['Lockstep', 'svelte', 'xstate', '@fontsource/recursive']),
+  );
+  expect(names).not.toContain('mediabunny');
+  const bundled = html.split('data:text/javascript').flatMap(listPackages);
+  expect(ids).toEqual(expect.arrayContaining(bundled));
+}
+
 for (const id of ['lsm', 'paxos', 'nat', 'crdt', 'flp']) {
   const { article, simulator } = articleTopics.find((topic) => topic.id === id)!;
 
@@ -21,11 +34,13 @@ for (const id of ['lsm', 'paxos', 'nat', 'crdt', 'flp']) {
     const html = await packPage(new URL(`/embed/${id}/${simulator!.presets[0]}/`, SITE), read);
     expect(listTopicsIn(html)).toEqual([id]);
     expect(Buffer.byteLength(html)).toBeLessThan(1.5e6);
+    expectOwnNotices(html);
   });
 
   test(`the ${id} lecture is under 8 MB, and stores each font and style once`, async () => {
     const html = await packTalk(readLecture(article!), SITE, read);
     expect(Buffer.byteLength(html)).toBeLessThan(8e6);
+    expectOwnNotices(html);
     expect(listTopicsIn(html)).toEqual([id]);
     for (const pattern of [/font\/woff2;base64,.{200}/g, /style id=\\"svelte-\w+/g]) {
       const found = html.match(pattern)!;

@@ -2,6 +2,7 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build, type Plugin, type Rolldown } from 'vite';
 import { breakpointsInComponents } from '../breakpoints.ts';
 import { BROWSER_TARGETS } from '../browser-targets.ts';
+import { listChunkPackages } from '../licences.ts';
 import type { Chunk } from '../optimize-html.ts';
 
 /**
@@ -77,7 +78,11 @@ const { output } = (await build({
     reportCompressedSize: false,
     rolldownOptions: {
       input: entry,
-      output: { entryFileNames: FILE_NAME, chunkFileNames: FILE_NAME },
+      output: {
+        entryFileNames: FILE_NAME,
+        chunkFileNames: FILE_NAME,
+        postFooter: listChunkPackages,
+      },
     },
   },
 })) as Rolldown.RolldownOutput;

@@ -26,8 +26,6 @@ export async function packPage(
   const packer = new Packer(read);
   const page = insertBefore(await packer.addPage(url), '<script', MERGE_QUERY);
   const [fonts, scripts] = await Promise.all([packer.readFonts(), packer.readScripts(figures)]);
-  return setAddress(
-    insertBefore(page, '</head>', formatAssets(fonts, formatImportMap(scripts))),
-    url,
-  );
+  const head = (await packer.readNotices(scripts)) + formatAssets(fonts, formatImportMap(scripts));
+  return setAddress(insertBefore(page, '</head>', head), url);
 }

@@ -29,6 +29,7 @@ export async function packTalk(
   }
   const [fonts, scripts] = await Promise.all([packer.readFonts(), packer.readScripts()]);
   const head =
+    (await packer.readNotices(scripts)) +
     formatAssets(fonts, formatImportMap(scripts)) +
     formatData(TALK_ID, talk) +
     formatData(PAGES_ID, storePages(pages));

@@ -1,4 +1,5 @@
 import { collectScripts, getFileName, getSpecifier } from './import-map.ts';
+import { formatNotices, LICENCES_FILE, parseNotices, selectNotices } from './licences.ts';
 import { inlineStyles } from './linked-styles.ts';
 import { escapeHtml } from './markup.ts';
 
@@ -73,6 +74,15 @@ export class Packer {
       if (RECORDED_RUN.test(path)) return names.includes(getFigureName(path));
       return !OMITTED_SCRIPT.test(path);
     });
+  }
+
+  /** Returns the element with the licence notices of the fonts and of these scripts. */
+  async readNotices(scripts: ReadonlyMap<string, string>): Promise<string> {
+    // Scripts are one folder below the site's root, which may be a subdirectory of its host.
+    const { pathname } = new URL(`../${LICENCES_FILE}`, `file://${[...this.#entries][0]}`);
+    const notices = selectNotices(parseNotices(await this.#readText(pathname)), scripts.values());
+    const text = formatNotices(notices).replaceAll(/<(?=\/?script|!--)/gi, '< ');
+    return `<script type="text/plain" id="licences">\n${text}</script>`;
   }
 
   /** Returns a style sheet that contains the fonts of all pages. */
