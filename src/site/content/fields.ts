@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { isMap, isNode, LineCounter, parseDocument } from 'yaml';
+import { isMap, isNode, LineCounter, parseDocument, visit } from 'yaml';
 import { checkName, type Place, SourceError } from './source-error.ts';
 
 const text = v.pipe(v.string(), v.nonEmpty('It is empty'));
@@ -105,6 +105,15 @@ function parseYaml(file: string, source: string): YamlFile {
       toPlace(error.pos[0]),
       `This is not valid YAML: ${error.message}. A text with a colon needs double quotes around it.`,
     );
+  visit(document, {
+    Scalar(_, { type, value, comment, range }) {
+      if (type === 'PLAIN' && typeof value === 'string' && /^\d/.test(comment ?? ''))
+        throw new SourceError(
+          toPlace(range![0]),
+          `YAML reads “#${comment}” as a comment. A text with # needs double quotes around it.`,
+        );
+    },
+  });
   const values = document.toJS();
   if (values !== null && !isMap(document.contents))
     throw new SourceError(toPlace(0), 'Write each field as “name: value”.');

@@ -46,6 +46,8 @@ test.each<[ContentFiles, RegExp]>([
   [{ 'a.mdx': 'Text.' }, /a\.mdx:1: .*title/],
   [{ 'a.mdx': '---\ntitle: A\n---' }, /a\.mdx:1: .*description/],
   [{ 'a.mdx': write('tagline: a: b') }, /a\.mdx:4: .*quotes/],
+  [{ 'a.mdx': write('tagline: Paxos #2 of 3') }, /a\.mdx:4: .*#2 of 3.*quotes/],
+  [{ 'a.mdx': write('tagline: Caf\uFFFD') }, /a\.mdx:4: .*UTF-8/],
   [{ 'a.mdx': write('subjct: load') }, /a\.mdx:4: .*subject/],
   [{ 'a.mdx': write('subject: lod') }, /a\.mdx:4: .*load/],
   [{ 'a.mdx': write('topic: lms') }, /a\.mdx:4: .*lsm/],

@@ -29,6 +29,16 @@ const FRONT_MATTER = /^(\s*--- *\n.*?)(?<=\n)--- *(?:\n|$)/s;
 /** Stored progress limits the length of a page's ID. */
 const SLUG = /^(?!index$)[a-z\d][a-z\d-]{0,49}$/;
 
+/** Bytes that are no UTF-8 have become replacement characters when the file was read. */
+function checkEncoding(name: string, text: string): void {
+  const line = text.split('\n').findIndex((each) => each.includes('\uFFFD')) + 1;
+  if (line > 0)
+    throw new SourceError(
+      `content/${name}:${line}`,
+      'This line has a character that is not in UTF-8. Save the file with the encoding UTF-8.',
+    );
+}
+
 function checkFileName(name: string, files: ContentFiles): void {
   const slug = name.replace(/\.\w+$/, '');
   const place = `content/${name}:1`;
@@ -86,7 +96,10 @@ function parseArticle(slug: string, files: ContentFiles): Article {
 /** Parses all articles, in the order of their names. Throws a `SourceError` at the first mistake. */
 export function parseArticles(files: ContentFiles): readonly Article[] {
   const names = Object.keys(files).sort();
-  for (const name of names) checkFileName(name, files);
+  for (const name of names) {
+    checkFileName(name, files);
+    checkEncoding(name, files[name]!);
+  }
   return names
     .filter((name) => name.endsWith('.mdx'))
     .map((name) => parseArticle(name.replace(/\.mdx$/, ''), files));
