@@ -12,6 +12,9 @@ import { retryLoad } from './retry-load.ts';
 const prefersReducedMotion = (): boolean =>
   globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false;
 
+/** A reader who leaves a passage sooner than this is scrolling past it. */
+const SKIM_MS = 250;
+
 /**
  * Moves a player to the frames that the text asks for. A run that the reader has made is left only
  * on a press, and is then kept, so that the reader can return to it.
@@ -25,6 +28,7 @@ export class TextFollower {
   readonly #timelines = new Map<string, Promise<Timeline>>();
   /** Latest request, which an own run postpones. */
   #request: FrameRequest = { figure: '' };
+  #lastScrollTime = -Infinity;
   /** Frame that the text has asked for. */
   #target = $state.raw<{ readonly timeline: Timeline; readonly index: number }>();
   #ownRun = $state.raw<Position>();
@@ -70,11 +74,12 @@ export class TextFollower {
     this.#request = request;
     const isPostponed = (): boolean => request.cause === 'scroll' && this.#player.isOwnRun;
     this.isLoading = !isPostponed();
+    const rest = request.cause === 'scroll' && this.#waitWhileSkimming();
     try {
       await ready;
       const timeline = await this.#load(id);
       // A scroll event is part of a display frame, which must not wait for the new picture.
-      if (request.cause === 'scroll') await yieldToEventLoop();
+      if (rest) await rest.then(yieldToEventLoop);
       if (request === this.#request && !isPostponed()) this.#show(timeline, request);
     } catch (error) {
       const { message } = error as Error;
@@ -83,6 +88,17 @@ export class TextFollower {
     } finally {
       if (request === this.#request) this.isLoading = false;
     }
+  }
+
+  /**
+   * Postpones a passage that closely follows another, so that the next one can replace it. Its motion
+   * would be cut short anyway, and would make the scrolling stutter.
+   */
+  async #waitWhileSkimming(): Promise<void> {
+    const isSkimming = performance.now() - this.#lastScrollTime < SKIM_MS;
+    this.#lastScrollTime = performance.now();
+    if (isSkimming && !prefersReducedMotion())
+      await new Promise((resolve) => setTimeout(resolve, SKIM_MS));
   }
 
   /** Leaves the reader's own run for the frame that the text has last asked for. */
