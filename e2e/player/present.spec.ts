@@ -9,7 +9,10 @@ function findScene() {
   const { slides } = readLecture(SLUG);
   const first = slides.findIndex(
     ({ figure }, i) =>
-      figure && [1, 2].every((by) => slides[i + by]?.figure?.scenario === figure.scenario),
+      figure &&
+      slides
+        .slice(i + 1, i + 3)
+        .every(({ figure: next }) => next?.scenario === figure.scenario && !next.query),
   );
   return { before: `/present/${SLUG}/#${first}`, slides: slides.slice(first, first + 3) };
 }
@@ -22,17 +25,17 @@ test('an article is presented as a lecture, with sections, addresses and notes',
   await page.goto(`/articles/${SLUG}/`);
   const title = (await page.locator('h1').textContent())!;
   await page.getByRole('link', { name: 'Present' }).click();
-  await page.getByRole('button', { name: 'Sections' }).click();
+  await page.getByRole('button', { name: 'Slides' }).click();
   await expect(page.getByRole('heading')).toHaveText(title);
   const { slides } = readLecture(SLUG);
   const index = slides.findIndex(({ figure, anchor }) => figure && anchor);
   const slide = slides[index]!;
-  await page.getByRole('link', { name: slide.section }).click();
-  await expect(page.getByRole('heading')).toHaveText(slide.section);
+  await page.locator(`#slide-list a[href="#${index}"]`).click();
+  await expect(page.getByRole('heading')).toContainText(slides[index - 1]!.title);
   await page.keyboard.press('PageDown');
   await expect(page).toHaveURL(RegExp(`#${index + 1}$`));
   await expectFrameOf(locateFigure(page), slide);
-  await expect(locateFigure(page).locator('.caption .words')).toBeInViewport({ ratio: 0.98 });
+  await expect(locateFigure(page).locator('.caption')).toBeInViewport({ ratio: 0.9 });
   await page.getByRole('button', { name: 'QR code' }).click();
   expect(await scanQrCode(page.getByRole('img', { name: /code for/ }))).toContain(
     `/embed/nat/${slide.figure!.scenario}/?f=${slide.figure!.stops[0]}`,
@@ -43,8 +46,12 @@ test('an article is presented as a lecture, with sections, addresses and notes',
   );
   const [notes] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('n')]);
   await expect(notes.locator('body')).toContainText(slide.notes!.split('\n')[0]!);
-  await notes.keyboard.press('PageDown');
-  await expect(page.getByRole('heading')).toHaveText(slides[index + 1]!.title);
+  await expect(notes.locator('footer')).toContainText(slides[index + 1]!.title);
+  await expect(notes.getByRole('timer')).toHaveText(/^0:\d\d$/);
+  await notes.keyboard.press('b');
+  await expect(page.getByRole('button', { name: /blank/ })).toBeInViewport({ ratio: 1 });
+  for (let i = 0; i < 2; i += 1) await notes.keyboard.press('PageDown');
+  await expect(page.getByRole('heading')).toContainText(slides[index + 1]!.title);
   await notes.close();
 });
 
@@ -53,18 +60,52 @@ test('the slides of one run load their figure once, and it catches up with them'
 }) => {
   const { before, slides } = findScene();
   await page.goto(`/present/${SLUG}/#999`);
-  await expect(page.getByRole('heading')).toHaveText('Summary');
+  await expect(page.getByRole('heading')).toHaveText('Sources');
   const loaded: string[] = [];
   page.on('framenavigated', (frame) => loaded.push(frame.url()));
   const release = await holdScripts(page);
   await page.goto(before);
-  await expect(page.getByRole('heading')).not.toHaveText('Summary');
+  await expect(page.getByRole('heading')).not.toHaveText('Sources');
   for (let i = 0; i < 2; i += 1) await page.keyboard.press('PageDown');
   release();
   await expectFrameOf(locateFigure(page), slides[1]!);
   await page.keyboard.press('PageDown');
   await expectFrameOf(locateFigure(page), slides[2]!);
   expect(loaded.filter((url) => url.includes(`/${slides[0]!.figure!.scenario}/`))).toHaveLength(1);
+});
+
+test('a press plays a new run from its start, and the clicker steps a what-if without losing it', async ({
+  page,
+}) => {
+  const figure = { topic: 'paxos', scenario: 'duel', kind: 'Board', query: '', stops: ['30'] };
+  const talk = { version: 1, title: 'T', items: [{ id: '1', title: 'Duel', ...figure }] };
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto('/about/');
+  await page.evaluate((text) => localStorage.setItem('my-talk', text), JSON.stringify(talk));
+  await page.goto('/present/');
+  const next = locateFigure(page, '[title="The next figure"]');
+  await expect(next).toHaveAttribute('data-frame', '0', LOAD_TIMEOUT);
+  await page.keyboard.press('PageDown');
+  await expect(locateFigure(page)).toHaveAttribute('data-frame', /^1?[1-9]$/);
+  await page.keyboard.press('PageDown');
+  await expect(locateFigure(page)).toHaveAttribute('data-frame', '30', { timeout: 4000 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+
+  await page.keyboard.press('w');
+  const whatIf = locateFigure(page, '[title="The figure with its controls"]');
+  await whatIf.getByRole('button', { name: 'What if' }).click(LOAD_TIMEOUT);
+  await whatIf
+    .locator('.what-if')
+    .getByRole('button', { name: /R2 crashes/ })
+    .click();
+  await expect(whatIf).toHaveAttribute('data-frame', '31');
+  await page.keyboard.press('ArrowUp');
+  await expect(whatIf).toHaveAttribute('data-frame', '30');
+  await page.getByRole('button', { name: 'Next' }).click();
+  await expect(whatIf).toHaveAttribute('data-frame', '31');
+  for (const key of ['Escape', 'Home', 'End', 'w']) await page.keyboard.press(key);
+  await expect(whatIf.locator('.caption .words')).toContainText(/R2 crash/);
+  await expect(whatIf).toBeVisible();
 });
 
 test('a phone follows the talk from slide to slide, and can play by itself', async ({

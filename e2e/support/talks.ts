@@ -24,7 +24,7 @@ export const locateFigure = (page: Page, iframe = '[title="The current figure"]'
 /** Waits until a figure shows the frame of a lecture's slide, and returns the frame's index. */
 export async function expectFrameOf(shown: Locator, { figure }: Slide): Promise<number> {
   const { labels, captionAt } = await loadRunAt(getFigurePath(figure!));
-  const frame = labels[figure!.stops[0]!]!;
+  const frame = labels[figure!.stops[0]!] ?? Number(figure!.stops[0]);
   await expect(shown).toHaveAttribute('data-frame', String(frame), LOAD_TIMEOUT);
   await expect(shown.locator('.caption .words')).toHaveText(captionAt(frame));
   return frame;

@@ -76,7 +76,7 @@ function startReporting(context: EmbedContext): void {
   // Off-screen iframes get no resize events, and a late height would shift the host page.
   reportHeight();
   new ResizeObserver(reportHeight).observe(context.root);
-  if (isFramed()) keepBarInView(context.root);
+  if (isFramed() && window.name !== TALK_FRAME_NAME) keepBarInView(context.root);
 }
 
 function reportReady(context: EmbedContext): void {

@@ -26,3 +26,9 @@ export interface PlaybackReport {
   readonly type: 'talk:playing';
   readonly durationMs: number;
 }
+
+/** Layout width that a what-if needs, in CSS pixels. */
+export interface WidthReport {
+  readonly type: 'talk:width';
+  readonly width: number;
+}

@@ -4,6 +4,7 @@ import { goToAdjacentStop } from '../embed/clicker.ts';
 import { type EmbedContext, postToHost } from '../embed/context.ts';
 import type { Player } from '../player.svelte.ts';
 import type { Cue, PlaybackReport, TalkCommand } from './cue.ts';
+import { layOutForHall } from './hall-layout.ts';
 import { planPlayback } from './pace.ts';
 import SlideText from './SlideText.svelte';
 
@@ -87,7 +88,8 @@ function forwardClickerKey(event: KeyboardEvent): void {
 
 /** Call before `connectHost`, so that the first cue and every key arrive here. */
 export function followCues(context: EmbedContext): void {
-  const { player, root } = context;
+  const { player, root, searchParams } = context;
+  if (searchParams.get('view') === 'hall') layOutForHall(root);
   const cued = new CuePlayer(player);
   mount(SlideText, {
     target: root.querySelector(':scope > .caption')!,

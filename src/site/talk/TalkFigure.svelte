@@ -2,7 +2,7 @@
 <script lang="ts">
 import { untrack } from 'svelte';
 import type { FigureMessage, HostCommand } from '#player/embed/messages.ts';
-import type { Cue, PlaybackReport, TalkCommand } from '#player/talk/cue.ts';
+import type { Cue, PlaybackReport, TalkCommand, WidthReport } from '#player/talk/cue.ts';
 import { type SlideFigure, TALK_FRAME_NAME } from '#player/talk/talk.ts';
 import { getFigureSource, hasFailedToLoad } from './figure-source.ts';
 import type { KeyPress } from './keys.ts';
@@ -18,10 +18,12 @@ interface Props {
   /** Called for a step past the figure's first or last stop. */
   onedge: (dir: 'next' | 'prev') => void;
   onplaying?: (durationMs: number) => void;
+  onwidth?: (width: number) => void;
   /** Called when the figure runs. */
   onready?: (iframe: HTMLIFrameElement) => void;
 }
-const { figure, cue, parameters, title, onkey, onedge, onplaying, onready }: Props = $props();
+const { figure, cue, parameters, title, onkey, onedge, onplaying, onwidth, onready }: Props =
+  $props();
 
 // Another address would load the figure again, so later frames are sent as messages.
 const source = untrack(() =>
@@ -58,11 +60,15 @@ $effect(() => {
   return () => clearInterval(timer);
 });
 
-function onmessage({ source, data }: MessageEvent<FigureMessage | PlaybackReport>): void {
+function onmessage({
+  source,
+  data,
+}: MessageEvent<FigureMessage | PlaybackReport | WidthReport>): void {
   if (source !== iframe.contentWindow) return;
   if (data.type === 'key') onkey(data);
   if (data.type === 'edge') onedge(data.dir);
   if (data.type === 'talk:playing') onplaying?.(data.durationMs);
+  if (data.type === 'talk:width') onwidth?.(data.width);
   if (data.type !== 'ready') return;
   isReady = true;
   onready?.(iframe);

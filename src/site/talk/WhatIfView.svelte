@@ -14,11 +14,10 @@ const figure = $derived(presentation.slides[position.slide]!.figure!);
 let shown: TalkFigure;
 let figureWindow = $state.raw<Window | null>(null);
 
-/** A larger screen enlarges a figure of this size, so that an audience can read it. */
-const LAYOUT_PX = { width: 1100, height: 640 };
+/** A larger screen enlarges the figure, so that an audience can read it. */
+let layoutWidth = $state(Infinity);
 let width = $state(0);
-let height = $state(0);
-const scale = $derived(Math.max(1, Math.min(width / LAYOUT_PX.width, height / LAYOUT_PX.height)));
+const scale = $derived(Math.max(1, width / layoutWidth));
 
 export const press = (dir: 'next' | 'prev'): void => shown.send({ type: 'talk:press', dir });
 
@@ -35,21 +34,17 @@ $effect(() => {
 });
 </script>
 
-<div
-  class="cover"
-  inert={!presentation.isTrying}
-  bind:clientWidth={width}
-  bind:clientHeight={height}
->
+<div class="cover" inert={!presentation.isTrying} bind:clientWidth={width}>
   <div class="scaled" style:--scale={scale}>
     <TalkFigure
       bind:this={shown}
       {figure}
       cue={{ frame: figure.stops[position.stop]! }}
-      parameters={{ view: 'fit', ask: '0' }}
+      parameters={{ view: 'hall', ask: '0' }}
       title="The figure with its controls"
       onkey={presentation.press}
       onedge={presentation.settle}
+      onwidth={(needed) => (layoutWidth = needed)}
       onready={connect}
     />
   </div>
