@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { loadCommandGroup } from '#catalog/commands.ts';
+import { topics } from '#catalog/topics.ts';
 import manifest from '../package.json' with { type: 'json' };
 import { runCaptured } from '../src/cli/testing/run-captured.ts';
 import { listChanges } from './changes.ts';
@@ -31,7 +31,7 @@ async function listFlags(command: string): Promise<readonly (string | undefined)
     const { stdout } = await runCaptured([command, '--help']);
     return parseSignature(command, stdout)?.match(/--[\w-]+/g) ?? [];
   }
-  const commands = (await loadCommandGroup(id!))?.commands;
+  const commands = await topics.find((topic) => topic.id === id)?.commands?.();
   const options = commands?.find((each) => each.name === name)?.options ?? [];
   return options.flatMap(({ flag, legacyFlag }) => [flag, legacyFlag]);
 }

@@ -28,9 +28,11 @@ export async function loadCommands(firstArgument = ''): Promise<Commands> {
   const group = await loadCommandGroup(firstArgument);
   if (group) return { groups: [group], general: [] };
   const { articleTopics } = await import('#catalog/article-topics.ts');
-  const groups = await Promise.all(articleTopics.map(({ id }) => loadCommandGroup(id)));
+  const groups = await Promise.all(
+    articleTopics.map(async (topic) => ({ topic, commands: (await topic.commands?.()) ?? [] })),
+  );
   return {
-    groups: groups.filter((each) => each !== undefined),
+    groups: groups.filter(({ commands }) => commands.length > 0),
     general: await Promise.all(Array.from(GENERAL_COMMANDS.values(), (load) => load())),
   };
 }

@@ -1,5 +1,5 @@
 import type { AnyChallenge } from './challenge.ts';
-import { BadInput } from './command.ts';
+import { BadInput, type CliCommand } from './command.ts';
 import type { AnyScenario } from './engine.ts';
 
 /**
@@ -43,6 +43,8 @@ export interface Topic extends TopicListing {
   readonly scenarios: readonly AnyScenario[];
   /** Games against its engines, the shortest first. */
   readonly challenges?: readonly AnyChallenge[];
+  /** Loads the topic's commands lazily, so that pages do not bundle them. */
+  commands?(): Promise<readonly CliCommand[]>;
 }
 
 /** Returns the path of the page that explains a topic. */

@@ -17,4 +17,5 @@ export const flp: Topic = {
     raceScenario,
   ],
   challenges,
+  commands: async () => (await import('./cli/commands.ts')).commands,
 };

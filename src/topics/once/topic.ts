@@ -7,4 +7,5 @@ export const once: Topic = {
   ...listing,
   scenarios,
   challenges,
+  commands: async () => (await import('./cli/commands.ts')).commands,
 };
