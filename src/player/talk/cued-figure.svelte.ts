@@ -2,6 +2,7 @@ import { mount } from 'svelte';
 import { resolveFrame } from '#core/timeline.ts';
 import { goToAdjacentStop } from '../embed/clicker.ts';
 import { type EmbedContext, postToHost } from '../embed/context.ts';
+import { handlesKeyItself } from '../keys.ts';
 import type { Player } from '../player.svelte.ts';
 import type { Cue, PlaybackReport, TalkCommand } from './cue.ts';
 import { layOutForHall } from './hall-layout.ts';
@@ -79,7 +80,8 @@ const CLICKER_KEYS = /^(PageUp|PageDown|F5)$/;
 
 function forwardClickerKey(event: KeyboardEvent): void {
   const { key, code, keyCode, shiftKey, ctrlKey, metaKey, target } = event;
-  const isFreeEnter = key === 'Enter' && target === document.body;
+  // Enter is free wherever no control would take Space.
+  const isFreeEnter = key === 'Enter' && !handlesKeyItself(target, ' ');
   if (ctrlKey || metaKey || !(CLICKER_KEYS.test(key) || isFreeEnter)) return;
   event.preventDefault();
   event.stopImmediatePropagation();
