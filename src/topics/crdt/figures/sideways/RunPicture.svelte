@@ -97,10 +97,11 @@ const rowHeight = $derived.by(() => {
   const room = height - top - HEADING_HEIGHT - TEXT_HEIGHTS[textPlace];
   return Math.max(MIN_ROW_HEIGHT, Math.min(MAX_ROW_HEIGHT, room / rowCount));
 });
+/** Height that a panel needs if its lines are as short as on a phone. */
+const neededHeight = $derived(measurePanel(MIN_ROW_HEIGHT, PHONE_LINE_LENGTH) + MIN_ROW_HEIGHT / 2);
 /** Whether a panel on a phone could be too low for its rows and its whole text. */
 const mayGrow = $derived(
-  measurePanel(MIN_ROW_HEIGHT, PHONE_LINE_LENGTH) + MIN_ROW_HEIGHT / 2 > height - maxTop ||
-    (minTop < maxTop && rowCount >= PHONE_ROW_COUNT),
+  neededHeight > height - maxTop || (minTop < maxTop && rowCount >= PHONE_ROW_COUNT),
 );
 const getY = (row: number): number => top + HEADING_HEIGHT + (row + 0.5) * rowHeight;
 /** An arrow crosses the gap, from the line that leads out of the left tree to the right tree's trunk. */
@@ -130,6 +131,7 @@ describePicture(() => describePanels(panels));
 <div
   class="run-picture"
   class:grows={mayGrow}
+  class:fits-wide={neededHeight <= height - top}
   class:trio={isTrio}
   style="--columns: span {6 /
     panels.length}; --wide-gap: {gap}px; --height: {height}px; --above: {top}px"
@@ -280,5 +282,17 @@ describePicture(() => describePanels(panels));
 }
 .grows .tree-panel {
   container-type: inline-size;
+}
+@container (width >= 1000px) {
+  .grows.fits-wide {
+    --panel-row: minmax(0, 1fr);
+
+    .grid {
+      height: var(--height);
+    }
+    .tree-panel {
+      container-type: size;
+    }
+  }
 }
 </style>
