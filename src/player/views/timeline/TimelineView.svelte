@@ -1,5 +1,7 @@
 <script lang="ts">
+import { onMount } from 'svelte';
 import type { AnyScenario } from '#core/engine.ts';
+import { yieldToEventLoop } from '#core/slices.ts';
 import type { AnyFrame } from '#core/timeline.ts';
 import Legend from '#drawing/Legend.svelte';
 import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
@@ -45,7 +47,10 @@ let range = $state.raw<FrameRange>({ first: 0, last: 0 });
 const lastFrame = $derived(hidesLaterFrames ? index : frames.length - 1);
 const history = $derived(recordHistory(source, frames, lastFrame));
 const sheet = $derived({ width, height, fontSize: rulerWidth / RULER_EMS });
-const isMeasured = $derived(width > 0 && height > 0 && rulerWidth > 0);
+/** Opening the view and drawing it are separate tasks, since each lays the figure out. */
+let hasOpened = $state(false);
+onMount(() => void yieldToEventLoop().then(() => (hasOpened = true)));
+const isMeasured = $derived((isStatic || hasOpened) && width > 0 && height > 0 && rulerWidth > 0);
 
 const getCaption = (frame: number): string =>
   scenario.engine.caption(frames[frame]!.state, frames[frame]!.events);
