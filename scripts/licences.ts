@@ -20,6 +20,7 @@ const FONT_PACKAGE = /(?<=url\(")@[^/]+\/[^/]+/g;
 const LICENCE_FILE = /^(licen[cs]e|notice)/i;
 /** Dependencies that a package's published file already contains, so that no bundler sees them. */
 const PREBUNDLED: Readonly<Record<string, readonly string[]>> = {
+  'd3-array': ['internmap'],
   jszip: ['pako', 'lie', 'setimmediate'],
   lie: ['immediate'],
   'modern-gif': ['modern-palette'],

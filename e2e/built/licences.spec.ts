@@ -29,7 +29,7 @@ test('the libraries that the source imports, the search and each built font have
     return source!.split(/[\\/]/).slice(1, 3).join('/');
   });
   expect(fonts).toHaveLength(4);
-  for (const name of [...imported, ...fonts, 'svelte', 'pagefind', 'pako'])
+  for (const name of [...imported, ...fonts, 'svelte', 'pagefind', 'pako', 'internmap'])
     expect(findNotice(name), name).toBeDefined();
   expect(findNotice('mediabunny')).toContain('https://github.com/Vanilagy/mediabunny');
 });
