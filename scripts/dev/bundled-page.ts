@@ -1,6 +1,11 @@
 import { globSync } from 'node:fs';
 import { collectScripts, formatImportMap, getSpecifier } from '#player/offline/import-map.ts';
-import { addPrefetchLinks, findFirstFigure, hoistStyles } from '../optimize-html.ts';
+import {
+  addPieceScripts,
+  addPrefetchLinks,
+  findFirstFigure,
+  hoistStyles,
+} from '../optimize-html.ts';
 import type { Bundle } from './bundles.ts';
 
 /** Conversion of a page of the development server into one with bundled scripts. */
@@ -48,7 +53,7 @@ export async function linkBundle(
   bundle: Bundle,
   fetchFile: FetchFile,
 ): Promise<string> {
-  let page = addPrefetchLinks(html, bundle);
+  let page = addPieceScripts(addPrefetchLinks(html, bundle), bundle);
   // The build inlines a script without imports, such as that of the theme button.
   for (const [tag, path] of html.matchAll(ASTRO_SCRIPT)) {
     const code = await (await fetchFile(path!.replaceAll('&amp;', '&'))).text();
