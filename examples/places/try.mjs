@@ -95,6 +95,14 @@ const PLACES = {
     page: 'figure.html',
     pdf: 'figure.pdf',
   },
+  'quarto-slides': {
+    files: {
+      'deck.qmd': `---\nformat: revealjs\n---\n\n## One\n\n${labelled.quarto}## Two\n\n${unlabelled.quarto}`,
+    },
+    build: (folder) => run(folder, 'quarto', 'render', 'deck.qmd', '--quiet'),
+    page: 'deck.html',
+    isReveal: true,
+  },
   jupyter: {
     files: {
       'figure.ipynb': JSON.stringify({
@@ -162,6 +170,23 @@ async function checkFigures(name, url, isDeck) {
   await page.close();
 }
 
+/** Expects that the clicker steps the first figure of a reveal.js deck, also after a click into it. */
+async function checkClicker(name, url) {
+  const page = await browser.newPage({ viewport });
+  await page.goto(url, { waitUntil: 'networkidle' });
+  const figure = page.frameLocator('section.present iframe').locator('section.figure');
+  await expect(figure).toHaveAttribute('data-ready', 'true');
+  const first = Number(await figure.getAttribute('data-frame'));
+  for (const step of [1, 2]) {
+    await page.keyboard.press('PageDown');
+    await expect(figure).toHaveAttribute('data-frame', String(first + step));
+    await figure.locator('.caption').click();
+  }
+  await page.screenshot({ path: join(OUT, `${name}.png`) });
+  await page.close();
+  console.log(`${name}: steps with the clicker`);
+}
+
 /** Delays the page's own scripts until the element has its iframe, and expects no error of React. */
 async function checkHydration(name, url) {
   const page = await browser.newPage({ viewport });
@@ -184,7 +209,7 @@ const server = createServer(sirv(OUT, { dev: true }));
 await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));
 const asked = process.argv.slice(2);
 for (const name of asked.length > 0 ? asked : Object.keys(PLACES)) {
-  const { files, build, page, isDeck, usesReact, pdf } = PLACES[name];
+  const { files, build, page, isDeck, isReveal, usesReact, pdf } = PLACES[name];
   const folder = join(OUT, name);
   rmSync(folder, { recursive: true, force: true });
   // Each tool gets the stock configuration of a project instead of inheriting this folder's.
@@ -195,6 +220,10 @@ for (const name of asked.length > 0 ? asked : Object.keys(PLACES)) {
   }
   build(folder);
   const url = `http://127.0.0.1:${server.address().port}/${name}/${page}`;
+  if (isReveal) {
+    await checkClicker(name, url);
+    continue;
+  }
   await checkFigures(name, url, isDeck);
   if (usesReact) await checkHydration(name, url);
   await checkPrint(name, url);

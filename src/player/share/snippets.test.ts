@@ -54,6 +54,22 @@ test('a slide of reveal.js has a fragment for each further stop, or for each lat
   expect(format('reveal', { stops: null })).toContain('.repeat(33)');
 });
 
+test('Quarto has a stepped figure for its slides, and another for its web pages', () => {
+  const findBlock = (code: string, condition: string) =>
+    parse(code.split('::: ').find((block) => block.includes(condition))!);
+  const slide = findBlock(format('quarto'), 'when-format="revealjs"');
+  expect(slide.querySelector('lockstep-figure')!.attributes).toMatchObject({
+    view: 'slide',
+    'data-stops': 'dies 23',
+  });
+  expect(slide.querySelector('script')!.text).toContain('/embed/reveal.js');
+  expect(slide.querySelector('section')).toBeNull();
+  const page = findBlock(format('quarto'), 'unless-format="revealjs"');
+  expect(page.querySelector('lockstep-figure')!.hasAttribute('steps')).toBe(false);
+  const everyFrame = findBlock(format('quarto', { stops: null }), 'when-format="revealjs"');
+  expect(everyFrame.querySelector('lockstep-figure')!.getAttribute('to')).toBe('40');
+});
+
 test('a slide of Slidev declares its clicks', () => {
   expect(format('slidev')).toMatch(/^---\nclicks: 2\n/);
   expect(format('slidev', { stops: null })).toMatch(/^---\nclicks: 33\n/);

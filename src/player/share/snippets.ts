@@ -148,26 +148,6 @@ function formatIframe(figure: FigureState): string {
   return `${iframe}\n<noscript>${HIDE_EMPTY_IFRAMES}${formatPageStill(figure)}</noscript>`;
 }
 
-/** Formats the element for Quarto's HTML, and the stills for its other formats. */
-function formatQuarto(figure: FigureState): string {
-  const pictures = figure.stills.map(({ source, caption }) =>
-    source ? `![${escapeText(caption)}](${source}){width=100%}` : escapeText(caption),
-  );
-  // With `embed-resources`, Quarto takes the `src` of any module for a local file.
-  const script = `<script type="module">import '${getScriptUrl(figure, 'host')}';</script>`;
-  return `::: {.content-visible when-format="html:js"}
-\`\`\`{=html}
-${formatElement(figure, script)}
-\`\`\`
-:::
-
-::: {.content-hidden when-format="html:js"}
-${pictures.join('\n\n')}
-:::
-
-`;
-}
-
 const SLIDE_STYLE = 'display:block;position:relative';
 /**
  * Widens a figure from the deck's nominal width, which is 4:3 by default, to that of the window.
@@ -187,11 +167,11 @@ const formatMarkdownLoader = (figure: FigureState): string =>
   `<img hidden alt="" src="data:," onerror="if (this.closest('[data-markdown]')) import('${getScriptUrl(figure, 'host')}').then(() => import('${getScriptUrl(figure, 'reveal')}')).then((plugin) => Reveal.registerPlugin(plugin.default()))" />`;
 
 /**
- * Formats a reveal.js slide. Its fragments exist before any script of the site has loaded: they are
- * the stills of the further stops, or else one empty element for each frame.
+ * Formats the figure of a reveal.js slide. Its fragments exist before any script of the site has
+ * loaded: they are the stills of the further stops, or else one empty element for each frame.
  */
-function formatRevealSlide(figure: FigureState): string {
-  const { title, stops, range } = figure;
+function formatRevealFigure(figure: FigureState): string {
+  const { stops, range } = figure;
   const attributes = formatAttributes({
     class: 'r-stretch',
     style: REVEAL_STYLE,
@@ -207,19 +187,56 @@ function formatRevealSlide(figure: FigureState): string {
       if (!location.search.includes('print'))
         document.currentScript.previousElementSibling.innerHTML = '<i class="fragment"></i>'.repeat(${range.last - range.first});
     </script>`;
-  return `<section>
-  <h2 style="margin-bottom:0.15em;font-size:0.8em">${escapeText(title)}</h2>
-  <lockstep-figure${attributes}${steps}>${stops ? '' : fragments}
+  return `<lockstep-figure${attributes}${steps}>${stops ? '' : fragments}
     ${stills}
-  </lockstep-figure>
-  ${formatMarkdownLoader(figure)}
-</section>
-<script type="module" onerror="for (const steps of document.querySelectorAll('lockstep-figure datalist')) steps.remove()">
+  </lockstep-figure>`;
+}
+
+const formatRevealScript = (figure: FigureState): string =>
+  `<script type="module" onerror="for (const steps of document.querySelectorAll('lockstep-figure datalist')) steps.remove()">
   // In a deck that imports Reveal, lockstep() goes among its plugins instead.
   import '${getScriptUrl(figure, 'host')}';
   import lockstep from '${getScriptUrl(figure, 'reveal')}';
   Reveal.registerPlugin(lockstep());
-</script>
+</script>`;
+
+const formatRevealSlide = (figure: FigureState): string => `<section>
+  <h2 style="margin-bottom:0.15em;font-size:0.8em">${escapeText(figure.title)}</h2>
+  ${formatRevealFigure(figure)}
+  ${formatMarkdownLoader(figure)}
+</section>
+${formatRevealScript(figure)}
+`;
+
+/**
+ * Formats the element for Quarto's web pages, a stepped figure for its reveal.js slides, and the
+ * stills for its other formats. The author's own heading begins the slide.
+ */
+function formatQuarto(figure: FigureState): string {
+  const pictures = figure.stills.map(({ source, caption }) =>
+    source ? `![${escapeText(caption)}](${source}){width=100%}` : escapeText(caption),
+  );
+  // With `embed-resources`, Quarto takes the `src` of any module for a local file.
+  const script = `<script type="module">import '${getScriptUrl(figure, 'host')}';</script>`;
+  const parameters = new URLSearchParams(figure.parameters);
+  if (!figure.stops) parameters.set('to', String(figure.range.last));
+  return `::: {.content-visible when-format="html:js" unless-format="revealjs"}
+\`\`\`{=html}
+${formatElement(figure, script)}
+\`\`\`
+:::
+
+::: {.content-visible when-format="revealjs"}
+\`\`\`{=html}
+${formatRevealFigure({ ...figure, parameters })}
+${formatRevealScript(figure)}
+\`\`\`
+:::
+
+::: {.content-hidden when-format="html:js"}
+${pictures.join('\n\n')}
+:::
+
 `;
 }
 
@@ -325,5 +342,9 @@ export const FORMS: Readonly<Record<FormId, Form>> = {
   },
   slidev: { title: 'Slidev slide', isSlide: true, imageFormat: 'webp', format: formatSlidevSlide },
   marp: { title: 'Marp slide', isSlide: true, imageFormat: 'webp', format: formatMarpSlide },
-  quarto: { title: 'Quarto, for HTML, PDF and Word', imageFormat: 'png', format: formatQuarto },
+  quarto: {
+    title: 'Quarto, for slides, HTML, PDF and Word',
+    imageFormat: 'png',
+    format: formatQuarto,
+  },
 };
