@@ -2,8 +2,9 @@ import { parse } from 'node-html-parser';
 import { describe, expect, test } from 'vitest';
 import { openLink } from '#core/link.ts';
 import { getBranch, resolveFrame } from '#core/timeline.ts';
-import { editMyTalk, loadMyTalk, toTalk } from '#player/talk/my-talk.ts';
+import { editMyTalk, fromTalk, loadMyTalk, toTalk } from '#player/talk/my-talk.ts';
 import { parseLecture, type SlideFigure, type Talk } from '#player/talk/talk.ts';
+import { readTalkFile } from '#site/talk/editor/read-talk-file.ts';
 import { runInBrowser } from '../browser.ts';
 import { findScenarioChange } from '../changes.ts';
 import { projectFrame, selectFacts } from '../facts/index.ts';
@@ -48,6 +49,15 @@ export function describeTalks(): void {
       expect(talk.slides).toHaveLength(stops.length);
       for (const [i, { figure }] of talk.slides.entries())
         if (figure) await expectStops(commit, figure, stops[i]!);
+    });
+
+    test.each(talks)('downloaded from %s: %s, opened for editing', async (_, __, { html }) => {
+      const opened = fromTalk(await readTalkFile(new Blob([html])));
+      const { browser } = runInBrowser({}, () => editMyTalk(() => opened));
+      const { title, home, slides } = readData(html);
+      const stored = toTalk(runInBrowser(browser, loadMyTalk).result);
+      expect(stored).toMatchObject({ title, home });
+      expect(stored.slides).toEqual(slides);
     });
 
     // The file has the same slides, so the test above checks their runs.

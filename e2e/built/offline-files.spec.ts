@@ -4,6 +4,7 @@ import { articleTopics } from '#catalog/article-topics.ts';
 import { listPackages, parseNotices } from '#player/offline/licences.ts';
 import { packPage } from '#player/offline/pack-page.ts';
 import { packTalk } from '#player/offline/pack-talk.ts';
+import { readTalkFile } from '#site/talk/editor/read-talk-file.ts';
 import { getBuiltFile } from '../support/built-site.ts';
 import { readLecture } from '../support/talks.ts';
 
@@ -40,6 +41,7 @@ for (const id of ['lsm', 'paxos', 'nat', 'crdt', 'flp']) {
   test(`the ${id} lecture is under 8 MB, and stores each font and style once`, async () => {
     const html = await packTalk(readLecture(article!), SITE, read);
     expect(Buffer.byteLength(html)).toBeLessThan(8e6);
+    expect(await readTalkFile(new Blob([html]))).toEqual(readLecture(article!));
     expectOwnNotices(html);
     expect(listTopicsIn(html)).toEqual([id]);
     for (const pattern of [/font\/woff2;base64,.{200}/g, /style id=\\"svelte-\w+/g]) {

@@ -1,5 +1,12 @@
 import { resolveOnSite } from '#core/base-path.ts';
-import { getFigurePath, type Progress, TALK_ID, TALK_PATH, type Talk } from '../talk/talk.ts';
+import {
+  FILE_VERSION,
+  getFigurePath,
+  type Progress,
+  TALK_ID,
+  TALK_PATH,
+  type Talk,
+} from '../talk/talk.ts';
 import { formatImportMap } from './import-map.ts';
 import { escapeHtml, formatAssets, insertBefore, setAddress, toScriptJson } from './markup.ts';
 import { Packer, type ReadFile } from './packer.ts';
@@ -28,10 +35,11 @@ export async function packTalk(
     onprogress?.(pages.size / (paths.size + 1));
   }
   const [fonts, scripts] = await Promise.all([packer.readFonts(), packer.readScripts()]);
+  // The slides come first, so that a file that is cut short can still be opened for editing.
   const head =
+    formatData(TALK_ID, { version: FILE_VERSION, ...talk }) +
     (await packer.readNotices(scripts)) +
     formatAssets(fonts, formatImportMap(scripts)) +
-    formatData(TALK_ID, talk) +
     formatData(PAGES_ID, storePages(pages));
   const titled = shell.replace(/(?<=<title>)[^<]*/, () => escapeHtml(talk.title));
   return setAddress(insertBefore(titled, '</head>', head), url);

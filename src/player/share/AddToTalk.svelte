@@ -1,6 +1,6 @@
 <script lang="ts">
 import { getSiteUrl } from '../page-url.ts';
-import { addToMyTalk } from '../talk/my-talk.ts';
+import { type AddResult, addToMyTalk } from '../talk/talk-edits.ts';
 import type { SharedRun } from './shared-run.svelte.ts';
 import { createTalkItems, listTalkStops } from './talk-items.ts';
 
@@ -13,10 +13,10 @@ const plan = $derived.by(() => {
   const slide = `One slide with ${stops.length} stops, from frame ${stops[0]} to ${stops.at(-1)}.`;
   return run.hasChosenFrames ? slide : `${slide} Or tick your own below.`;
 });
-let result = $state<{ readonly plan: string; readonly message: string }>();
+let result = $state<AddResult & { readonly plan: string }>();
 
 function add(): void {
-  result = { plan, message: addToMyTalk(createTalkItems(run)) };
+  result = { plan, ...addToMyTalk(createTalkItems(run)) };
 }
 </script>
 
@@ -25,7 +25,7 @@ function add(): void {
   <p class="hint">
     <span aria-live="polite">{result?.plan === plan ? result.message : plan}</span>
     {#if result}
-      <a href={getSiteUrl('/slides/#my-talk').href} target="_blank">Open my talk</a>
+      <a href={getSiteUrl(result.path).href} target="_blank">Open my talk</a>
     {/if}
   </p>
 </div>

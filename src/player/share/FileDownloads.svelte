@@ -98,7 +98,9 @@ async function print() {
   onstatus('Rendering the pages …');
   try {
     const { printSlides } = await import('./handout.ts');
-    await printSlides(await exportSlides(), document.getElementById(id)!);
+    // The screen's colours are kept, since the print style sheet changes them.
+    const { backgroundColor, color } = getComputedStyle(document.getElementById(id)!);
+    await printSlides(await exportSlides(), run.title, { backgroundColor, color });
     onstatus('Your browser prints them, or saves them as a PDF.');
   } catch (error) {
     onstatus(`The pages could not be created. ${(error as Error).message}`);

@@ -1,41 +1,44 @@
+import { flushSync, mount, unmount } from 'svelte';
+import Handout from './Handout.svelte';
 import { printAlone } from './print.ts';
-import type { RenderedSlide } from './slide-rendering.ts';
+import type { ExportedSlide } from './slide-rendering.ts';
 
 /** Each slide on a page of its own, as large as that of a projector. */
 const PAGE_RULE = 'size: 13.333in 7.5in; margin: 0';
-const STYLE = `
-  .handout figure {
-    display: grid; grid-template-rows: auto minmax(0, 1fr) auto auto; box-sizing: border-box;
-    height: 7.49in; margin: 0; padding: 0.15in 0.4in 0; break-after: page;
-    font: 22pt/1.25 var(--sans); -webkit-print-color-adjust: exact; print-color-adjust: exact;
-  }
-  .handout h2 { margin: 0; font: 700 24pt/1.2 var(--sans); letter-spacing: 0 }
-  .handout img { width: 100%; height: 100%; padding-block: 0.06in; object-fit: contain }
-  .handout :is(figcaption, a) {
-    margin: 0 -0.4in; padding: 0.12in 0.4in; background: var(--band); color: var(--on-band);
-  }
-  .handout a { margin-top: -0.06in; padding-top: 0; font-size: 12pt; overflow-wrap: anywhere }`;
+const SCALE_STEP = 0.9;
+/** Text that does not fit at this share of its size continues on a further page. */
+const MIN_SCALE = 0.4;
 
-/** Opens the print dialog with one slide a page. A resulting PDF has real text. */
+/** Shrinks the text of a page until it fits, as a lecturer's long text may need. */
+function fitPage(page: HTMLElement): void {
+  for (let scale = 1; scale >= MIN_SCALE; scale *= SCALE_STEP) {
+    page.style.setProperty('--scale', String(scale));
+    if (page.scrollHeight <= page.clientHeight) return;
+  }
+  page.style.height = 'auto';
+}
+
+/**
+ * Opens the print dialog with one slide a page. A resulting PDF has real text, and `title` as its
+ * name. Without `colours`, the pages are white.
+ */
 export async function printSlides(
-  slides: readonly RenderedSlide[],
-  root: HTMLElement,
+  slides: readonly ExportedSlide[],
+  title: string,
+  colours?: { readonly backgroundColor: string; readonly color: string },
 ): Promise<void> {
-  // The screen's colours are kept, since the print style sheet changes them.
-  const { backgroundColor, color } = getComputedStyle(root);
-  const pages = slides.map(({ title, picture, caption, link }) => {
-    const page = document.createElement('figure');
-    const src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(picture)}`;
-    const image = Object.assign(new Image(), { src, alt: caption });
-    const words = Object.assign(document.createElement('figcaption'), { textContent: caption });
-    Object.assign(page.style, { backgroundColor, color });
-    page.append(Object.assign(document.createElement('h2'), { textContent: title }), image, words);
-    if (link)
-      page.append(Object.assign(document.createElement('a'), { href: link, textContent: link }));
-    return page;
+  const target = document.createElement('div');
+  const handout = mount(Handout, { target, props: { slides, colours } });
+  let pageTitle = document.title;
+  const prepare = async (): Promise<void> => {
+    [pageTitle, document.title] = [document.title, title];
+    flushSync();
+    await Promise.all(Array.from(target.querySelectorAll('img'), (image) => image.decode()));
+    await document.fonts.ready;
+    for (const page of target.querySelectorAll<HTMLElement>('.page')) fitPage(page);
+  };
+  await printAlone(target, PAGE_RULE, prepare, () => {
+    document.title = pageTitle;
+    void unmount(handout);
   });
-  const handout = document.createElement('div');
-  handout.append(Object.assign(document.createElement('style'), { textContent: STYLE }), ...pages);
-  const images = [...handout.querySelectorAll('img')];
-  await printAlone(handout, PAGE_RULE, () => Promise.all(images.map((image) => image.decode())));
 }

@@ -38,6 +38,8 @@ export interface FrameRequest {
   readonly caption?: string;
   readonly layout: StillLayout;
   readonly theme: Theme;
+  /** Whether the ground is white, as the print style sheet makes it. */
+  readonly isOnPaper?: boolean;
 }
 
 /** Copy of a figure that the reader does not see. */
@@ -53,7 +55,7 @@ export interface OffScreenFigure {
 
 /** Renders a frame off screen for the duration of `use`, so that the figure itself does not move. */
 export async function withOffScreenFigure<T>(
-  { layout, theme, ...frame }: FrameRequest,
+  { layout, theme, isOnPaper, ...frame }: FrameRequest,
   use: (figure: OffScreenFigure) => Promise<T>,
 ): Promise<T> {
   const isSlide = layout === 'slide';
@@ -63,6 +65,7 @@ export async function withOffScreenFigure<T>(
   document.body.append(target);
   const still = mount(StillFrame, { target, props: { ...frame, hasStateLine: isSlide } });
   const root = target.firstElementChild as HTMLElement;
+  if (isOnPaper) root.style.setProperty('--board', 'white');
   const minFont = isSlide ? observeMinFont(root.querySelector('.stage')!) : null;
   const crop = isSlide ? SLIDE_CROP_PX : 0;
   try {

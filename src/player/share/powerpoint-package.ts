@@ -55,7 +55,18 @@ const normalizeShapes = (xml: string): string =>
     // Readers such as python-pptx find the title by its default index, 0.
     .replaceAll(/<p:ph\s+idx="\d+"\s+type="title"[^>]*>/g, '<p:ph type="title"/>')
     .replaceAll('</a:solidFill></p:bgPr>', '</a:solidFill><a:effectLst/></p:bgPr>')
-    .replaceAll('<a:ln></a:ln>', '');
+    .replaceAll('<a:ln></a:ln>', '')
+    // A paragraph has its properties once, and not before each run.
+    .replaceAll(/(?<=<\/a:r>)<a:pPr\b[^>]*>.*?<\/a:pPr>/g, '');
+
+/** Numbers the shapes of a slide, where a table may have the ID of another shape. */
+function numberShapes(xml: string): string {
+  let count = 0;
+  return xml.replaceAll(/(?<=<p:cNvPr id=")\d+/g, () => String(++count));
+}
+
+/** Characters that XML 1.0 forbids. Text that is pasted from PowerPoint has vertical tabs. */
+const FORBIDDEN_CHARACTER = /[^\t\n\r -\ufffd\u{10000}-\u{10ffff}]/gu;
 
 /** Corrects a PPTX file, and sets the language (BCP 47) of its properties and of all its text. */
 export async function correctPackage(file: Uint8Array, language: string): Promise<Blob> {
@@ -68,7 +79,10 @@ export async function correctPackage(file: Uint8Array, language: string): Promis
     xml.replace('</dc:title>', `</dc:title><dc:language>${language}</dc:language>`),
   );
   for (const path of parts.keys()) {
-    if (!/^ppt\/.+\.xml$/.test(path)) continue;
+    if (!path.endsWith('.xml')) continue;
+    editPart(parts, path, (xml) => xml.replaceAll(FORBIDDEN_CHARACTER, ' '));
+    if (path.startsWith('ppt/slides/')) editPart(parts, path, numberShapes);
+    if (!path.startsWith('ppt/')) continue;
     editPart(parts, path, (xml) =>
       normalizeShapes(xml).replaceAll(' lang="en-US"', ` lang="${language}"`),
     );

@@ -1,87 +1,37 @@
 import PptxGenJS from 'pptxgenjs';
+import { getChoiceLetter } from '../ask/question.ts';
 import type { Progress } from '../talk/talk.ts';
 import { exportPng } from './export.ts';
 import { readAsDataUrl } from './fonts.ts';
 import type { Theme } from './off-screen.ts';
+import {
+  defineFigureLayout,
+  defineTextLayouts,
+  type FigureLayout,
+  FONT_SIZE,
+  GAP,
+  layOutFigures,
+  listTextsBelow,
+  resolveColour,
+} from './powerpoint-layouts.ts';
 import { correctPackage } from './powerpoint-package.ts';
-import type { RenderedSlide, TextSlide } from './slide-rendering.ts';
-import { wrapText } from './wrap-text.ts';
+import {
+  type Box,
+  fitFontSize,
+  measureText,
+  measureWidth,
+  toHeadline,
+  toParagraph,
+  toRuns,
+} from './powerpoint-text.ts';
+import { fillTextSlide, selectTextLayout } from './powerpoint-text-slide.ts';
+import { type ExportedSlide, getTextBelow, type RenderedSlide } from './slide-rendering.ts';
 
-/** Size of a 16:9 slide and its spacing, in inches. */
-const SIZE = { width: 13.333, height: 7.5 };
-const MARGIN = { x: 0.4, y: 0.15 };
-const GAP = 0.06;
-/** Space above and below the caption, within its band. */
-const BAND_PADDING = 0.1;
-const LINK_WIDTH = 1;
-/** Font sizes in points. Text that needs a second line at the large size gets the small one. */
-const FONT_SIZE = { large: 24, small: 18 };
-/** Font that both the browser, which measures the text, and PowerPoint are likely to have. */
-const FONT = 'Arial';
-/** Share of a box that text is measured against, since a substitute for the font may be wider. */
-const WIDTH_SHARE = 0.87;
-/** Height of a line in PowerPoint, as a multiple of the font size. */
-const LINE_HEIGHT = 1.2;
-const POINTS_PER_INCH = 72;
 const LANGUAGE = 'en-GB';
-const LAYOUT_NAME = 'Figure';
-const TEXT_LAYOUT_NAME = 'Text';
-
-/** Position and size on a slide, in inches. */
-interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly w: number;
-  readonly h: number;
-}
-
-interface TextBox extends Box {
-  readonly fontSize: number;
-}
-
-interface SlideLayout {
-  readonly title: TextBox;
-  readonly link: TextBox;
-  readonly picture: Box;
-  readonly caption: TextBox;
-}
-
-const TEXT_LAYOUT: Readonly<Record<'title' | 'body', TextBox>> = {
-  title: { x: 1, y: 0.6, w: 11.3, h: 1.4, fontSize: 36 },
-  body: { x: 1, y: 2.2, w: 11.3, h: 4.8, fontSize: FONT_SIZE.large },
-};
-const POINT_SPACING_PT = 14;
-
-/** Returns the font size and height of a box that holds any of the texts at the width `w`. */
-function fitTexts(texts: readonly string[], w: number): Omit<TextBox, 'x' | 'y'> {
-  const context = document.createElement('canvas').getContext('2d')!;
-  const countLines = (fontSize: number) => {
-    context.font = `${fontSize}px ${FONT}, sans-serif`;
-    return Math.max(
-      1,
-      ...texts.map((text) => wrapText(context, text, w * POINTS_PER_INCH * WIDTH_SHARE).length),
-    );
-  };
-  const fontSize = countLines(FONT_SIZE.large) === 1 ? FONT_SIZE.large : FONT_SIZE.small;
-  return { fontSize, w, h: (countLines(fontSize) * fontSize * LINE_HEIGHT) / POINTS_PER_INCH };
-}
-
-/** Computes one layout for all slides, in which the picture has all height that text leaves. */
-function layOutSlides(slides: readonly RenderedSlide[]): SlideLayout {
-  const width = SIZE.width - 2 * MARGIN.x;
-  const titles = slides.map(({ title }) => title);
-  const captions = slides.map(({ caption }) => caption);
-  const title = { ...MARGIN, ...fitTexts(titles, width - LINK_WIDTH) };
-  const caption = fitTexts(captions, width);
-  const captionTop = SIZE.height - BAND_PADDING - caption.h;
-  const pictureTop = title.y + title.h + GAP;
-  return {
-    title,
-    link: { ...title, x: title.x + title.w, w: LINK_WIDTH, fontSize: FONT_SIZE.small },
-    picture: { x: 0, y: pictureTop, w: SIZE.width, h: captionTop - BAND_PADDING - pictureTop },
-    caption: { ...caption, x: MARGIN.x, y: captionTop },
-  };
-}
+/** Greatest height of a flaw or of choices above the picture, in inches. */
+const MAX_STRIP_HEIGHT = 1.2;
+/** Space beside their text, in points. */
+const STRIP_MARGIN = 4;
 
 /** Scales an image to the largest size that a box holds, and centres it there. */
 function fitImage({ width, height }: ImageBitmap, box: Box): Box {
@@ -90,101 +40,117 @@ function fitImage({ width, height }: ImageBitmap, box: Box): Box {
   return { x: box.x + (box.w - w) / 2, y: box.y + (box.h - h) / 2, w, h };
 }
 
-/** Resolves a CSS custom property to six hexadecimal digits. */
-function resolveColour(name: string, theme: Theme): string {
-  const sample = document.body.appendChild(document.createElement('i'));
-  sample.className = 'pale-sheet';
-  if (theme !== 'auto') sample.style.colorScheme = theme;
-  sample.style.color = `var(${name})`;
-  const context = document.createElement('canvas').getContext('2d', { willReadFrequently: true })!;
-  context.fillStyle = getComputedStyle(sample).color;
-  sample.remove();
-  context.fillRect(0, 0, 1, 1);
-  const [red, green, blue] = context.getImageData(0, 0, 1, 1).data;
-  return [red, green, blue].map((part) => part!.toString(16).padStart(2, '0')).join('');
+/** Adds the flaw and the choices below the title, and returns the box that is left for the picture. */
+function addStrips(
+  slide: PptxGenJS.Slide,
+  { flaw, choices = [] }: RenderedSlide,
+  { title, link, picture }: FigureLayout,
+  theme: Theme,
+): Box {
+  const lettered = choices.map((choice, i) => `${getChoiceLetter(i)}.\u00a0${choice}`);
+  const strips = [
+    { objectName: 'Flaw', text: flaw, tone: 'danger' },
+    { objectName: 'Choices', text: lettered.join(' \u2003 '), tone: 'active' },
+  ];
+  const w = title.w + link.w;
+  let { y } = picture;
+  for (const { objectName, text, tone } of strips) {
+    if (!text) continue;
+    const measure = (fontSize: number): number => measureText([text], w, { fontSize }) + 2 * GAP;
+    const fontSize = fitFontSize(FONT_SIZE.small, MAX_STRIP_HEIGHT, measure);
+    const box = {
+      x: title.x,
+      y,
+      w: Math.min(w, measureWidth(text, fontSize)),
+      h: measure(fontSize),
+    };
+    const color = resolveColour(`--on-${tone}`, theme);
+    const fill = { color: resolveColour(`--${tone}`, theme) };
+    slide.addText(text, { ...box, objectName, fontSize, color, fill, margin: STRIP_MARGIN });
+    y += box.h + GAP;
+  }
+  return { ...picture, y, h: picture.y + picture.h - y };
 }
 
-/** Defines the slides' size, font and background, and the placeholders `title` and `body`. */
-function defineLayout(deck: PptxGenJS, { title, caption }: SlideLayout, theme: Theme): void {
-  deck.defineLayout({ name: 'wide', ...SIZE });
-  deck.layout = 'wide';
-  deck.theme = { headFontFace: FONT, bodyFontFace: FONT };
-  const style = { align: 'left', margin: 0 } as const;
-  const colours = { title: resolveColour('--ink', theme), body: resolveColour('--on-band', theme) };
-  const bandTop = caption.y - BAND_PADDING;
-  const band: Box = { x: 0, y: bandTop, w: SIZE.width, h: SIZE.height - bandTop };
-  const createPlaceholder = (type: 'title' | 'body', objectName: string, box: TextBox) => ({
-    placeholder: {
-      options: { ...style, ...box, color: colours[type], type, name: type, objectName },
-      text: objectName,
-    },
-  });
-  deck.defineSlideMaster({
-    title: LAYOUT_NAME,
-    background: { color: resolveColour('--board', theme) },
-    objects: [
-      { rect: { ...band, fill: { color: resolveColour('--band', theme) } } },
-      createPlaceholder('title', 'Title', title),
-      createPlaceholder('body', 'Caption', caption),
-    ],
-  });
+async function fillFigureSlide(
+  slide: PptxGenJS.Slide,
+  content: RenderedSlide,
+  layout: FigureLayout,
+  theme: Theme,
+): Promise<void> {
+  const { title, picture, caption, violation, link } = content;
+  slide.addText(toHeadline(title, layout.title, layout.title.fontSize), { placeholder: 'title' });
+  const png = await exportPng(picture);
+  const box = fitImage(await createImageBitmap(png), addStrips(slide, content, layout, theme));
+  slide.addImage({ data: await readAsDataUrl(png), altText: caption, ...box });
+  const { w, h, fontSize: largest } = layout.caption;
+  const fontSize = fitFontSize(largest, h, (size) =>
+    measureText(listTextsBelow(content), w, { fontSize: size }),
+  );
+  // The band is dark in both themes.
+  const color = resolveColour('--danger-ink', 'dark');
+  const paragraphs = [
+    ...(violation ? toParagraph(toRuns(violation), { fontSize, color }) : []),
+    ...toParagraph(getTextBelow(content), { fontSize }),
+  ];
+  if (paragraphs.length > 0) slide.addText(paragraphs, { placeholder: 'body' });
+  if (!link) return;
+  const options = { hyperlink: { url: link }, color: resolveColour('--accent', theme) };
+  const style = { objectName: 'Link', align: 'right', margin: 0 } as const;
+  slide.addText([{ text: 'Run it', options }], { ...layout.link, ...style });
 }
 
-function defineTextLayout(deck: PptxGenJS, theme: Theme): void {
-  const style = { align: 'left', margin: 0, color: resolveColour('--ink', theme) } as const;
-  deck.defineSlideMaster({
-    title: TEXT_LAYOUT_NAME,
-    background: { color: resolveColour('--board', theme) },
-    objects: (['title', 'body'] as const).map((type) => ({
-      placeholder: { options: { ...style, ...TEXT_LAYOUT[type], type, name: type }, text: type },
-    })),
-  });
+/** Names the section of each slide. PptxGenJS finds a section by its name, so none is repeated. */
+function nameSections(slides: readonly ExportedSlide[]): readonly string[] {
+  const names: string[] = [];
+  for (const [i, { place }] of slides.entries()) {
+    const title = place?.section.trim() || 'Untitled';
+    let name = title;
+    for (let count = 2; names.includes(name); count += 1) name = `${title} (${count})`;
+    names.push(i > 0 && place?.section === slides[i - 1]!.place?.section ? names.at(-1)! : name);
+  }
+  return names;
 }
 
-function addTextSlide(deck: PptxGenJS, { title, points, notes = '' }: TextSlide): void {
-  const slide = deck.addSlide({ masterName: TEXT_LAYOUT_NAME });
-  const style = { bullet: points.length > 1, breakLine: true, paraSpaceAfter: POINT_SPACING_PT };
-  slide.addText(title, { placeholder: 'title', bold: true });
-  const paragraphs = points.map((text) => ({ text, options: { ...style } }));
-  if (points.length > 0) slide.addText(paragraphs, { placeholder: 'body' });
-  slide.addNotes(notes);
+interface About {
+  readonly title: string;
+  /** Notes of a figure's slide that has none of its own. */
+  readonly summary: string;
+  readonly author?: string | undefined;
 }
 
 /**
  * Creates a PPTX file. A figure's slide has a title, the picture, the caption as text and a link.
- * Its notes have its own or else `summary`, the caption and the link.
+ * Its notes end with the caption and the link. The slides of a talk have numbers and sections.
  */
 export async function createPowerPoint(
-  slides: readonly (RenderedSlide | TextSlide)[],
-  { title: deckTitle, summary }: { readonly title: string; readonly summary: string },
+  slides: readonly ExportedSlide[],
+  { title, summary, author = 'Lockstep' }: About,
   theme: Theme,
   onprogress?: Progress,
 ): Promise<Blob> {
   const deck = new PptxGenJS();
-  Object.assign(deck, { title: deckTitle, subject: summary, author: 'Lockstep', company: '' });
-  const pictures = slides.filter((slide) => 'picture' in slide);
-  const layout = layOutSlides(pictures);
-  defineLayout(deck, layout, theme);
-  if (pictures.length < slides.length) defineTextLayout(deck, theme);
-  const color = resolveColour('--accent', theme);
+  Object.assign(deck, { title, subject: summary, author, company: '' });
+  const isTalk = slides.some(({ place }) => place);
+  const layout = layOutFigures(
+    slides.filter((slide) => 'picture' in slide),
+    isTalk,
+  );
+  defineFigureLayout(deck, layout, theme, isTalk);
+  if (isTalk) defineTextLayouts(deck, theme);
+  const sections = isTalk ? nameSections(slides) : [];
+  for (const name of new Set(sections)) deck.addSection({ title: name });
   for (const [index, content] of slides.entries()) {
     onprogress?.(index / slides.length);
-    if (!('picture' in content)) {
-      addTextSlide(deck, content);
-      continue;
-    }
-    const { title, picture, caption, link, notes = summary } = content;
-    const png = await exportPng(picture);
-    const box = fitImage(await createImageBitmap(png), layout.picture);
-    const slide = deck.addSlide({ masterName: LAYOUT_NAME });
-    slide.addText(title, { placeholder: 'title' });
-    slide.addImage({ data: await readAsDataUrl(png), altText: caption, ...box });
-    slide.addText(caption, { placeholder: 'body' });
-    if (link) {
-      const run = { text: 'Run it', options: { hyperlink: { url: link }, color } };
-      slide.addText([run], { ...layout.link, objectName: 'Link', align: 'right', margin: 0 });
-    }
-    slide.addNotes([notes, caption, link ?? ''].join('\n\n').trim());
+    const isFigure = 'picture' in content;
+    const slide = deck.addSlide({
+      masterName: isFigure ? 'Figure' : selectTextLayout(content),
+      ...(isTalk && { sectionTitle: sections[index]! }),
+    });
+    if (isFigure) await fillFigureSlide(slide, content, layout, theme);
+    else fillTextSlide(slide, content, resolveColour('--ink', theme));
+    const ending = isFigure ? [content.caption, content.link] : [];
+    slide.addNotes([content.notes ?? summary, ...ending].filter(Boolean).join('\n\n'));
   }
   const file = (await deck.write({ outputType: 'uint8array' })) as Uint8Array;
   return correctPackage(file, LANGUAGE);

@@ -1,5 +1,5 @@
 import { fillStops, selectStops } from '../talk/default-stops.ts';
-import { MAX_TITLE_LENGTH, type NewItem } from '../talk/my-talk.ts';
+import { MAX_TITLE_LENGTH, type NewItem } from '../talk/talk-edits.ts';
 import type { SharedRun } from './shared-run.svelte.ts';
 
 /** Lists the frames at which a slide of the reader's talk stops. Without ticks it tells the whole run. */

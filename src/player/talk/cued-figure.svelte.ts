@@ -104,6 +104,8 @@ export function followCues(context: EmbedContext): void {
       },
     },
   });
+  window.renderStop = async (request) =>
+    (await import('./render-stop.ts')).renderStop(context, request);
   const { timeline } = player;
   addEventListener('keydown', forwardClickerKey, { capture: true });
   addEventListener('message', ({ source, data }: MessageEvent<TalkCommand | null>) => {

@@ -1,16 +1,43 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { editMyTalk, insertItem, loadMyTalk, moveItem, removeItem, toTalk } from './my-talk.ts';
+import {
+  type Edit,
+  editMyTalk,
+  fromTalk,
+  isEmpty,
+  listItems,
+  loadMyTalk,
+  type MyTalk,
+  toTalk,
+} from './my-talk.ts';
+import {
+  addToMyTalk,
+  appendTalk,
+  findPlace,
+  insertItems,
+  moveItem,
+  moveSection,
+  type NewItem,
+  placeItem,
+  removeItem,
+  updateItem,
+} from './talk-edits.ts';
+import { SAMPLE_TALK } from './testing/sample-talk.ts';
 
-/** Format 1, which later releases have to read. */
-const STORED =
+/** Formats 1 and 2, which later releases have to read. */
+const VERSION_1 =
   '{"version":1,"title":"Week 3","items":[{"id":"a","title":"A duel","topic":"paxos","scenario":"duel","kind":"Board","query":"v=1&f=4","stops":["4","9"]}]}';
-const createItem = (id: string) => ({ ...JSON.parse(STORED).items[0], id });
-const listIds = () => loadMyTalk().items.map(({ id }) => id);
+const VERSION_2 =
+  '{"version":2,"speaker":"","home":"/slides/#my-talk","cover":{"id":"cover","title":"T"},"sections":[{"id":"X","title":"X","items":[{"id":"a","title":"a"},{"id":"b","title":"b"}]},{"id":"Y","title":"Y","items":[{"id":"c","title":"c"}]}]}';
+const { id: _, ...FIGURE }: NewItem & { id: string } = JSON.parse(VERSION_1).items[0];
 
-let text: string;
+/** Writes the order of a talk with sections in capitals, as `XabYc`. */
+const outline = ({ sections }: MyTalk): string =>
+  sections.flatMap(({ title, items }) => [title, ...items.map((item) => item.title)]).join('');
+
+let text: string | null;
 let quota: number;
 beforeEach(() => {
-  [text, quota] = [STORED, Infinity];
+  [text, quota] = [VERSION_2, Infinity];
   vi.stubGlobal('localStorage', {
     getItem: () => text,
     setItem(_: string, value: string) {
@@ -21,39 +48,97 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-test('a stored talk has a title slide, and a slide for each figure', () => {
-  expect(toTalk(loadMyTalk()).slides).toMatchObject([
-    { title: 'Week 3' },
-    { title: 'A duel', figure: { scenario: 'duel', query: 'v=1&f=4', stops: ['4', '9'] } },
-  ]);
+test('a talk of version 1 opens whole, and is rewritten only by an edit', () => {
+  text = VERSION_1;
+  const { title, ...figure } = FIGURE;
+  const slides = [
+    { title: 'Week 3', section: 'Week 3' },
+    { title, section: title, figure },
+  ];
+  expect(toTalk(loadMyTalk()).slides).toEqual(slides);
+  expect(text).toBe(VERSION_1);
+  editMyTalk((talk) => talk);
+  expect(JSON.parse(text).version).toBe(2);
+  expect(toTalk(loadMyTalk()).slides).toEqual(slides);
 });
 
-test('items move within the list, and an item that another tab removed stays removed', () => {
-  for (const id of ['b', 'c']) editMyTalk(insertItem(createItem(id)));
-  for (const edit of [moveItem('a', -1), moveItem('c', 1), moveItem('a', 1)]) editMyTalk(edit);
-  expect(listIds()).toEqual(['b', 'a', 'c']);
-  editMyTalk(removeItem('a'));
-  editMyTalk(moveItem('a', 1));
-  expect(listIds()).toEqual(['b', 'c']);
+test('a stored copy keeps every field of every slide', () => {
+  editMyTalk(() => fromTalk(SAMPLE_TALK));
+  expect(toTalk(loadMyTalk())).toEqual(SAMPLE_TALK);
+  expect(loadMyTalk().sections.map(({ items }) => items.length)).toEqual([2, 1]);
 });
 
-test('a full list refuses another figure, and can still be reordered', () => {
-  for (let i = 1; i < 100; i += 1) editMyTalk(insertItem(createItem(`${i}`)));
-  expect(() => editMyTalk(insertItem(createItem('x')))).toThrow(/100 figures/);
-  editMyTalk(moveItem('a', 1));
-  expect(listIds()).toHaveLength(100);
-  expect(listIds()[1]).toBe('a');
+test('figures without a section do not each become one when their file is opened', () => {
+  text = VERSION_1;
+  addToMyTalk([{ ...FIGURE, title: 'Another' }]);
+  const opened = fromTalk(toTalk(loadMyTalk()));
+  expect(opened.sections).toMatchObject([{ title: '', items: [{}, {}] }]);
+});
+
+test.each<[string, Edit, string]>([
+  ['past its neighbour', moveItem('a', 1), 'XbaYc'],
+  ['into the next section', moveItem('b', 1), 'XaYbc'],
+  ['into the previous section', moveItem('c', -1), 'XabcY'],
+  ['not before the first heading', moveItem('a', -1), 'XabYc'],
+  ['not past the end', moveItem('c', 1), 'XabYc'],
+  ['to any slide', placeItem('a', 'c'), 'XbYca'],
+  ['to the start of a section', placeItem('c', 'X'), 'XcabY'],
+  ['with its section', moveSection('Y', -1), 'YcXab'],
+  ['not with the first section', moveSection('X', -1), 'XabYc'],
+  ['not after another tab has removed it', moveItem('gone', 1), 'XabYc'],
+])('a slide moves %s', (_, edit, expected) => {
+  expect(outline(editMyTalk(edit))).toBe(expected);
+});
+
+test('a removed slide returns to its place, and an edit since then stays', () => {
+  const place = findPlace(loadMyTalk(), 'c');
+  editMyTalk(removeItem('c'));
+  editMyTalk(updateItem('a', { title: 'z' }));
+  expect(outline(editMyTalk(insertItems([{ id: 'c', title: 'c' }], place)))).toBe('XzbYc');
+});
+
+test('the next figure goes to the marked place, and any other to the end', () => {
+  const add = (title: string) => addToMyTalk([{ ...FIGURE, title }]);
+  expect(add('1').path).toBe('/slides/?slide=5#my-talk');
+  editMyTalk((talk) => ({ ...talk, addsAfter: 'a' }));
+  expect(add('2').path).toBe('/slides/?slide=3#my-talk');
+  add('3');
+  expect(outline(loadMyTalk())).toBe('Xa2bYc13');
+});
+
+test('a lecture that is added to collected figures gives them its title slide', () => {
+  text = null;
+  expect(isEmpty(loadMyTalk())).toBe(true);
+  addToMyTalk([FIGURE]);
+  expect(isEmpty(loadMyTalk())).toBe(false);
+  const { slides } = toTalk(editMyTalk(appendTalk(fromTalk(SAMPLE_TALK))));
+  expect(slides.toSpliced(1, 1)).toEqual(SAMPLE_TALK.slides);
+  const other = fromTalk({ ...SAMPLE_TALK, home: '/articles/other/' });
+  const anchors = listItems(editMyTalk(appendTalk(other))).flatMap(({ anchor }) => anchor ?? []);
+  expect(anchors).toHaveLength(1);
+});
+
+test('a full talk refuses another slide, and can still be reordered', () => {
+  addToMyTalk(Array.from({ length: 296 }, () => FIGURE));
+  expect(addToMyTalk([FIGURE]).message).toMatch(/301.*300/);
+  expect(listItems(editMyTalk(moveItem('a', 1)))).toHaveLength(300);
 });
 
 test.each([
-  [STORED, /full/],
-  [STORED.slice(0, -9), /damaged/],
-  [STORED.replace('"duel"', '"../x"'), /damaged/],
-  [STORED.replace(':1', ':2'), /newer/],
+  [VERSION_2, /full/],
+  [VERSION_2.slice(0, -9), /damaged/],
+  [VERSION_1.replace('"duel"', '"../x"'), /damaged/],
+  [VERSION_2.replace('/slides/', '//elsewhere.example/'), /damaged/],
+  [VERSION_2.replace(':2', ':3'), /newer/],
 ])('a failed edit names its cause, and changes nothing (%#)', (stored, cause) => {
-  [text, quota] = [stored, STORED.length];
-  expect(() => editMyTalk(insertItem(createItem('b')))).toThrow(cause);
+  [text, quota] = [stored, VERSION_2.length];
+  expect(() => editMyTalk(() => fromTalk(SAMPLE_TALK))).toThrow(cause);
   expect(text).toBe(stored);
+});
+
+test('text beyond a limit is refused with its field and the limit', () => {
+  expect(() => editMyTalk(updateItem('a', { title: 'x'.repeat(1001) }))).toThrow(/title.*1000/);
+  expect(text).toBe(VERSION_2);
 });
 
 test('missing storage is reported', () => {

@@ -1,49 +1,98 @@
 import * as v from 'valibot';
-import { formatCount } from '#core/format.ts';
 import type { Slide, Talk } from './talk.ts';
+import { describeIssue, MAX_SLIDES, PathSchema, SLIDE_ENTRIES, TextSchema } from './talk-schema.ts';
 
 /** The reader's own talk in the browser's storage. docs/talks.md specifies the format. */
 
 export const STORAGE_KEY = 'my-talk';
-const VERSION = 1;
-export const MAX_FIGURES = 100;
-const MAX_STOPS = 200;
-export const MAX_TITLE_LENGTH = 120;
+const VERSION = 2;
 /** Length of the part of a title that names its file. */
 const MAX_NAME_LENGTH = 50;
 export const DEFAULT_TITLE = 'My talk';
+export const EDITOR_PATH = '/slides/#my-talk';
 
-const name = v.pipe(v.string(), v.regex(/^[\w-]+$/));
-const ItemSchema = v.object({
-  /** Identifies an item while another tab reorders the list. */
+/** Returns the path of the list, opened at a slide's number or with a copy of a lecture. */
+export const getEditorPath = (request: { slide: string } | { copy: string }): string =>
+  EDITOR_PATH.replace('#', `?${new URLSearchParams(request)}#`);
+
+/** An ID identifies a slide or a section while another tab reorders the list. */
+const ItemSchema = v.object({ id: v.string(), ...SLIDE_ENTRIES });
+const SectionSchema = v.object({
   id: v.string(),
-  title: v.string(),
-  topic: name,
-  scenario: name,
-  kind: name,
-  query: v.string(),
-  stops: v.pipe(v.array(name), v.nonEmpty(), v.readonly()),
+  /** Without a title, each slide is a section of its own. */
+  title: TextSchema,
+  items: v.pipe(v.array(ItemSchema), v.readonly()),
 });
 const MyTalkSchema = v.object({
   version: v.literal(VERSION),
-  title: v.string(),
-  items: v.pipe(v.array(ItemSchema), v.readonly()),
+  speaker: TextSchema,
+  home: PathSchema,
+  /** The title slide, whose title is the talk's. */
+  cover: ItemSchema,
+  sections: v.pipe(v.array(SectionSchema), v.readonly()),
+  /** ID of the slide, or of the section's heading, that the next added figure follows. */
+  addsAfter: v.optional(v.string()),
 });
 export type TalkItem = Readonly<v.InferOutput<typeof ItemSchema>>;
-export type NewItem = Omit<TalkItem, 'id'>;
+export type TalkSection = Readonly<v.InferOutput<typeof SectionSchema>>;
 export type MyTalk = Readonly<v.InferOutput<typeof MyTalkSchema>>;
 export type Edit = (talk: MyTalk) => MyTalk;
 
-export const EMPTY_TALK: MyTalk = { version: VERSION, title: '', items: [] };
+export const EMPTY_TALK: MyTalk = {
+  version: VERSION,
+  speaker: '',
+  home: EDITOR_PATH,
+  cover: { id: 'cover', title: '' },
+  sections: [],
+};
+
+/** Version 1 had a title and a list of figures. */
+const Version1Schema = v.pipe(
+  v.object({
+    version: v.literal(1),
+    title: v.string(),
+    items: v.array(v.looseObject({ id: v.string(), title: v.string() })),
+  }),
+  v.transform(({ title, items }): unknown => {
+    const slides = items.map(({ id, title, ...figure }) => ({ id, title, figure }));
+    const sections = slides.length > 0 ? [{ id: 'figures', title: '', items: slides }] : [];
+    return { ...EMPTY_TALK, cover: { ...EMPTY_TALK.cover, title }, sections };
+  }),
+  MyTalkSchema,
+);
+
+export const createId = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
+
+/** Lists all slides, so that a slide's number is its index plus one. */
+export const listItems = ({ cover, sections }: MyTalk): readonly TalkItem[] => [
+  cover,
+  ...sections.flatMap(({ items }) => items),
+];
+
+/** Tests whether a talk has nothing that its replacement would lose. */
+export const isEmpty = ({ cover, speaker, sections }: MyTalk): boolean =>
+  sections.length === 0 && !(cover.title || speaker || cover.notes || cover.points?.length);
 
 /** The storage holds a talk that this release cannot read. */
 export class UnreadableTalk extends Error {
   readonly text: string;
+  /** Completes a sentence about the talk, such as “is damaged”. */
+  readonly reason: string;
 
   constructor(reason: string, text: string) {
     super(`Your stored talk ${reason}, so it was left unchanged.`);
+    this.reason = reason;
     this.text = text;
   }
+}
+
+/** Reads the JSON of a stored talk of any version. Throws an `UnreadableTalk`. */
+export function parseMyTalk(text: string): MyTalk {
+  const { output } = v.safeParse(v.pipe(v.string(), v.parseJson()), text);
+  const parsed = v.safeParse(v.union([MyTalkSchema, Version1Schema]), output);
+  if (parsed.success) return parsed.output;
+  const isNewer = v.is(v.object({ version: v.number() }), output) && output.version > VERSION;
+  throw new UnreadableTalk(isNewer ? 'was saved by a newer release' : 'is damaged', text);
 }
 
 function readText(): string | null {
@@ -59,11 +108,7 @@ function readText(): string | null {
 /** Loads the stored talk. Throws an `Error`, worded for the reader, if it cannot be read. */
 export function loadMyTalk(): MyTalk {
   const text = readText();
-  if (text === null) return EMPTY_TALK;
-  const { output } = v.safeParse(v.pipe(v.string(), v.parseJson()), text);
-  if (v.is(MyTalkSchema, output)) return output;
-  const isNewer = v.is(v.object({ version: v.number() }), output) && output.version > VERSION;
-  throw new UnreadableTalk(isNewer ? 'was saved by a newer release' : 'is damaged', text);
+  return text === null ? EMPTY_TALK : parseMyTalk(text);
 }
 
 /**
@@ -71,74 +116,57 @@ export function loadMyTalk(): MyTalk {
  * worded for the reader, if nothing was stored.
  */
 export function editMyTalk(edit: Edit): MyTalk {
-  const talk = v.parse(MyTalkSchema, edit(loadMyTalk()));
+  const { success, output, issues } = v.safeParse(MyTalkSchema, edit(loadMyTalk()));
+  if (!success) throw new Error(`This change was not saved: ${describeIssue(issues[0])}.`);
+  const count = listItems(output).length;
+  if (count > MAX_SLIDES)
+    throw new Error(`Your talk would have ${count} slides, and the limit is ${MAX_SLIDES}.`);
   try {
-    localStorage.setItem(STORAGE_KEY, JSON.stringify(talk));
+    localStorage.setItem(STORAGE_KEY, JSON.stringify(output));
   } catch {
     throw new Error(
-      'The browser’s storage is full, so this change was not saved. Your talk is as it was before. Remove a figure from it to make room.',
+      'The browser’s storage is full, so this change was not saved. Your talk is as it was before. Remove a slide from it to make room.',
     );
   }
-  return talk;
+  return output;
 }
 
-/** Creates the edit that inserts an item, by default at the end. */
-export const insertItem =
-  (item: TalkItem, index: number = MAX_FIGURES): Edit =>
-  (talk) => {
-    if (talk.items.length >= MAX_FIGURES)
-      throw new Error(`A talk holds up to ${MAX_FIGURES} figures. Remove one to add another.`);
-    if (item.stops.length > MAX_STOPS)
-      throw new Error(
-        `This slide would have ${item.stops.length} stops, and the limit is ${MAX_STOPS}. Tick the first and the last frame of a shorter part.`,
-      );
-    return { ...talk, items: talk.items.toSpliced(index, 0, item) };
-  };
-
-/** Appends all of the items or none, and returns the message for the reader. */
-export function addToMyTalk(added: readonly NewItem[]): string {
-  const append = (talk: MyTalk, item: NewItem): MyTalk =>
-    insertItem({ ...item, id: crypto.getRandomValues(new Uint32Array(2)).join('-') })(talk);
-  try {
-    const { items } = editMyTalk((talk) => added.reduce(append, talk));
-    const stops = formatCount(added.flatMap((item) => item.stops).length, 'stop');
-    return `Added with ${stops}. Your talk has ${formatCount(items.length, 'figure')}.`;
-  } catch (error) {
-    return (error as Error).message;
-  }
-}
-
-export const removeItem =
-  (id: string): Edit =>
-  (talk) => ({ ...talk, items: talk.items.filter((item) => item.id !== id) });
-
-export const moveItem =
-  (id: string, by: 1 | -1): Edit =>
-  (talk) => {
-    const index = talk.items.findIndex((item) => item.id === id);
-    if (index < 0) return talk;
-    return insertItem(talk.items[index]!, Math.max(0, index + by))(removeItem(id)(talk));
-  };
-
-export const renameItem =
-  (id: string, title: string): Edit =>
-  (talk) => ({
-    ...talk,
-    items: talk.items.map((item) => (item.id === id ? { ...item, title } : item)),
+/** Converts the list into the slides that are presented and downloaded. */
+export function toTalk({ cover, sections, speaker, home }: MyTalk): Talk {
+  const title = cover.title.trim() || DEFAULT_TITLE;
+  const toSlide = ({ id: _, ...slide }: TalkItem, section: string): Slide => ({
+    ...slide,
+    section: section.trim() || slide.title,
   });
-
-/** Converts the list into slides: a title slide, and one slide for each figure. */
-export function toTalk(stored: MyTalk): Talk {
-  const title = stored.title.trim() || DEFAULT_TITLE;
-  const toSlide = ({ id: _, title, ...figure }: TalkItem): Slide => ({
-    title,
-    section: title,
-    figure,
-  });
-  const slides = [{ title, section: title }, ...stored.items.map(toSlide)];
+  const slides = [
+    toSlide({ ...cover, title }, ''),
+    ...sections.flatMap((section) => section.items.map((item) => toSlide(item, section.title))),
+  ];
   const words = title
     .toLowerCase()
     .slice(0, MAX_NAME_LENGTH)
     .match(/[\p{L}\p{M}\p{N}]+/gu);
-  return { name: words?.join('-') ?? 'talk', title, home: '/slides/#my-talk', slides };
+  const name = words?.join('-') ?? 'talk';
+  return { name, title, speaker: speaker.trim() || undefined, home, slides };
+}
+
+/** Converts a lecture or a downloaded talk into a list that can be edited. */
+export function fromTalk({ slides, speaker = '', home }: Talk): MyTalk {
+  const toItem = ({ section: _, ...slide }: Slide): TalkItem => ({ ...slide, id: createId() });
+  const runs: Slide[][] = [];
+  for (const slide of slides.slice(1)) {
+    if (runs.at(-1)?.[0]?.section !== slide.section) runs.push([]);
+    runs.at(-1)!.push(slide);
+  }
+  const sections: { id: string; title: string; items: TalkItem[] }[] = [];
+  for (const run of runs) {
+    // A lone text slide is a section of a lecture, unless it follows slides that have none.
+    const isUntitled =
+      run.every(({ title, section }) => title === section) &&
+      (run[0]!.figure !== undefined || sections.at(-1)?.title === '');
+    const title = isUntitled ? '' : run[0]!.section;
+    if (sections.at(-1)?.title !== title) sections.push({ id: createId(), title, items: [] });
+    sections.at(-1)!.items.push(...run.map(toItem));
+  }
+  return { ...EMPTY_TALK, speaker, home, cover: toItem(slides[0]!), sections };
 }

@@ -59,6 +59,8 @@ export const TALK_PATH = '/present/';
 export const getLecturePath = (slug: string): string => `${TALK_PATH}${slug}/`;
 /** ID of the script element that holds a page's `Talk`. */
 export const TALK_ID = 'talk-data';
+/** Format of that data in a downloaded file. Format 1 has no field `version`, and fewer others. */
+export const FILE_VERSION = 2;
 /** Name of a talk's iframes, by which a figure knows that it is in one. */
 export const TALK_FRAME_NAME = 'lockstep-talk';
 

@@ -2,55 +2,76 @@
 <script lang="ts">
 import { tick } from 'svelte';
 import type { Talk } from '#player/talk/talk.ts';
-import type { TalkFormat } from './talk-files.ts';
+import type { FileFormat } from './talk-files.ts';
+
+type TalkFormat = FileFormat | 'pdf';
 
 interface Props {
   getTalk: () => Talk | Promise<Talk>;
+  formats?: readonly TalkFormat[];
 }
-const { getTalk }: Props = $props();
+const { getTalk, formats = ['html', 'pdf', 'pptx'] }: Props = $props();
+
+const LABELS: Readonly<Record<TalkFormat, string>> = {
+  html: 'Download HTML',
+  pdf: 'Print or save as PDF',
+  pptx: 'Download PowerPoint',
+};
+const buttons: Partial<Record<TalkFormat, HTMLButtonElement>> = $state({});
 
 let job = $state.raw<AbortController | null>(null);
 let share = $state(0);
 let status = $state('');
 let cancelButton = $state<HTMLButtonElement>();
 
-async function download(format: TalkFormat, button: HTMLElement): Promise<void> {
+/** Returns the message for the reader. A downloaded file has only the script that prints. */
+async function create(format: TalkFormat, signal: AbortSignal): Promise<string> {
+  const report = (done: number): void => {
+    signal.throwIfAborted();
+    share = done;
+  };
+  if (format === 'pdf') {
+    const [{ printTalk }, talk] = await Promise.all([import('./talk-deck.ts'), getTalk()]);
+    await printTalk(talk, report);
+    return 'In the print dialog, choose “Save as PDF” for a file, and 4 pages per sheet for a handout.';
+  }
+  const [{ downloadTalk }, talk] = await Promise.all([import('./talk-files.ts'), getTalk()]);
+  return `${await downloadTalk(talk, format, signal, report)} was saved to your downloads.`;
+}
+
+export async function download(format: TalkFormat): Promise<void> {
   if (job) return;
   job = new AbortController();
   const { signal } = job;
   const finish = (message: string): void => {
-    if (document.activeElement === cancelButton) void tick().then(() => button.focus());
+    if (document.activeElement === cancelButton) void tick().then(() => buttons[format]!.focus());
     [job, status] = [null, message];
   };
   signal.onabort = () => finish('Cancelled. Nothing was saved.');
   // A browser draws no pictures in a hidden tab.
   [share, status] = [
     0,
-    format === 'pptx' ? 'Drawing the slides. Stay in this tab.' : 'Creating the file…',
+    format === 'html' ? 'Creating the file…' : 'Drawing the slides. Stay in this tab.',
   ];
   try {
-    const [{ downloadTalk }, talk] = await Promise.all([import('./talk-files.ts'), getTalk()]);
-    const name = await downloadTalk(talk, format, signal, (done) => (share = done));
-    finish(`${name} was saved to your downloads.`);
+    finish(await create(format, signal));
   } catch (error) {
     if (!signal.aborted) finish(`The file could not be created. ${(error as Error).message}`);
   }
 }
 </script>
 
-{#snippet start(format: TalkFormat, label: string)}
+{#each formats as format (format)}
   <button
     type="button"
     class="button"
     aria-disabled={job !== null}
-    onclick={({ currentTarget }) => download(format, currentTarget)}
+    bind:this={buttons[format]}
+    onclick={() => download(format)}
   >
-    {label}
+    {LABELS[format]}
   </button>
-{/snippet}
-
-{@render start('html', 'Download HTML')}
-{@render start('pptx', 'Download PowerPoint')}
+{/each}
 <div class:busy={job}>
   <span aria-live="polite">{status}</span>
   {#if job}

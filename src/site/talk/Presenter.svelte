@@ -3,6 +3,7 @@
 import { untrack } from 'svelte';
 import type { Talk } from '#player/talk/talk.ts';
 import { NotesWindow } from './notes-window.svelte.ts';
+import PrintNotice from './PrintNotice.svelte';
 import { formatHash } from './positions.ts';
 import { Presentation } from './presentation.svelte.ts';
 import SlideView from './SlideView.svelte';
@@ -78,6 +79,7 @@ $effect(() => {
     {#if presentation.typedNumber}Slide <b>{presentation.typedNumber}</b>, then Enter{/if}
   </p>
 </main>
+<PrintNotice {talk} />
 {#if isBlank}
   <button
     type="button"

@@ -2,8 +2,9 @@
 <script lang="ts">
 import { withBase } from '#core/base-path.ts';
 import { isOfflinePage } from '#player/page-url.ts';
-import type { Talk } from '#player/talk/talk.ts';
-import Downloads from './Downloads.svelte';
+import { getEditorPath } from '#player/talk/my-talk.ts';
+import { TALK_ID, type Talk } from '#player/talk/talk.ts';
+import DownloadMenu from './DownloadMenu.svelte';
 import FollowCode from './FollowCode.svelte';
 import { BINDINGS } from './keys.ts';
 import type { Presentation } from './presentation.svelte.ts';
@@ -18,6 +19,7 @@ interface Props {
 const { talk, presentation, areNotesBlocked }: Props = $props();
 const { slide, position, isTrying } = $derived(presentation);
 const { home, slides } = $derived(talk);
+const isMyTalk = document.getElementById(TALK_ID) === null;
 let list: HTMLElement;
 
 const press = (key: string) => (): void => void presentation.press({ key });
@@ -70,15 +72,20 @@ function revealCurrent({ newState }: ToggleEvent): void {
   </dl>
   {#if !isOfflinePage()}
     <FollowCode {slide} frame={slide.figure?.stops[position.stop] ?? ''} {home} />
-    <button type="button" class="button" popovertarget="downloads">Download this talk</button>
-    <div id="downloads" popover>
-      <p>
-        In the HTML file the figures run, on any laptop and without a network. PowerPoint has a
-        picture of each stop.
-      </p>
-      <Downloads getTalk={() => talk} />
-    </div>
-    <a class="button" href={withBase(slide.anchor ? `${home}#${slide.anchor}` : home)}>Close</a>
+  {/if}
+  <button type="button" class="button" popovertarget="downloads">
+    {isOfflinePage() ? 'Print or edit' : 'Download this talk'}
+  </button>
+  <div id="downloads" popover><DownloadMenu {talk} /></div>
+  {#if !isOfflinePage()}
+    {#if isMyTalk}
+      <a class="button" href={withBase(getEditorPath({ slide: String(position.slide + 1) }))}>
+        Edit my talk
+      </a>
+    {:else}
+      <a class="button" href={withBase(getEditorPath({ copy: talk.name }))}>Edit a copy</a>
+      <a class="button" href={withBase(slide.anchor ? `${home}#${slide.anchor}` : home)}>Close</a>
+    {/if}
   {/if}
   <span class="steps">
     <button type="button" class="button" onclick={() => presentation.previous()}>Back</button>
@@ -168,9 +175,6 @@ b::after {
 #slide-list {
   max-width: min(48em, 100vw - 24px);
   margin-inline: 12px auto;
-}
-#downloads p {
-  margin-top: 0;
 }
 #key-list div {
   display: grid;

@@ -1,19 +1,16 @@
 import { mount } from 'svelte';
-import { parseLecture, type Talk } from '#player/talk/talk.ts';
+import { retryLoad } from '#player/retry-load.ts';
 import Downloads from './Downloads.svelte';
-import MyTalk from './MyTalk.svelte';
+import { fetchLecture } from './fetch-lecture.ts';
 
 /** Starts the downloads in a list of lectures, and the reader's own talk if the page shows it. */
-
-async function fetchLecture(address: string): Promise<Talk> {
-  const response = await fetch(address);
-  if (!response.ok) throw new Error(`${address} could not be fetched: ${response.status}.`);
-  return parseLecture(await response.text());
-}
 
 for (const target of document.querySelectorAll('[data-lecture]')) {
   const { pathname } = target.querySelector('a')!;
   mount(Downloads, { target, props: { getTalk: () => fetchLecture(pathname) } });
 }
-const target = document.querySelector('[data-my-talk]');
-if (target) mount(MyTalk, { target });
+const target = document.querySelector<HTMLElement>('[data-my-talk]');
+if (target)
+  void retryLoad(() => import('./editor/MyTalk.svelte')).then((list) =>
+    mount(list.default, { target, props: { simulators: JSON.parse(target.dataset.simulators!) } }),
+  );

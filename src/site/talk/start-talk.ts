@@ -1,5 +1,5 @@
 import { mount } from 'svelte';
-import { loadMyTalk, toTalk } from '#player/talk/my-talk.ts';
+import { isEmpty, loadMyTalk, toTalk } from '#player/talk/my-talk.ts';
 import { TALK_ID, type Talk } from '#player/talk/talk.ts';
 import { followTranslation } from '#player/translation.ts';
 import { isBrowserOutdated } from '../oldest-browsers.ts';
@@ -10,9 +10,9 @@ function readTalk(): Talk {
   const json = document.getElementById(TALK_ID)?.textContent;
   if (json) return JSON.parse(json);
   const stored = loadMyTalk();
-  if (stored.items.length > 0) return toTalk(stored);
+  if (!isEmpty(stored)) return toTalk(stored);
   throw new Error(
-    'Your talk has no figure in this browser. Press Embed on any figure, and then “Add to my talk”.',
+    'Your talk is empty in this browser. On the page about slides, copy a lecture or open a downloaded talk.',
   );
 }
 

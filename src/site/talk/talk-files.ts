@@ -4,29 +4,25 @@ import { getSiteUrl } from '#player/page-url.ts';
 import { downloadFile } from '#player/share/export.ts';
 import type { Progress, Talk } from '#player/talk/talk.ts';
 
-export type TalkFormat = 'html' | 'pptx';
+export type FileFormat = 'html' | 'pptx';
 
 async function createHtml(talk: Talk, signal: AbortSignal, onprogress: Progress): Promise<Blob> {
   const html = await packTalk(talk, getSiteUrl('/'), createFetcher([], signal), onprogress);
   return new Blob([html], { type: 'text/html' });
 }
 
-/** Saves a talk as a file, and returns its name. After an abort it rejects, and saves nothing. */
+/** Saves a talk as a file, and returns its name. If `onprogress` throws, it saves nothing. */
 export async function downloadTalk(
   talk: Talk,
-  format: TalkFormat,
+  format: FileFormat,
   signal: AbortSignal,
   onprogress: Progress,
 ): Promise<string> {
-  const report: Progress = (share) => {
-    signal.throwIfAborted();
-    onprogress(share);
-  };
   const file =
     format === 'html'
-      ? await createHtml(talk, signal, report)
-      : await (await import('./talk-deck.ts')).createDeck(talk, report);
-  report(1);
+      ? await createHtml(talk, signal, onprogress)
+      : await (await import('./talk-deck.ts')).createDeck(talk, onprogress);
+  onprogress(1);
   const name = `${talk.name}.${format}`;
   downloadFile(name, file);
   return name;
