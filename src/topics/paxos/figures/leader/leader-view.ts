@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import type { FrameOf } from '#core/engine.ts';
 import { isSolved, type leaderEngine } from '../../engine/leader/engine.ts';
-import { BALLOT, LEADER, MODEL } from '../../engine/leader/position.ts';
+import { BALLOT, LEADER, MODEL, type Position } from '../../engine/leader/position.ts';
 import type { LeaderState } from '../../engine/leader/types.ts';
 import { listPromises, listVotes } from '../../engine/spec/messages.ts';
 import { memberName, valueName } from '../../engine/spec/names.ts';
@@ -25,11 +25,25 @@ function maskLane(lane: Lane, { position }: LeaderState): Lane {
   };
 }
 
+/** The six orders of three promises. */
+const ORDERS = ['012', '120', '201', '021', '102', '210'] as const;
+
+/**
+ * Shuffles the promises by a hash of the position. In their order of arrival, the safe value of a
+ * daily position would always be the last.
+ */
+function shufflePromises(position: Position): Position {
+  const seed = position.flat().reduce((hash, number) => hash * 7 + number + 1, 0);
+  return [...ORDERS[(Math.imul(seed, 0x9e3779b1) >>> 16) % ORDERS.length]!].map(
+    (at) => position[Number(at)]!,
+  );
+}
+
 function createLeaderMat(state: LeaderState): Mat {
   const { position, spec, triedValues } = state;
   const needed = position.length;
   const promises = listPromises(spec.messages, BALLOT);
-  const slots = position.map(([member]) =>
+  const slots = shufflePromises(position).map(([member]) =>
     toPromiseSlot(promises.find(({ acceptor }) => acceptor === member)!),
   );
   const untried = range(MODEL.values).filter((value) => !triedValues.includes(value));
