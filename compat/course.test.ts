@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { loadBestResults } from '#player/game/best.ts';
-import { addWins, isWon } from '#site/course/wins.ts';
+import { listExercises } from '#site/course/exercises.ts';
+import { addWins, isWon, rateUnit } from '#site/course/wins.ts';
 import { isRead, loadProgress, parseProgress } from '#site/navigation/progress.ts';
+import { listSyllabusUnits } from '#site/navigation/syllabus.ts';
+import { pageTable } from '#site/navigation/testing/load-pages.ts';
 import { type BrowserState, runInBrowser } from './browser.ts';
 import type { RecordedCourse } from './recorders/course.ts';
 import { listDistinctRecords } from './releases.ts';
@@ -21,6 +24,20 @@ describe.each(listDistinctRecords<RecordedCourse>('6b1e12dd', 'course'))(
       const progress = getProgress();
       expect(read.filter((page) => !isRead(progress, page))).toEqual([]);
       expect(Object.fromEntries(keys.map((key) => [key, isWon(progress, key)]))).toEqual(exercises);
+    });
+
+    test.each([
+      ['the reader’s browser', own],
+      ['a browser that has opened the link', imported],
+    ])('in %s, each unit with a win is complete, and not with help', (_source, browser) => {
+      const results = runInBrowser(browser, loadBestResults).result;
+      for (const unit of listSyllabusUnits(pageTable)) {
+        const pars = listExercises(unit).map(({ key, game }) => ({ key, par: game.par }));
+        const rating = rateUnit(load(browser), pars, results);
+        if (unit.exercises.some((key) => exercises[key]))
+          expect(['solved', 'at par'], unit.title).toContain(rating);
+        else expect(rating, unit.title).toBeNull();
+      }
     });
   },
 );

@@ -3,13 +3,13 @@ import Game from '#player/game/Game.svelte';
 import { GamePlayer } from '#player/game/game-player.svelte.ts';
 import { retryLoad } from '#player/retry-load.ts';
 import { startComponent } from '#player/start-component.ts';
-import { followCourseLinks } from '../navigation/place.ts';
-import { isOnSyllabus } from '../navigation/progress.ts';
+import { followCourseLinks, isDetour } from '../navigation/place.ts';
+import { isOnSyllabus, loadProgress } from '../navigation/progress.ts';
 
 /** Hydrates the game that `Game.astro` prerendered. */
 const target = document.querySelector<HTMLElement>('[data-game]')!;
-const { figure, id, nextOnSyllabus, ...game } = JSON.parse(target.dataset.game!);
-if (nextOnSyllabus && isOnSyllabus()) {
+const { figure, id, nextOnSyllabus, steps, ...game } = JSON.parse(target.dataset.game!);
+if (nextOnSyllabus && isOnSyllabus() && !isDetour(loadProgress(), nextOnSyllabus.step, steps)) {
   game.next = nextOnSyllabus;
   followCourseLinks(({ href }) => (href.endsWith(game.next.path) ? game.next.place : undefined));
 }

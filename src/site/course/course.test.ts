@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
+import { isDetour } from '../navigation/place.ts';
 import { formatProgress, parseProgress } from '../navigation/progress.ts';
-import { listSyllabusStops, listSyllabusUnits } from '../navigation/syllabus.ts';
+import { listSteps, listSyllabusStops, listSyllabusUnits } from '../navigation/syllabus.ts';
 import { pageTable } from '../navigation/testing/load-pages.ts';
 import { listExercises } from './exercises.ts';
 import { LECTURES, listFigureLinks } from './lectures.ts';
 import { findLinkAfterExercise, findStepAfterPage } from './next-step.ts';
-import { addWins, isWon } from './wins.ts';
+import { addWins, isWon, rateUnit } from './wins.ts';
 
 const units = listSyllabusUnits(pageTable);
 
@@ -49,4 +50,30 @@ test('a link has the imported wins and the won exercises, but no other game', ()
     true,
     false,
   ]);
+});
+
+test('an exercise continues the course only if no unread page lies before it', () => {
+  const steps = listSteps(units);
+  const read = (count: number) =>
+    units.slice(0, count).flatMap(({ pages }) => pages.map(({ id }) => `${id}=end`));
+  const inUnit3 = parseProgress([...read(2), `place=${units[2]!.pages[0]!.id}`].join('&'));
+  const afterUnit5 = parseProgress([...read(5), 'place=unit-5'].join('&'));
+  const { step } = findLinkAfterExercise(units, 'paxos/nobody-asks')!;
+  expect(isDetour(inUnit3, step, steps)).toBe(true);
+  expect(isDetour(afterUnit5, step, steps)).toBe(false);
+});
+
+test.each([
+  [null, {}, ''],
+  ['with help', { 'a/one': { moves: 3, helped: true } }, ''],
+  ['solved', { 'a/one': { moves: 3, helped: true }, 'a/two': { moves: 6, helped: false } }, ''],
+  ['at par', { 'a/one': { moves: 3, helped: true }, 'a/two': { moves: 5, helped: false } }, ''],
+  ['solved', { 'a/one': { moves: 3, helped: true } }, 'exercises=a-two'],
+])('a unit is rated %s with the results %j and the link “%s”', (rating, results, link) => {
+  const exercises = [
+    { key: 'a/one', par: 3 },
+    { key: 'a/two', par: 5 },
+  ];
+  const progress = addWins(parseProgress(link), ['a/one', 'a/two'], results);
+  expect(rateUnit(progress, exercises, results)).toBe(rating);
 });

@@ -46,17 +46,28 @@ export function findStepAfterPage(unit: SyllabusUnit, pageId: string): NextStep 
   };
 }
 
+/** Link after a won exercise. */
+export interface ExerciseLink {
+  readonly label: string;
+  readonly path: string;
+  /** The student's place after opening the link; absent after the last unit. */
+  readonly place?: string;
+  /** Step of the course that the exercise belongs to. */
+  readonly step: string;
+}
+
 /** Finds the link after a won game, given as `topic/challenge`; `null` if it is no exercise. */
 export function findLinkAfterExercise(
   units: readonly SyllabusUnit[],
   key: string,
-): { readonly label: string; readonly path: string; readonly place?: string } | null {
+): ExerciseLink | null {
   const unit = units.find(({ exercises }) => exercises.includes(key));
   if (!unit) return null;
   const next = units[unit.number];
-  if (!next) return { label: 'This was the last unit. See your progress', path: '/start/' };
+  const step = getExerciseStep(unit.number);
+  if (!next) return { label: 'This was the last unit. See your progress', path: '/start/', step };
   const { id, href } = next.pages[0]!;
-  return { label: `Continue with unit ${next.number}: ${next.title}`, path: href, place: id };
+  return { label: `Continue with unit ${next.number}: ${next.title}`, path: href, place: id, step };
 }
 
 export const formatUpNext = (unit: SyllabusUnit, page: Page): string =>

@@ -2,7 +2,7 @@ import { loadBestResults } from '#player/game/best.ts';
 import { isRead, type Progress } from '../navigation/progress.ts';
 import { showProgress } from '../navigation/show-progress.ts';
 import { showPlace } from './show-place.ts';
-import { formatWin, isWon } from './wins.ts';
+import { formatWin, isAtPar, isWon, rateUnit } from './wins.ts';
 
 const findAll = (selector: string, root: ParentNode = document): readonly HTMLElement[] => [
   ...root.querySelectorAll<HTMLElement>(selector),
@@ -23,7 +23,27 @@ function showExercises(progress: Progress): void {
   for (const card of findAll('[data-exercise]')) {
     const key = card.dataset.exercise!;
     const won = card.toggleAttribute('data-won', isWon(progress, key));
-    card.querySelector('.win')!.textContent = won ? `✓ ${formatWin(results[key])}, ` : '';
+    const mark = isAtPar(results[key], Number(card.dataset.par)) ? '★' : '✓';
+    card.querySelector('.win')!.textContent = won ? `${mark} ${formatWin(results[key])}, ` : '';
+  }
+}
+
+const COMPLETE_LABELS = {
+  'at par': '★ complete, at par',
+  solved: '✓ complete',
+  'with help': '✓ complete with help',
+} as const;
+
+function showCompletion(progress: Progress): void {
+  const results = loadBestResults();
+  for (const unit of findAll('[data-unit]')) {
+    unit.toggleAttribute('data-complete', !unit.querySelector('[data-href]:not([data-done])'));
+    const exercises = findAll('[data-exercise]', unit).map(({ dataset }) => ({
+      key: dataset.exercise!,
+      par: Number(dataset.par),
+    }));
+    const rating = rateUnit(progress, exercises, results) ?? 'solved';
+    unit.querySelector('.complete')!.textContent = `· ${COMPLETE_LABELS[rating]}`;
   }
 }
 
@@ -45,7 +65,6 @@ export function showUnits(progress: Progress): void {
   showPlace(progress);
   showPlayedFigures(progress);
   showExercises(progress);
-  for (const unit of findAll('[data-unit]'))
-    unit.toggleAttribute('data-complete', !unit.querySelector('[data-href]:not([data-done])'));
+  showCompletion(progress);
   showSummary(progress);
 }
