@@ -4,7 +4,7 @@ import { defineConfig } from 'vitest/config';
 /** Tests that need Vite, since they render Svelte components or use its imports. */
 const VITE_TESTS = [
   'src/pieces/storage/b-tree/play-operation.test.ts',
-  'src/catalog/{choices,descriptions,figures,free-play,reload,setting-actions,settings,sketches}.test.ts',
+  'src/catalog/{choices,descriptions,figures,free-play,lost-games,reload,setting-actions,settings,sketches}.test.ts',
   'src/drawing/**/*.test.ts',
   'src/embed/**/*.test.ts',
   'src/player/player.test.ts',

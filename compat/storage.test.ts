@@ -3,6 +3,8 @@ import { topics } from '#catalog/topics.ts';
 import { labelFrames, openTimeline } from '#core/timeline.ts';
 import { loadBestResults } from '#player/game/best.ts';
 import { loadQuestions } from '#player/share/saved-questions.ts';
+import { listExercises } from '#site/course/exercises.ts';
+import { addWins, isWon, rateUnit } from '#site/course/wins.ts';
 import { addLinked, addReading, findPlace } from '#site/navigation/place.ts';
 import { isOnSyllabus, isRead, loadProgress, parseProgress } from '#site/navigation/progress.ts';
 import { listSteps, listSyllabusUnits } from '#site/navigation/syllabus.ts';
@@ -10,6 +12,8 @@ import { pageTable } from '#site/navigation/testing/load-pages.ts';
 import { loadRecord } from '#site/today/records.ts';
 import { formatResult, isFinal } from '#site/today/result.ts';
 import { parseIsoDay } from '#site/today/schedule.ts';
+import { loadLevelResult } from '#topics/paxos/figures/level/level-results.ts';
+import { LEVELS } from '#topics/paxos/games/levels.ts';
 import { runInBrowser } from './browser.ts';
 import { createQuestionPlayer } from './question-player.ts';
 import type { RecordedStorage } from './recorders/storage.ts';
@@ -31,6 +35,29 @@ describe.each(listStored('games'))('games that %s has stored', (_, games) => {
     );
     expect(runInBrowser(games.browser, loadBestResults).result).toEqual(games.value);
     expect(keys).toEqual(expect.arrayContaining(Object.keys(games.value)));
+  });
+
+  test('each Paxos level has the result of its game, and level 7 has none', () => {
+    const results = runInBrowser(games.browser, () =>
+      LEVELS.map(({ game }) => loadLevelResult(game.id)),
+    ).result;
+    const ids =
+      'green-is-chosen split-the-vote nobody-asks broken-promises two-reports forgetful-member - three-blocked-ballots';
+    expect(results).toEqual(ids.split(' ').map((id) => games.value[`paxos/${id}`] ?? null));
+    expect(results[2]).not.toBeNull();
+  });
+
+  test('the course counts the same wins, with help only if all wins of a unit had it', () => {
+    const results = runInBrowser(games.browser, loadBestResults).result;
+    for (const unit of listSyllabusUnits(pageTable)) {
+      const progress = addWins({}, unit.exercises, results);
+      const won = unit.exercises.filter((key) => key in games.value);
+      expect(unit.exercises.filter((key) => isWon(progress, key))).toEqual(won);
+      const pars = listExercises(unit).map(({ key, game }) => ({ key, par: game.par }));
+      const rating = rateUnit(progress, pars, results);
+      expect(rating !== null, unit.title).toBe(won.length > 0);
+      if (rating) expect(rating === 'with help').toBe(won.every((key) => games.value[key]!.helped));
+    }
   });
 });
 

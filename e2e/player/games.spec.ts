@@ -1,7 +1,6 @@
 import type { Page } from '@playwright/test';
 import { encodeRun } from '#core/link.ts';
 import { createMainRun } from '#core/timeline.ts';
-import { challenges } from '#topics/paxos/games/challenges.ts';
 import { oneRuleChallenges } from '#topics/paxos/games/one-rule.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { mentions } from '../support/facts.ts';
@@ -85,6 +84,18 @@ test('an unwinnable game is reported, and a move can be undone after a reload', 
   await press(page, 'Undo');
   await expectOutcome(page, 'playing');
   await expect(page.getByText('2 moves, par 6')).toBeVisible();
+
+  await test.step('captions continue after a loss, and one press takes it back', async () => {
+    await play(page, ['start-ballot', 'propose-2-0', '2a-2-0-0']);
+    await expect(page.locator('.game-caption > p')).toContainText(
+      mentions('R0', 'green', 'ballot 2'),
+    );
+    await expect(page.locator('[data-name="failure"]')).toContainText(
+      mentions('Blue', '0, 1 and 2'),
+    );
+    await press(page, 'Back to move 2');
+    await expectOutcome(page, 'playing');
+  });
 });
 
 test('a refused move does not hide that the game is unwinnable', async ({ page }) => {
@@ -111,14 +122,14 @@ test('the largest button plays a game to its end, and shows its lesson', async (
     await page.clock.runFor(8_000);
     await expectOutcome(page, 'won', 50);
   }).toPass();
-  await expect(page.locator('.game-caption')).toContainText(challenges[0]!.debrief.lesson);
+  await expect(page.locator('.game-caption')).toContainText(oneRuleChallenges[0]!.debrief.lesson);
   await expect(page.getByText('6 moves, par 6')).toBeVisible();
 });
 
 /** Encodes moves for a link, legal or not. */
 const encodeMoves = (actions: readonly unknown[]) => {
   const deviations = actions.map((action, at) => ({ at, action }));
-  return encodeRun({ ...createMainRun(challenges[0]!.scenario), deviations });
+  return encodeRun({ ...createMainRun(oneRuleChallenges[0]!.scenario), deviations });
 };
 const propose = { type: 'propose', ballot: 0, value: 0 };
 const HOSTILE: Readonly<Record<string, readonly [search: string, notice: string]>> = {
@@ -131,7 +142,7 @@ const HOSTILE: Readonly<Record<string, readonly [search: string, notice: string]
     'R0',
   ],
   'a board with other rules': [
-    `a=${encodeMoves([{ type: 'set-up', board: { ...challenges[1]!.scenario.config.board } }])}`,
+    `a=${encodeMoves([{ type: 'set-up', board: { ...oneRuleChallenges[1]!.scenario.config.board } }])}`,
     'move',
   ],
   'a game that is not won': [`a=${encodeMoves([propose])}`, 'does not end in a win'],
@@ -156,13 +167,15 @@ test('an invalid link changes nothing, and shows the reason', async ({ page }) =
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 700 } });
-  for (const { id, par } of oneRuleChallenges) {
+  for (const { id, par, idea } of oneRuleChallenges) {
     describeThorough(
       'more examples of a feature',
       () => {
         test(`${id} fits, and axe finds nothing in it`, { tag: '@paxos' }, async ({ page }) => {
           await open(page, `/play/paxos/${id}/`);
           await expect(page.getByRole('button', { name: 'Show me' })).toBeInViewport({ ratio: 1 });
+          await press(page, 'Hint');
+          await expect(page.locator('.game-caption')).toContainText(idea!);
           for (let moves = 1; moves <= par; moves++) {
             await press(page, 'Hint');
             await expect(page.locator('.game-caption')).toHaveText(/^Hint: \w/);
@@ -253,5 +266,6 @@ test('a tiny store that drops its deletes too early brings a key back in seven m
     await play(page, [name]);
   }
   await expectWonIn(page, 7);
+  await expect(page.locator('[data-name="read"]')).toHaveText(/expected: not found\s+actual: 1/);
   await expect(page.getByText('7 moves, par 7', { exact: true })).toBeVisible();
 });

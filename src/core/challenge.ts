@@ -25,7 +25,19 @@ export interface Challenge<State, Action> {
   readonly rules: string;
   /** Caption before the first move. Default: an invitation to begin anywhere. */
   readonly initialCaption?: string;
+  /** First hint: the idea of the solution, which holds at any position. Default: the lesson. */
+  readonly idea?: string;
   isWon(state: State): boolean;
+  /**
+   * Says why an attempt that is not won has failed, in a sentence that is true of its frames;
+   * otherwise `null`. `isLost`: whether the goal is known to be out of reach.
+   */
+  explainFailure?(
+    frames: readonly Frame<State, Action, LabEvent>[],
+    isLost: boolean,
+  ): string | null;
+  /** Names what the player has brought about, if the goal's phrase does not. */
+  describeWin?(state: State): string;
   /** Minimum number of moves, as recorded by `npm run pars`. */
   readonly par: number;
   /** Reason why the game forbids an action that the engine allows; `null` if it does not. */

@@ -59,7 +59,7 @@ export function* addRootBranchSliced(
   return { ...timeline, branches: [...branches, root], nextId: id + 1 };
 }
 
-export interface SettingOptions extends Pick<ReplayInput, 'absorbsSettings'> {
+export interface SettingOptions extends Pick<ReplayInput, 'absorbsSettings' | 'explainRefusal'> {
   /** Whether earlier actions mean nothing under this setting, such as another number of nodes. */
   readonly startsNewRun?: boolean;
   /** Whether a new run stays at the frame that was shown, unless it leaves actions behind. */

@@ -19,6 +19,8 @@ export interface ReplayInput {
   readonly absorbsSettings?: boolean;
   /** Lists the actions that replace one of the reader's. Only the last has to be legal. */
   readonly adaptAction?: ((action: never) => readonly unknown[]) | undefined;
+  /** Words the message about an action that is left out; `null` keeps the usual one. */
+  readonly explainRefusal?: ((state: never, action: never) => string | null) | undefined;
 }
 
 export interface Replay {
@@ -134,7 +136,9 @@ export function replay(input: ReplayInput): Replay {
         const label = scenario.engine.describe(before.state, frame.action);
         // The reader may see the message at a later frame, where the reason no longer holds.
         const reason = `At frame ${start}: ${run.getRefusal(translate())}`;
-        const message = `This setting prevents “${label}”. ${reason}`;
+        const message =
+          input.explainRefusal?.(run.last.state as never, action as never) ??
+          `This setting prevents “${label}”. ${reason}`;
         refusals.push({ message, at: start });
         if (isLiteral) break;
       }

@@ -41,7 +41,7 @@ export interface TopicListing {
 /** Everything about a topic that needs no browser. Pages, embeds and tests follow from it. */
 export interface Topic extends TopicListing {
   readonly scenarios: readonly AnyScenario[];
-  /** Games against its engines, the shortest first. */
+  /** Games against its engines, in the order in which to play them. */
   readonly challenges?: readonly AnyChallenge[];
   /** Loads the topic's commands lazily, so that pages do not bundle them. */
   commands?(): Promise<readonly CliCommand[]>;

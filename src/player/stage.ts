@@ -122,7 +122,7 @@ export interface FigureSpec {
   readonly scenarios: readonly AnyScenario[];
   /** Name of the picture on its tab, if the figure has other views. Default: “Picture”. */
   readonly pictureName?: string;
-  /** Whether a view replaces only the picture, because the panel has the figure's actions. */
+  /** Whether the panel has the figure's actions, so that it stays with a view and beside a game's picture. */
   readonly keepsPanel?: boolean;
   /** Whether the Preset menu is left out, because the panel’s controls reach every scenario. */
   readonly hidesPresets?: boolean;

@@ -113,7 +113,7 @@ export function defineRounds<
 >(
   inner: PlayableEngine<Config, State, Action, Event>,
   rounds: NoInfer<readonly Round<Config>[]>,
-  game: NoInfer<Omit<PieceGame<Config, State, Action>, 'config' | 'loadSolver'>>,
+  game: NoInfer<Omit<PieceGame<Config, State, Action>, 'config' | 'loadSolver' | 'explainFailure'>>,
 ): PieceGame<Config, State, Action> {
   const engine = createRoundsEngine(inner, rounds, game.isWon);
   const isWon = ({ round }: RoundState<State>) =>

@@ -55,10 +55,15 @@ const moves = $derived(player.status.moves);
 const won = $derived(player.status.outcome === 'won');
 const over = $derived(won || player.isLost);
 const finished = $derived(won && !player.isReplay);
-/** Link that becomes the main button after a win at par without help. */
-const onward = $derived(finished && !host && !player.usedHint && moves <= par ? props.next : null);
+/** Link that becomes the main button after a win without help. */
+const onward = $derived(finished && !host && !player.usedHint ? props.next : null);
 /** Whether a game with final answers is lost, which its last caption explains. */
 const isRefuted = $derived(challenge.answersAreFinal && player.status.outcome === 'lost');
+
+/** A host has recorded the loss, and Try again leads to the start of a game with final answers. */
+const returnMoves = $derived(
+  host || (isRefuted && player.returnMoves === 0) ? undefined : player.returnMoves,
+);
 
 /** Whether a game from a link is announced, before its replay. */
 const isAnnounced = $derived(sharedMoves !== null && player.index === player.startIndex);
@@ -70,7 +75,7 @@ const outcome = $derived.by((): GameOutcome => {
 });
 
 $effect(() => {
-  if (!isHydrated || player.isReplay || over) return;
+  if (!isHydrated || player.isReplay || won || (isRefuted && host)) return;
   return guide.scheduleNext();
 });
 $effect(() => {
@@ -83,7 +88,7 @@ function revealEnding() {
   if (board.getBoundingClientRect().bottom > innerHeight) board.scrollIntoView({ block: 'end' });
 }
 $effect(() => {
-  if (finished || isRefuted) tick().then(revealEnding);
+  if (finished || player.isLost || player.failure) tick().then(revealEnding);
 });
 $effect(() => {
   if (!finished) return;
@@ -157,6 +162,8 @@ onMount(async () => {
         {sharedMoves}
         {date}
         winCaption={host?.winCaption}
+        {returnMoves}
+        onreturn={guide.returnToWinnable}
       />
 
       <div class="tray dark-band">
@@ -236,7 +243,7 @@ onMount(async () => {
 :global(html[data-js]) .of-the-day:not([data-running]) .board > * {
   visibility: hidden;
 }
-/* Below the picture of a piece, its move buttons would be outside a laptop's window. */
+/* Below the picture, a panel's move buttons would be outside a laptop's window. */
 @media (min-width: 1100px) {
   .two-columns .rules {
     max-width: none;
@@ -245,11 +252,14 @@ onMount(async () => {
     line-height: 1.35;
   }
   .two-columns :global(.stage:has(> .sheet ~ .panel)) {
+    padding-inline: 16px;
+  }
+  /* A stage that wraps its sheet and panel marks that wrapper. */
+  .two-columns :global(:is(.stage, .holds-sheet):has(> .sheet ~ .panel)) {
     display: grid;
     grid-template: auto 1fr / minmax(0, 1fr) 280px;
     align-items: start;
     column-gap: 16px;
-    padding-inline: 16px;
 
     & > :global(.sheet) {
       container-type: inline-size;

@@ -18,8 +18,10 @@ const { player, guide, onward, resultButtons, onrestart }: Props = $props();
 const { challenge } = $derived(player);
 const won = $derived(player.status.outcome === 'won');
 const over = $derived(won || player.isLost);
-/** Label of the hint's button while it makes a move; otherwise `null`. */
-const moveLabel = $derived(guide.isDemonstrating ? 'Next' : player.hint && 'Follow the hint');
+/** Label of the hint's button while it makes a move; otherwise false. */
+const moveLabel = $derived(
+  guide.isDemonstrating ? 'Next' : player.hintedAction !== null && 'Follow the hint',
+);
 
 /** Toggles the replay of a shared game, from the start if it has ended. */
 function toggleReplay(): void {
@@ -33,6 +35,18 @@ function undo(): void {
 }
 </script>
 
+{#snippet hintButton()}
+  <button
+    type="button"
+    class="button"
+    aria-disabled={guide.isSearching}
+    aria-busy={guide.isSearching}
+    onclick={() => guide.isSearching || (moveLabel ? guide.playHint() : guide.showHint())}
+  >
+    {moveLabel || 'Hint'}
+  </button>
+{/snippet}
+
 <div class="buttons">
   {@render resultButtons?.()}
   {#if player.isReplay}
@@ -41,6 +55,7 @@ function undo(): void {
       {player.mode === 'playing' ? 'Pause' : won ? 'Watch it again' : 'Watch it'}
     </button>
   {:else if challenge.answersAreFinal && !over}
+    {#if challenge.idea && !player.isEnginesTurn}{@render hintButton()}{/if}
     <button
       type="button"
       class="button {player.isEnginesTurn ? 'main' : 'as-text'}"
@@ -57,19 +72,11 @@ function undo(): void {
       >
         Undo
       </button>{/if}
-    {#if !over}
+    {#if !won && !challenge.answersAreFinal}
       <button type="button" class="button" disabled={player.index === 0} onclick={onrestart}>
         Try again
       </button>
-      <button
-        type="button"
-        class="button"
-        aria-disabled={guide.isSearching}
-        aria-busy={guide.isSearching}
-        onclick={() => guide.isSearching || (moveLabel ? guide.playHint() : guide.showHint())}
-      >
-        {moveLabel ?? 'Hint'}
-      </button>
+      {@render hintButton()}
       <button type="button" class="button as-text" onclick={guide.toggleDemonstration}>
         {guide.isDemonstrating ? 'Pause' : 'Show me'}
       </button>

@@ -7,9 +7,10 @@ export type GameOutcome = 'shared' | 'won' | 'lost' | 'unwinnable' | 'playing';
 import type { Snippet } from 'svelte';
 import { formatMoves } from '#core/challenge.ts';
 import WaitLine from '../frame/WaitLine.svelte';
+import FailureNote from './FailureNote.svelte';
 import type { GamePlayer } from './game-player.svelte.ts';
 
-/** Text below a game's board: a notice, the result, a hint or the frame's caption. */
+/** Text below a game's board: a notice, the result, a hint or the caption, and any failure. */
 interface Props {
   player: GamePlayer;
   outcome: GameOutcome;
@@ -21,11 +22,16 @@ interface Props {
   date: string;
   /** The page's own text for a win. */
   winCaption: Snippet | undefined;
+  /** Number of moves at the position to which a lost game can return; otherwise `undefined`. */
+  returnMoves: number | undefined;
+  onreturn: () => void;
 }
-const { player, outcome, waitMs, sharedMoves, date, winCaption }: Props = $props();
+const { player, outcome, waitMs, sharedMoves, date, winCaption, returnMoves, onreturn }: Props =
+  $props();
 const { challenge } = $derived(player);
 const { par, goalPhrase } = $derived(challenge);
 const { moves } = $derived(player.status);
+const failure = $derived(player.hint ? null : player.failure);
 const remark = $derived.by(() => {
   if (challenge.answersAreFinal) return player.caption;
   if (moves > par) return `The shortest solution has ${formatMoves(par)}.`;
@@ -39,7 +45,6 @@ const remark = $derived.by(() => {
   <div class="game-caption dark-band" aria-live="polite">
     {#if player.notice}
       <p class="notice">{player.notice}</p>
-      {#if outcome === 'unwinnable'}<p><strong>You can no longer win.</strong></p>{/if}
     {:else if outcome === 'shared'}
       <p>
         <strong>{goalPhrase.past} in {formatMoves(sharedMoves!)}, par {par}.</strong> This is a shared
@@ -49,15 +54,12 @@ const remark = $derived.by(() => {
       <p>{@render winCaption()} <strong>{challenge.debrief.lesson}</strong></p>
     {:else if outcome === 'won'}
       <p class="result">{goalPhrase.past} in {formatMoves(moves)}</p>
-      <p>{remark} <strong>{challenge.debrief.lesson}</strong></p>
+      <p>
+        {challenge.describeWin?.(player.frame.state)}
+        {remark} <strong>{challenge.debrief.lesson}</strong>
+      </p>
     {:else if outcome === 'lost'}
       <p><strong>You have lost.</strong> {player.caption}</p>
-    {:else if outcome === 'unwinnable'}
-      <p>
-        <strong>You can no longer win.</strong> A search of all remaining moves found no solution. {challenge.answersAreFinal
-          ? 'Try again.'
-          : 'Undo a move or two, or try again.'}
-      </p>
     {:else if player.hint}
       <p><strong>Hint:</strong> {player.hint}</p>
     {:else if player.index <= player.startIndex}
@@ -68,6 +70,9 @@ const remark = $derived.by(() => {
       </p>
     {:else}
       <p>{player.caption}</p>
+    {/if}
+    {#if outcome === 'unwinnable' || failure || returnMoves !== undefined}
+      <FailureNote isLost={outcome === 'unwinnable'} reason={failure} {returnMoves} {onreturn} />
     {/if}
     <WaitLine {waitMs} index={player.index} />
   </div>
@@ -94,6 +99,10 @@ const remark = $derived.by(() => {
   margin-bottom: 4px;
   font: 800 32px / 1.1 var(--display);
   letter-spacing: -0.03em;
+}
+.game-caption > :global(.failure-note) {
+  --note-size: 17px;
+  margin-top: 6px;
 }
 .notice {
   color: var(--danger-ink);

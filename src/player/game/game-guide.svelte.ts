@@ -26,6 +26,8 @@ export class GameGuide {
 
   readonly showHint = (): Promise<void> => this.#awaitSearch(this.#player.showHint());
   readonly playHint = (): Promise<void> => this.#awaitSearch(this.#player.playHint());
+  readonly returnToWinnable = (): Promise<void> =>
+    this.#awaitSearch(this.#player.returnToWinnable());
 
   readonly toggleDemonstration = (): void => {
     this.isDemonstrating = !this.isDemonstrating;
@@ -34,22 +36,22 @@ export class GameGuide {
 
   /**
    * Schedules the next automatic move, or a check that the game can still be won. The check is
-   * skipped if answers are final, since it would reveal whether one was right. Returns the function
-   * that cancels it.
+   * skipped while a final answer is open, since it would reveal whether that is right. Returns the
+   * function that cancels it.
    */
   scheduleNext(): () => void {
     const player = this.#player;
-    const { isEnginesTurn, challenge } = player;
+    const { isEnginesTurn, isLost, challenge } = player;
     const timer = setTimeout(() => {
       if (isEnginesTurn) player.reply();
       else if (this.isDemonstrating) this.playHint();
-      else if (!challenge.answersAreFinal) player.findSolution().catch(() => {});
+      else if (isLost || !challenge.answersAreFinal) player.checkPosition().catch(() => {});
     }, this.waitMs ?? SEARCH_DELAY_MS);
     return () => clearTimeout(timer);
   }
 
   /** Awaits the search for a hint. A move of the player cancels it. */
-  async #awaitSearch(search: Promise<void>): Promise<void> {
+  async #awaitSearch(search: Promise<unknown>): Promise<void> {
     this.isSearching = true;
     await search.catch((error) => {
       if (!(error instanceof Cancelled))

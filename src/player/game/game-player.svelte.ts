@@ -1,37 +1,52 @@
 import { type AnyChallenge, getGameStatus, getMoveRefusal, isReplying } from '#core/challenge.ts';
 import type { OpenedLink } from '#core/link.ts';
-import { runInSlices } from '#core/slices.ts';
 import { type AnyFrame, getBranch } from '#core/timeline.ts';
 import { Player } from '../player.svelte.ts';
+import { RETURN_NOTE, Solutions } from './solutions.svelte.ts';
+
+interface Hint {
+  readonly at: AnyFrame;
+  readonly text: string;
+  readonly action: unknown;
+}
 
 /** Player for a challenge: counts moves, plays the engine's replies, and finds hints. */
 export class GamePlayer extends Player {
   readonly challenge: AnyChallenge;
   /** Whether a shared game is shown, read-only. */
   isReplay = $state(false);
-  /** Latest frame from which the solver found no solution. */
-  #unwinnableFrame = $state.raw<AnyFrame | null>(null);
-  #hint = $state.raw<{ readonly at: AnyFrame; readonly action: unknown } | null>(null);
+  readonly #solutions: Solutions;
+  /** Hint at one frame. Its action is `null` if it gives the idea. */
+  #hint = $state.raw<Hint | null>(null);
+  #hasShownIdea = false;
   /** Set-up action of a daily position; `null` if there is none. */
   #setupAction: unknown = null;
-  #search: {
-    readonly from: AnyFrame;
-    readonly solution: Promise<readonly unknown[] | null>;
-  } | null = null;
-  /** Latest solution, with the frame from which it starts. */
-  #latestSolution: { readonly from: AnyFrame; readonly solution: readonly unknown[] } | null = null;
 
   constructor(challenge: AnyChallenge) {
     super({ scenario: challenge.scenario });
     this.challenge = challenge;
+    this.#solutions = new Solutions(challenge);
   }
 
-  readonly status = $derived.by(() =>
-    getGameStatus(this.challenge, this.frames.slice(0, this.index + 1)),
-  );
+  get #played(): readonly AnyFrame[] {
+    return this.frames.slice(Math.min(this.startIndex, this.index), this.index + 1);
+  }
+  readonly status = $derived.by(() => getGameStatus(this.challenge, this.#played));
   /** Whether the goal is known to be out of reach. */
   get isLost(): boolean {
-    return this.status.outcome === 'lost' || this.#unwinnableFrame === this.frame;
+    const { outcome } = this.status;
+    return outcome === 'lost' || (outcome === 'open' && this.#solutions.isUnwinnable(this.#played));
+  }
+  /** Why the attempt has failed; `null` if the game has no sentence that is true of it. */
+  get failure(): string | null {
+    if (this.status.outcome === 'won' || this.isEnginesTurn || this.isReplay) return null;
+    return this.challenge.explainFailure?.(this.#played, this.isLost) ?? null;
+  }
+  /** Number of moves at the last position from which a lost game could be won, once it is known. */
+  get returnMoves(): number | undefined {
+    const frame = this.isLost && this.#solutions.getLastWinnable(this.#played);
+    if (!frame) return undefined;
+    return getGameStatus(this.challenge, this.frames.slice(0, frame.index + 1)).moves;
   }
 
   /** Index of the frame at which the player makes the first move. */
@@ -88,33 +103,26 @@ export class GamePlayer extends Player {
     this.isReplay = true;
   }
 
-  /** Finds a shortest solution from the current frame, once. A call at another frame cancels it. */
-  findSolution(): Promise<readonly unknown[] | null> {
+  /** Finds out whether the game can still be won, and if not, where it last could. */
+  async checkPosition(): Promise<void> {
+    await this.#solutions.find(this.#played);
+  }
+
+  /**
+   * Returns a shortest solution. A lost game first goes back to the last position that has one.
+   * `null` if the player has moved meanwhile.
+   */
+  async returnToWinnable(): Promise<readonly unknown[] | null> {
     const { frame } = this;
-    if (this.#search?.from !== frame) this.#search = { from: frame, solution: this.#solve(frame) };
-    return this.#search.solution;
-  }
-
-  async #solve(frame: AnyFrame): Promise<readonly unknown[] | null> {
-    const rest = this.#getRemainingSolution(frame);
-    if (rest) return rest;
-    const solve = await this.challenge.loadSolver();
-    const isCancelled = () => this.#search?.from !== frame;
-    const solution = await runInSlices(solve(frame.state), { isCancelled });
-    if (solution === null) this.#unwinnableFrame = frame;
-    else this.#latestSolution = { from: frame, solution };
-    return solution;
-  }
-
-  /** Returns the rest of the latest solution if the game has followed it; else `null`. */
-  #getRemainingSolution({ index }: AnyFrame): readonly unknown[] | null {
-    if (!this.#latestSolution) return null;
-    const { from, solution } = this.#latestSolution;
-    const [start, ...playedFrames] = this.frames.slice(from.index, index + 1);
-    const isSame = playedFrames.every(
-      ({ action }, i) => JSON.stringify(action) === JSON.stringify(solution[i]),
-    );
-    return start === from && isSame ? solution.slice(playedFrames.length) : null;
+    const position = await this.#solutions.find(this.#played);
+    if (!position || this.frame !== frame) return null;
+    const { index } = position.frame;
+    if (index !== frame.index) {
+      this.goto(index);
+      // Such a game has no Undo, so it takes help to keep a part of a lost attempt.
+      if (this.challenge.answersAreFinal && index > this.startIndex) this.usedHint = true;
+    }
+    return position.actions;
   }
 
   /** Suggested move; `null` if none was requested at this frame. */
@@ -122,28 +130,35 @@ export class GamePlayer extends Player {
     return this.#hint?.at === this.frame ? this.#hint.action : null;
   }
 
-  /** Description of `hintedAction`. */
+  /** Text of the hint at this frame. */
   get hint(): string | null {
-    const action = this.hintedAction;
-    return action === null ? null : this.scenario.engine.describe(this.frame.state, action);
+    return this.#hint?.at === this.frame ? this.#hint.text : null;
   }
 
-  /** Sets `hint` to the next move of a shortest solution, unless the player has moved meanwhile. */
+  /** Gives the idea of the solution first, and after that the next move of a shortest one. */
   async showHint(): Promise<void> {
-    const { frame } = this;
-    const solution = await this.findSolution();
-    if (!solution || this.frame !== frame) return;
+    const { challenge, index } = this;
+    const solution = await this.returnToWinnable();
+    if (!solution) return;
+    const action = this.#hasShownIdea ? solution[0] : null;
+    const advice =
+      action === null
+        ? (challenge.idea ?? challenge.debrief.lesson)
+        : this.scenario.engine.describe(this.frame.state, action);
+    const text = this.index === index ? advice : `${RETURN_NOTE} ${advice}`;
+    this.#hasShownIdea = true;
     this.showNotice(null);
-    this.#hint = { at: frame, action: solution[0] };
+    this.#hint = { at: this.frame, text, action };
     this.usedHint = true;
   }
 
-  /** Plays the next move of a shortest solution, unless the player has moved meanwhile. */
+  /** Plays the next move of a shortest solution. In a lost game, it only goes back. */
   async playHint(): Promise<void> {
-    const { frame } = this;
-    const solution = await this.findSolution();
-    if (!solution || this.frame !== frame) return;
-    this.#take(solution[0]);
+    const { index } = this;
+    const solution = await this.returnToWinnable();
+    if (!solution) return;
+    if (this.index === index) this.#take(solution[0]);
+    else this.#hint = { at: this.frame, text: RETURN_NOTE, action: null };
     this.usedHint = true;
   }
 }

@@ -50,9 +50,11 @@ export function getInputs(
   ];
 }
 
-/** Tests whether two events are in the order of their Lamport timestamps, and yet concurrent. */
-const hasMisleadingPair = ({ events }: ClockState): boolean =>
-  events.some((a) => events.some((b) => a.lamport < b.lamport && !precedesByVector(a, b)));
+/** Finds two events that are in the order of their Lamport timestamps, and yet concurrent. */
+const findMisleadingPair = ({ events }: ClockState): readonly ClockEvent[] | undefined =>
+  events
+    .flatMap((a) => events.map((b) => [a, b] as const))
+    .find(([a, b]) => a.lamport < b.lamport && !precedesByVector(a, b));
 
 function addEvent(
   { events }: ClockState,
@@ -194,7 +196,9 @@ export default definePiece({
         'Two events are concurrent if no path of arrows leads from one to the other. Each event is one move.',
       initialCaption: 'All three clocks are at 0.',
       config: null,
-      isWon: hasMisleadingPair,
+      isWon: (state) => findMisleadingPair(state) !== undefined,
+      describeWin: (state) =>
+        `${findMisleadingPair(state)!.map(nameEvent).join(' and ')} are concurrent.`,
       goalPhrase: { imperative: 'Create the two events', past: 'Created the two events' },
       lesson: 'A lower Lamport timestamp does not prove that one event happens before another.',
       explanation:

@@ -79,7 +79,7 @@ export class Narrative {
 
   /**
    * Handles a press on a sentence that points to a frame, on a choice, on a link to a figure, or on
-   * a figure's button with `data-reads-on`, which leads to its first passage.
+   * a figure's button with `data-reads-on`, which leads to the text after that figure.
    */
   press(control: HTMLElement): void {
     // Safari does not focus what is clicked, and an expanded figure returns the focus afterwards.
@@ -99,7 +99,9 @@ export class Narrative {
     const readsOn = button.matches('[data-reads-on]');
     const passage = readsOn ? button.closest('.dock')!.querySelector('.passage') : choose(button);
     const mark = this.#marks.find(({ element }) => element === passage)!;
-    if (readsOn) scrollToLine(mark);
+    // The explanation can start with paragraphs that point to no frame.
+    const first = button.closest('.figure-place')?.nextElementSibling as HTMLElement | null;
+    if (readsOn) scrollToLine({ ...mark, element: first ?? mark.element });
     else bringIntoView(mark);
     return mark;
   }

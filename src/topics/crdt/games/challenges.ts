@@ -10,6 +10,7 @@ import {
   shuffleEngine,
 } from '../engine/shuffle/engine.ts';
 import { mergeKeystrokes } from '../engine/shuffle/typing.ts';
+import { explainChain, explainTimestamps } from './failures.ts';
 import pars from './pars.json' with { type: 'json' };
 
 type ShuffleChallenge = Challenge<ShuffleState, ShuffleAction>;
@@ -17,10 +18,12 @@ type ShuffleChallenge = Challenge<ShuffleState, ShuffleAction>;
 type ChallengeOptions = Pick<ShuffleChallenge, 'title' | 'rules' | 'goalPhrase' | 'debrief'> & {
   readonly id: keyof typeof pars;
   readonly config: ShuffleConfig;
+  readonly idea: string;
+  readonly explainMerge: (state: ShuffleState) => string | null;
 };
 
 /** Creates a game whose goal is one interleaving of two words in a causal tree. */
-function createChallenge({ config, ...options }: ChallengeOptions): ShuffleChallenge {
+function createChallenge({ config, explainMerge, ...options }: ChallengeOptions): ShuffleChallenge {
   const { words, target } = config;
   return {
     ...options,
@@ -39,6 +42,7 @@ function createChallenge({ config, ...options }: ChallengeOptions): ShuffleChall
     initialCaption:
       'Press the characters in any order; each takes its position in the word. A second press deletes one.',
     isWon: isTargetReached,
+    explainFailure: (frames) => explainMerge(frames.at(-1)!.state),
     par: pars[options.id],
     answersAreFinal: true,
     moveCost: ({ action }) => (action?.type === 'key' ? 1 : 0),
@@ -56,6 +60,8 @@ export const challenges: readonly ShuffleChallenge[] = [
     title: 'Interleave two words',
     config: { words: ['red', 'fin'], target: 'friend' },
     rules: 'Both are offline. Their replicas are causal trees, as in Automerge.',
+    idea: 'Only children of the start interleave. When does a character have nothing to its left?',
+    explainMerge: explainChain,
     goalPhrase: { imperative: 'Make a friend', past: 'Made a friend' },
     debrief: {
       lesson: 'A causal tree interleaves words that are typed backwards.',
@@ -69,6 +75,8 @@ export const challenges: readonly ShuffleChallenge[] = [
     title: 'A rat in the pie',
     config: { words: ['rat', 'pie'], target: 'pirate' },
     rules: 'The highest timestamp comes first, and Ben wins a tie. Each author may delete once.',
+    idea: '“pi” has to sort before “rat”, and “e” after it. A deletion changes no text in the end, but it advances the clock.',
+    explainMerge: explainTimestamps,
     goalPhrase: { imperative: 'Make a pirate', past: 'Made a pirate' },
     debrief: {
       lesson: 'Deletions advance the Lamport clock too.',

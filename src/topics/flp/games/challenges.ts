@@ -4,6 +4,7 @@ import { parseMessage, type RoundsData } from '../engine/protocols/majority-roun
 import { getProtocolText } from '../engine/run/captions.ts';
 import { flpEngine } from '../engine/run/engine.ts';
 import type { FlpAction, FlpState } from '../engine/run/types.ts';
+import { explainUnivalence } from './failures.ts';
 import pars from './pars.json' with { type: 'json' };
 
 const ID = 'never-let-it-decide';
@@ -77,7 +78,9 @@ const neverLetItDecide: Challenge<FlpState, FlpAction> = {
   }),
   figure: 'Adversary',
   par: pars[ID],
+  idea: 'Let exactly one process propose 0. Its proposal then has to reach only one of the other two first.',
   isWon,
+  explainFailure: explainUnivalence,
   refusalReason: getRefusal,
   loadSolver: async () =>
     (await import('#core/search/solver.ts')).createSolver(

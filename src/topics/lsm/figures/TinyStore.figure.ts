@@ -5,4 +5,5 @@ export default {
   title: 'A tiny store with a bug',
   stage: TinyStoreStage,
   scenarios: [],
+  keepsPanel: true,
 } satisfies FigureSpec;

@@ -3,6 +3,7 @@ import Button from '#drawing/controls/Button.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../engine/sim/engine.ts';
 import type { SimAction } from '../engine/sim/types.ts';
+import { checkRead } from '../games/reads.ts';
 import KeyAxisStage from './store/KeyAxisStage.svelte';
 
 const stage = getStage<typeof simEngine>();
@@ -32,11 +33,19 @@ const offeredMoves = $derived(
       (name !== 'snapshot' || rules.ignoreSnapshots) && (name !== 'crash' || rules.skipLog),
   ),
 );
+const read = $derived(checkRead(state));
 const isLegal = (action: SimAction) => stage.scenario.engine.refusalReason(state, action) === null;
 </script>
 
 <KeyAxisStage isOperated maxHeight={300} panelPlace="below" isPanelBrief>
   {#snippet panel()}
+    {#if state.config.keys === 1}
+      <p class="read" class:wrong={read.expected !== read.actual} data-name="read">
+        <b>{read.name}</b>
+        <span>expected: <b>{read.expected}</b></span>
+        <span class="actual">actual: <b>{read.actual}</b></span>
+      </p>
+    {/if}
     <div class="moves">
       {#each offeredMoves as [name, label, action] (name)}
         <Button
@@ -52,6 +61,28 @@ const isLegal = (action: SimAction) => stage.scenario.engine.refusalReason(state
 </KeyAxisStage>
 
 <style>
+.read {
+  display: grid;
+  grid-template-columns: 1fr 1fr;
+  align-items: baseline;
+  column-gap: 6px;
+  max-width: 330px;
+  margin: 0 0 6px;
+  font-size: 14px;
+  white-space: nowrap;
+}
+.read > b {
+  grid-column: span 2;
+}
+.actual {
+  justify-self: start;
+  padding: 1px 4px;
+  border-radius: 4px;
+}
+.wrong .actual {
+  background: var(--danger);
+  color: var(--on-danger);
+}
 .moves {
   display: flex;
   flex-wrap: wrap;

@@ -4,7 +4,9 @@ import { type BreakableRule, createTinyConfig, RULE_EXPERIMENTS } from '../engin
 import { simEngine } from '../engine/sim/engine.ts';
 import { getAutomaticAction } from '../engine/sim/tiny-game.ts';
 import type { SimAction, SimState } from '../engine/sim/types.ts';
+import { explainDeletedKey, explainKeptSnapshot, explainKeptWrite } from './failures.ts';
 import pars from './pars.json' with { type: 'json' };
+import { checkRead } from './reads.ts';
 
 interface ChallengeOptions {
   readonly id: keyof typeof pars;
@@ -12,9 +14,15 @@ interface ChallengeOptions {
   readonly rule: BreakableRule;
   readonly goal: string;
   readonly rules: string;
+  readonly idea: string;
+  readonly explainFailure: NonNullable<Challenge<SimState, SimAction>['explainFailure']>;
   readonly goalPhrase: Challenge<SimState, SimAction>['goalPhrase'];
   readonly debrief: Challenge<SimState, SimAction>['debrief'];
 }
+
+/** The store's rules for flushes and compactions, as `pickFlushLevel` and `TINY_CONFIG` have them. */
+const LEVEL_RULES =
+  'A flush goes down to L2, but stops above any older SSTable. A compaction needs an SSTable in L0, or a full level: one value fills L1, but a tombstone does not.';
 
 /** Creates a game whose goal is to violate an invariant of a tiny store with one rule disabled. */
 function createChallenge({ rule, ...options }: ChallengeOptions): Challenge<SimState, SimAction> {
@@ -30,6 +38,7 @@ function createChallenge({ rule, ...options }: ChallengeOptions): Challenge<SimS
   ];
   return {
     ...options,
+    rules: `${options.rules} You have ${maxWrites} writes.`,
     scenario: defineScenario(simEngine, {
       id: options.id,
       title: options.title,
@@ -42,6 +51,10 @@ function createChallenge({ rule, ...options }: ChallengeOptions): Challenge<SimS
     }),
     figure: 'TinyStore',
     isWon: (state) => findViolation(simEngine, state) !== null,
+    describeWin(state) {
+      const { name, expected, actual } = checkRead(state);
+      return `${name} should return “${expected}”, but returns “${actual}”.`;
+    },
     par: pars[options.id],
     refusalReason: ({ seq, snapshots }, { type }) => {
       if (!moves.includes(type)) return 'That move is not part of this game.';
@@ -73,7 +86,9 @@ export const challenges: readonly Challenge<SimState, SimAction>[] = [
     rule: 'skip-log',
     goal: 'Make the store lose a write that it has acknowledged.',
     rules:
-      'This store keeps new writes only in its memtable, and has no write-ahead log (WAL). Its only key is a.',
+      'This store acknowledges a write once it is in the memtable, which is in memory until a flush writes it to disk. It has no write-ahead log (WAL).',
+    idea: 'A crash erases memory, but not the disk. Where is a write just after it is acknowledged?',
+    explainFailure: explainKeptWrite,
     goalPhrase: { imperative: 'Lose an acknowledged write', past: 'Lost an acknowledged write' },
     debrief: {
       lesson: 'Acknowledge a write only after it is in the WAL.',
@@ -87,8 +102,9 @@ export const challenges: readonly Challenge<SimState, SimAction>[] = [
     title: 'A compaction that ignores snapshots',
     rule: 'ignore-snapshots',
     goal: 'Make a snapshot lose the value that it should see.',
-    rules:
-      'A snapshot is a fixed view of the store, but this store’s compactions ignore snapshots. Its only key is a.',
+    rules: `A snapshot is a fixed view of the store, but this store keeps only the newest version when it merges SSTables. ${LEVEL_RULES}`,
+    idea: 'Put the version that the snapshot sees and a newer one into two SSTables, and merge those.',
+    explainFailure: explainKeptSnapshot,
     goalPhrase: { imperative: 'Break a snapshot', past: 'Broke a snapshot' },
     debrief: {
       lesson: 'Compaction may drop only the versions that no snapshot sees.',
@@ -102,8 +118,9 @@ export const challenges: readonly Challenge<SimState, SimAction>[] = [
     title: 'A tombstone that is dropped too early',
     rule: 'drop-tombstones-early',
     goal: 'Delete the key, and make it come back.',
-    rules:
-      'A delete writes a tombstone, which hides older values. This store drops a tombstone in its first compaction, without checking deeper levels. Its only key is a.',
+    rules: `A delete writes a tombstone, which hides older values. This store drops it when it merges two levels, without checking deeper ones. ${LEVEL_RULES}`,
+    idea: 'A compaction of L0 reads only L0 and L1. Get the tombstone into L0 while a value is in L2.',
+    explainFailure: explainDeletedKey,
     goalPhrase: { imperative: 'Bring a key back', past: 'Brought a key back' },
     debrief: {
       lesson: 'A tombstone must stay until no older value of its key remains.',

@@ -5,4 +5,5 @@ export default {
   title: 'Mapping and filtering settings',
   stage: SwitchesStage,
   scenarios: [],
+  keepsPanel: true,
 } satisfies FigureSpec;

@@ -15,12 +15,16 @@ import {
   type SwitchesState,
   switchesEngine,
 } from '../engine/switches/engine.ts';
+import { explainExpiry, explainRepeatedDrop, explainUnknownPort } from './failures.ts';
 import pars from './pars.json' with { type: 'json' };
 
 type ChallengeOptions<State, Action> = Pick<
   Challenge<State, Action>,
   'title' | 'goal' | 'rules' | 'isWon' | 'goalPhrase' | 'debrief'
-> & { readonly id: keyof typeof pars };
+> &
+  Required<Pick<Challenge<State, Action>, 'idea' | 'explainFailure'>> & {
+    readonly id: keyof typeof pars;
+  };
 
 const createScenarioBase = (
   { id, title, rules }: ChallengeOptions<never, never>,
@@ -85,6 +89,8 @@ const twoHardRouters: ChallengeOptions<SwitchesState, SwitchesAction> = {
   goal: 'Change the NAT settings so that A and B connect directly.',
   rules:
     'Both NATs use a different public port for each destination. The hosts retry after each change. You may not make a NAT accept packets from any source.',
+  idea: 'One host needs a port that the other can know, and its router has to accept a port that it has not sent to.',
+  explainFailure: explainUnknownPort,
   isWon: ({ path }) => path !== null && path !== 'relayed',
   goalPhrase: { imperative: 'Connect directly', past: 'Connected directly' },
   debrief: {
@@ -103,6 +109,8 @@ export const challenges: readonly AnyChallenge[] = [
       goal: 'Get a packet from A to B.',
       rules:
         'Each wall is a firewall: an outbound packet opens it to the other host for 30 seconds. The network loses the first packet that would have arrived.',
+      idea: 'Only B can open its own firewall. And a packet that was lost can be sent again.',
+      explainFailure: explainRepeatedDrop,
       isWon: ({ lastPacket }) => lastPacket?.by === 'a' && lastPacket.fate === 'arrived',
       goalPhrase: {
         imperative: 'Connect despite packet loss',
@@ -124,6 +132,8 @@ export const challenges: readonly AnyChallenge[] = [
       goal: 'Keep both firewalls open for a whole minute.',
       rules:
         'Each wall is a firewall: its entry expires 30 seconds after the last outbound packet. Waiting ten seconds also counts as a move.',
+      idea: 'Each host has to send before its entry expires, but no sooner than it must.',
+      explainFailure: explainExpiry,
       isWon: ({ net, openSince }) => openSince !== null && net.now - openSince >= 60_000,
       goalPhrase: { imperative: 'Keep both firewalls open', past: 'Kept both firewalls open' },
       debrief: {

@@ -1,3 +1,4 @@
+import { greatest } from 'd3-array';
 import type { Challenge } from '#core/challenge.ts';
 import { defineScenario } from '#core/engine.ts';
 import type { SlicedTask } from '#core/slices.ts';
@@ -10,6 +11,7 @@ import {
 } from '../engine/leader/engine.ts';
 import { listSafeValues, type Position } from '../engine/leader/position.ts';
 import type { LeaderState } from '../engine/leader/types.ts';
+import { valueName } from '../engine/spec/names.ts';
 import { NONE } from '../engine/spec/types.ts';
 import pars from './pars.json' with { type: 'json' };
 
@@ -47,7 +49,9 @@ function createLeaderChallenge({
     rules:
       'You are proposer R3. Three of five acceptors in one ballot choose a value. You know your own state and two promises.',
     initialCaption: INITIAL_CAPTION,
+    idea: 'The two acceptors that did not reply may have accepted a reported value too. Compare the ballots of the reports.',
     isWon: isSolved,
+    explainFailure: (frames) => explainUnsafeValue(frames.at(-1)!.state),
     par: pars[id],
     answersAreFinal: true,
     refusalReason: (_, { type }) => (type === 'set-up' ? 'That is not a move of this game.' : null),
@@ -62,6 +66,13 @@ function createLeaderChallenge({
     shareText: (state) =>
       state.triedValues.map((_, at) => (at < state.triedValues.length - 1 ? '❌' : '✅')).join(''),
   };
+}
+
+function explainUnsafeValue({ position, triedValues }: LeaderState): string | null {
+  const value = triedValues.at(-1);
+  const [, ballot, reported] = greatest(position, ([, each]) => each)!;
+  if (value === undefined || ballot === NONE || value === reported) return null;
+  return `The highest report, from ballot ${ballot}, is not ${valueName(value)}. With the two acceptors that did not reply, it can be a quorum.`;
 }
 
 /** Returns the outstanding votes, followed by the safe proposal. */
@@ -141,7 +152,7 @@ export const leaderChallenges: readonly Challenge<LeaderState, LeaderAction>[] =
       ...ownVoteChallenge.debrief,
       lesson: 'Adopt the reported value with the highest ballot.',
       explanation:
-        'The acceptors that did not reply may have completed a quorum for that value. Your own value, the most frequent value and the first reply can all be out of date.',
+        'The acceptors that did not reply may have completed a quorum for that value. Your own value, the most frequent value and the first or last reply can all be out of date.',
     },
   },
 ];

@@ -13,14 +13,24 @@ import {
 import { createScriptedGame, type ScriptedGame } from '../scenarios/scripted-game.ts';
 import { SCRIPTS } from '../scenarios/scripts.ts';
 import { formatEmojiBoard } from './emoji-board.ts';
-import { GREEN_CHOSEN, THREE_BLOCKED } from './goals.ts';
+import {
+  explainEndedDuel,
+  explainLostGreen,
+  explainMajority,
+  explainOtherValue,
+} from './failures.ts';
+import { BLOCKED_NEEDED, GREEN_CHOSEN, THREE_BLOCKED } from './goals.ts';
 import { getOneRuleChallenge } from './one-rule.ts';
 import pars from './pars.json' with { type: 'json' };
 
 /** The games of those levels of the article that have a start or a goal of their own. */
 
 type BoardChallenge = Challenge<GameState, GameAction>;
-type Texts = Pick<BoardChallenge, 'title' | 'goal' | 'rules' | 'goalPhrase' | 'debrief'>;
+type Texts = Pick<BoardChallenge, 'title' | 'goal' | 'rules' | 'goalPhrase' | 'debrief'> & {
+  readonly idea: string;
+  /** Returns a sentence only if the goal is out of reach. */
+  readonly explainLoss: (state: GameState) => string | null;
+};
 
 const MOVE_TYPES: readonly GameAction['type'][] = ['ask', 'promise', 'propose', 'vote', 'deliver'];
 
@@ -35,7 +45,7 @@ function createSoundChallenge(
   id: keyof typeof pars,
   setUp: Omit<ScriptedGame, 'moves'>,
   goal: Goal,
-  texts: Texts,
+  { explainLoss, ...texts }: Texts,
 ): BoardChallenge {
   return {
     ...texts,
@@ -54,7 +64,14 @@ function createSoundChallenge(
     initialCaption: 'Start a ballot, and then press a card to deliver it.',
     isWon: goal.isReached,
     par: pars[id],
-    loadSolver: async () => (await import('./solve.ts')).createGoalSolver(goal),
+    async loadSolver() {
+      const solve = (await import('./solve.ts')).createGoalSolver(goal);
+      return function* (state) {
+        // A search would take minutes to exhaust some lost positions of these larger boards.
+        return explainLoss(state) === null ? yield* solve(state) : null;
+      };
+    },
+    explainFailure: (frames) => explainLoss(frames.at(-1)!.state),
     shareText: ({ spec }) => formatEmojiBoard(spec),
   };
 }
@@ -67,6 +84,8 @@ const normalRun = createSoundChallenge(
     title: 'The normal run of Paxos',
     goal: 'Get green chosen.',
     rules: 'A value is chosen once three of five acceptors accept it in one ballot.',
+    idea: 'Deliver three prepare cards and their three promises. Propose green, and deliver three accept cards.',
+    explainLoss: explainOtherValue,
     goalPhrase: { imperative: 'Get green chosen', past: 'Got green chosen' },
     debrief: {
       lesson: 'A value is chosen once a quorum has accepted it in one ballot.',
@@ -86,6 +105,8 @@ const duel = createSoundChallenge(
     goal: 'Get three proposals blocked.',
     rules:
       'All rules are on. A proposal is blocked once two of three acceptors have promised a higher ballot without accepting it. No value may be chosen.',
+    idea: 'A promise closes all lower ballots. What if each proposal is followed by the prepare of the next ballot, and not by its accept cards?',
+    explainLoss: (state) => explainEndedDuel(state, BLOCKED_NEEDED),
     goalPhrase: { imperative: 'Cause a livelock', past: 'Caused a livelock' },
     debrief: {
       lesson: 'Paxos is always safe, but only timing makes it finish.',
@@ -116,6 +137,8 @@ const twoReports: BoardChallenge = {
     },
   },
   initialCaption: 'Blue is chosen, and R2 has started ballot 2. Press a card to deliver it.',
+  idea: 'R0 still stores green. Get its report to R2, which may then adopt green instead of blue.',
+  explainFailure: (frames) => explainLostGreen(frames.map(({ state }) => state)),
   par: pars['two-reports'],
 };
 
@@ -136,6 +159,8 @@ const splitVote: Challenge<PollState, PollAction> = {
   goal: 'Split the vote, so that no value can be chosen.',
   rules: 'Each of five acceptors accepts one value. A value is chosen once three have accepted it.',
   initialCaption: 'Press a piece on an acceptor’s track to let it accept that value.',
+  idea: 'Use all three values, and give none of them more than two acceptors.',
+  explainFailure: (frames) => explainMajority(frames.at(-1)!.state),
   isWon: (state) => listViableValues(state).length === 0,
   par: pars['split-the-vote'],
   loadSolver: async () => (await import('./solve.ts')).findShortestSplit,

@@ -1,15 +1,20 @@
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { getGameStatus, getMoveRefusal } from '#core/challenge.ts';
 import { changeConfig } from '#core/configure.ts';
 import { runToEnd } from '#core/slices.ts';
+import { playMoves } from '#core/testing/play-game.ts';
 import { searchPar } from '#core/testing/search-par.ts';
 import { scaleRuns } from '#core/testing/thorough.ts';
 import { getBranch, openTimeline } from '#core/timeline.ts';
 import { gameEngine } from '../engine/game/engine.ts';
+import { parseScript } from '../engine/game/script.ts';
 import { changeSetting } from '../engine/game/settings.ts';
 import { SEED } from '../figures/testing/frames.ts';
 import { scenarios } from '../scenarios/index.ts';
+import { BRIEFINGS } from './briefings.ts';
+import { explainStoppedAttack } from './failures.ts';
 import { GREEN_CHOSEN, THREE_BLOCKED } from './goals.ts';
 import { levelChallenges } from './level-games.ts';
 import { getLevelNumber, isWinnable, LEVELS, type Level } from './levels.ts';
@@ -67,6 +72,24 @@ test('level 7 cannot be won', async () => {
   expect(runToEnd(solve(listFrames(level!)[0]!.state))).toBeNull();
 });
 
+test('an acceptor of level 7 can crash, and restarts with its state in the same move', () => {
+  const { game } = LEVELS[6]!;
+  const frames = playMoves(game, [
+    ...parseScript('ask 0\npromise 0: R1'),
+    { type: 'crash', member: 1 },
+  ]);
+  expect(frames.at(-1)!.state).toMatchObject({ crashed: 0, spec: { maxBal: [-1, 0, -1] } });
+  expect(getGameStatus(game, frames).moves).toBe(3);
+});
+
+test('the levels have the names of the article’s headings, and each has a briefing', () => {
+  const headings = readFileSync('content/paxos-board-game.mdx', 'utf8').match(
+    /(?<=^## )Level .*/gm,
+  );
+  expect(numbered.map(([number, { name }]) => `Level ${number}: ${name}`)).toEqual(headings);
+  expect(BRIEFINGS).toHaveLength(LEVELS.length);
+});
+
 function replayWithRule(number: number): ReturnType<typeof getBranch> {
   const level = LEVELS[number - 1]!;
   const { removes, adaptAction } = level.rule!;
@@ -78,14 +101,15 @@ function replayWithRule(number: number): ReturnType<typeof getBranch> {
     frame: timeline.branches[0]!.frames.length - 1,
     isLiteral: true,
     adaptAction,
+    explainRefusal: explainStoppedAttack,
   });
   return getBranch(replayed.timeline, replayed.branch);
 }
 
 test.each([
-  [3, /R1 proposes blue in ballot 1.*reported green/],
-  [5, /R2 proposes green in ballot 2.*reported blue/],
-  [6, /R1 proposes blue in ballot 1.*reported green/],
+  [3, /R1 may not propose blue.*R1 has reported green\.$/],
+  [5, /R2 may not propose green.*reported blue.*highest/],
+  [6, /R1 may not propose blue.*R1 has reported green\.$/],
 ])('with its rule, the solution of level %i stops at the move that it forbids', (number, stop) => {
   expect(replayWithRule(number).stop?.message).toMatch(stop);
 });

@@ -1,8 +1,9 @@
-import type { AnyChallenge } from '#core/challenge.ts';
+import type { AnyChallenge, Challenge } from '#core/challenge.ts';
 import type { GameAction, GameState } from '../engine/game/types.ts';
 import { withBrokenRules } from '../engine/spec/broken-rules.ts';
 import { listChosen } from '../engine/spec/chosen.ts';
 import type { BrokenRule } from '../engine/spec/types.ts';
+import { explainAgreement } from './failures.ts';
 import { BLOCKED_NEEDED, listBlockedValues } from './goals.ts';
 import { levelChallenges, SOUND_RULES } from './level-games.ts';
 import { getOneRuleChallenge } from './one-rule.ts';
@@ -17,15 +18,15 @@ export interface RuleCard {
   readonly adaptAction?: (move: GameAction) => readonly GameAction[];
 }
 
-/** A section of the article as a game. */
+/** A section of the article as a game, which also has a page in the campaign. */
 export interface Level {
   readonly game: AnyChallenge;
+  /** Name after “Level 1:”, as in the article's heading. */
+  readonly name: string;
   /** ID of the scenario that plays a solution, and with which the level's figure opens. */
   readonly scenario: string;
   /** Index of that scenario's frame at which the game starts. */
   readonly start: number;
-  /** First hint: the idea of the solution. Absent if the level cannot be won. */
-  readonly idea?: string;
   /** What a win has shown. */
   readonly finding?: string;
   readonly rule?: RuleCard;
@@ -63,10 +64,18 @@ const anyVote = getOneRuleChallenge('any-vote-copied');
 const { config } = anyVote.scenario;
 
 /** The goal of the other levels, with all rules on. It has no page of its own, and no par. */
-const allRules: AnyChallenge = {
+const allRules: Challenge<GameState, GameAction> = {
   ...anyVote,
   ...SOUND_RULES,
   id: 'all-rules',
+  refusalReason: (state, action) =>
+    action.type === 'crash' ? null : SOUND_RULES.refusalReason(state, action),
+  reply(state) {
+    const restart = anyVote.reply!(state);
+    return restart && keepMemory(restart)[0]!;
+  },
+  moveCost: (frame) => (frame.action?.type === 'restart' ? 0 : SOUND_RULES.moveCost(frame)),
+  explainFailure: (frames) => explainAgreement(frames.at(-1)!.state.spec),
   scenario: {
     ...anyVote.scenario,
     config: { ...config, board: withBrokenRules(config.board, []) },
@@ -77,21 +86,21 @@ const allRules: AnyChallenge = {
 export const LEVELS: readonly Level[] = [
   {
     game: levelChallenges.normalRun,
+    name: 'The normal run',
     scenario: 'one-ballot',
     start: 0,
-    idea: 'Deliver three prepare cards and their three promises. Propose green, and deliver three accept cards.',
     finding: 'Three of five acceptors have accepted green in the same ballot.',
     rule: {
       name: 'A quorum chooses',
       text: 'A value is chosen once a quorum has accepted it in one ballot.',
     },
-    tokens: { needed: 1, list: listChosenValues },
+    tokens: { needed: 1, list: (state) => listChosenValues(state).filter((value) => value === 0) },
   },
   {
     game: levelChallenges.splitVote,
+    name: 'No proposer',
     scenario: 'split-vote',
     start: 0,
-    idea: 'Use all three values, and give none of them more than two acceptors.',
     finding: 'Every acceptor has voted, and no value has three votes.',
     rule: {
       name: 'One value per ballot',
@@ -100,9 +109,9 @@ export const LEVELS: readonly Level[] = [
   },
   {
     game: getOneRuleChallenge('nobody-asks'),
+    name: 'No phase 1',
     scenario: 'no-phase-1',
     start: 0,
-    idea: 'Get green accepted by two acceptors. Then start ballot 1, and do the same with blue.',
     finding: 'The second proposer never asked what the acceptors had already accepted.',
     rule: {
       name: 'Ask first, and adopt a report',
@@ -114,9 +123,9 @@ export const LEVELS: readonly Level[] = [
   },
   {
     game: getOneRuleChallenge('broken-promises'),
+    name: 'The late message',
     scenario: 'late-accept',
     start: 0,
-    idea: 'Propose green in ballot 0, but deliver no accept card until ballot 1 has proposed blue.',
     finding: 'An acceptor accepted a ballot below its promise, on which a proposer had relied.',
     rule: {
       name: 'Keep promises',
@@ -128,9 +137,9 @@ export const LEVELS: readonly Level[] = [
   },
   {
     game: levelChallenges.twoReports,
+    name: 'Two reports',
     scenario: 'any-vote',
     start: 12,
-    idea: 'R0 still stores green. Get its report to R2, which may then adopt green instead of blue.',
     finding: 'R2 adopted green from ballot 0, although ballot 1 had chosen blue.',
     rule: {
       name: 'Adopt from the highest ballot',
@@ -141,9 +150,9 @@ export const LEVELS: readonly Level[] = [
   },
   {
     game: getOneRuleChallenge('forgetful-member'),
+    name: 'The restart',
     scenario: 'forgotten-value',
     start: 0,
-    idea: 'Let R0 and R1 choose green, and crash R1. Then collect ballot 1’s promises from R1 and R2.',
     finding: 'An acceptor forgot what it had promised or accepted, and joined another quorum.',
     rule: {
       name: 'Keep state on disk',
@@ -153,18 +162,18 @@ export const LEVELS: readonly Level[] = [
     },
     tokens: TWO_VALUES,
   },
-  { game: allRules, scenario: 'three-columns', start: 0, tokens: TWO_VALUES },
+  { game: allRules, name: 'All rules', scenario: 'three-columns', start: 0, tokens: TWO_VALUES },
   {
     game: levelChallenges.duel,
+    name: 'The duel',
     scenario: 'duel',
     start: 0,
-    idea: 'Deliver no accept card. After each proposal, start the next ballot and deliver two prepare cards.',
     finding:
       'Both proposers followed every rule, and neither got a value chosen. A random wait before each retry ends such a duel.',
     tokens: { needed: BLOCKED_NEEDED, list: listBlockedValues },
   },
 ];
 
-export const isWinnable = ({ idea }: Level): boolean => idea !== undefined;
+export const isWinnable = ({ game }: Level): boolean => game !== allRules;
 export const getLevelNumber = (level: Level): number => LEVELS.indexOf(level) + 1;
 export const getLevelAnchor = ({ game }: Level): string => `#${game.debrief.section}`;

@@ -7,6 +7,7 @@ import { listMembers } from '../engine/spec/model-config.ts';
 import type { BrokenRule } from '../engine/spec/types.ts';
 import { createScriptedGame } from '../scenarios/scripted-game.ts';
 import { formatEmojiBoard } from './emoji-board.ts';
+import { explainAgreement } from './failures.ts';
 import pars from './pars.json' with { type: 'json' };
 
 interface ChallengeSpec {
@@ -15,6 +16,7 @@ interface ChallengeSpec {
   readonly broken: BrokenRule;
   /** Description of the disabled rule; completes “One rule is off: …”. */
   readonly ruleText: string;
+  readonly idea: string;
   readonly lesson: string;
   readonly explanation: string;
   /** Anchor of the article's section on the rule. */
@@ -36,6 +38,7 @@ function createOneRuleChallenge({
   title,
   broken,
   ruleText,
+  idea,
   ...debrief
 }: ChallengeSpec): Challenge<GameState, GameAction> {
   return {
@@ -56,6 +59,9 @@ function createOneRuleChallenge({
       broken === 'skip-phase-1'
         ? 'Press a piece to let R0 propose it, and then press a card to deliver it.'
         : 'Start a ballot, and then press a card to deliver it.',
+    idea,
+    explainFailure: (frames, isLost) =>
+      isLost ? explainAgreement(frames.at(-1)!.state.spec) : null,
     isWon: (state) => gameEngine.invariants.agreement!(state) !== null,
     par: pars[id],
     refusalReason: (state, action) =>
@@ -83,6 +89,7 @@ export const oneRuleChallenges: readonly Challenge<GameState, GameAction>[] = [
     title: 'Paxos without phase 1',
     broken: 'skip-phase-1',
     ruleText: 'a proposer may skip phase 1.',
+    idea: 'No proposer looks at earlier ballots. Get one value chosen, and then propose the other in the next ballot.',
     lesson: 'Run phase 1 before you propose: a value may already be chosen.',
     explanation:
       'Any two promises include one from an acceptor of the chosen value, which reports it.',
@@ -93,6 +100,7 @@ export const oneRuleChallenges: readonly Challenge<GameState, GameAction>[] = [
     title: 'Two proposals in one ballot',
     broken: 'equivocate',
     ruleText: 'a proposer may propose both values in its ballot.',
+    idea: 'One ballot is enough. Propose both values in it, and let a quorum accept each.',
     lesson: 'Propose one value per ballot.',
     explanation:
       'With two proposals, two quorums can accept different values in the same ballot. A proposer therefore stores its proposal before sending it, in case it crashes and restarts.',
@@ -103,6 +111,7 @@ export const oneRuleChallenges: readonly Challenge<GameState, GameAction>[] = [
     title: 'Reported values are ignored',
     broken: 'ignore-votes',
     ruleText: 'a proposer may ignore the values that promises report.',
+    idea: 'Get one value chosen. The next proposer will hear of it, but may propose the other anyway.',
     lesson: 'A proposer must adopt a reported value.',
     explanation:
       'The reported value may already be chosen, and the proposer cannot tell. So it proposes that value again instead of its own.',
@@ -113,6 +122,7 @@ export const oneRuleChallenges: readonly Challenge<GameState, GameAction>[] = [
     title: 'Promises may be broken',
     broken: 'break-promise',
     ruleText: 'an acceptor may accept a ballot below its promise.',
+    idea: 'What if ballot 1 asks while the accept cards of ballot 0 are still in the network? Deliver them afterwards.',
     lesson: 'A promise closes all lower ballots.',
     explanation:
       'Otherwise a lower ballot can still choose a value after a later proposer has found none and proposed its own.',
@@ -123,6 +133,7 @@ export const oneRuleChallenges: readonly Challenge<GameState, GameAction>[] = [
     title: 'An acceptor loses its state',
     broken: 'amnesia',
     ruleText: 'a restart erases what an acceptor promised and accepted.',
+    idea: 'Two quorums of two may have only one acceptor in common. What if that one crashes between them?',
     lesson: 'An acceptor that loses its state does more harm than one that stays down.',
     explanation:
       'Crashes are safe if each promise and accepted value is on disk before the reply is sent. Restoring an acceptor from an old snapshot breaks this rule.',
@@ -133,6 +144,7 @@ export const oneRuleChallenges: readonly Challenge<GameState, GameAction>[] = [
     title: 'Any reported value may be adopted',
     broken: 'copy-any',
     ruleText: 'a proposer may adopt any reported value, whatever its ballot.',
+    idea: 'Let one acceptor keep a value from a blocked ballot, while the other two choose the other value. A third ballot can revive the first.',
     lesson: 'Adopt the reported value with the highest ballot.',
     explanation:
       'If a value is chosen, the report with the highest ballot has that value. The bug needs three ballots to show, so random tests seldom find it.',

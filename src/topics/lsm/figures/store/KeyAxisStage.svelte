@@ -117,7 +117,7 @@ describePicture(() => describeRows(rows, config, pick));
 {#snippet legend()}<StoreLegend {hasDots} {isOperated} />{/snippet}
 
 <div
-  class="store"
+  class="store holds-sheet"
   class:windowed={layouts.length > 1}
   class:crowded={columns.slots * columns.slotPx > MAX_ROOMY_SLOTS * SLOT_PX.min}
   style:--slots={(countSlots(columns) * columns.slotPx) / SLOT_PX.min}

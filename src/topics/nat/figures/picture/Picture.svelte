@@ -30,7 +30,7 @@ const shown = $derived(signalWidth === 0 ? undefined : signalWidth > 50 ? 'wide'
 <!-- Paper may have the other orientation. -->
 <svelte:window onbeforeprint={() => (signalWidth = 0)} />
 
-<div class="network" class:shallow={layouts.wide.height < 200}>
+<div class="network holds-sheet" class:shallow={layouts.wide.height < 200}>
   <div class="signal" bind:clientWidth={signalWidth}></div>
   <Stage
     height={layouts.wide.height}

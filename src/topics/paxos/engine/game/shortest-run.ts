@@ -9,7 +9,7 @@ export interface Goal {
   /** Lower bound on the number of actions that the goal still needs; infinite if it is out of reach. */
   distance(state: GameState): number;
   /** Whether a shortest run may need an action. */
-  isUseful(action: GameAction): boolean;
+  isUseful(action: GameAction, state: GameState): boolean;
   /** Whether the first of equally good actions is taken, such as the lowest ballot. Default: the last. */
   readonly prefersFirst?: boolean;
 }
@@ -58,7 +58,7 @@ export function* findShortestRun(
       yield;
       const actions = gameEngine.enabled(next.state);
       for (const action of prefersFirst ? actions.toReversed() : actions) {
-        if (!isUseful(action)) continue;
+        if (!isUseful(action, next.state)) continue;
         const { state } = gameEngine.step(next.state, action);
         const key = getSearchKey(state);
         const depth = next.depth + 1;

@@ -21,8 +21,10 @@ interface Props extends StageParts {
   /** Changes what is drawn of the run. */
   restrict?: ((view: BoardView) => BoardView) | undefined;
   cover?: Snippet | undefined;
+  /** Whether the acceptors can be crashed, although they keep their state. */
+  hasCrashes?: boolean;
 }
-let { tool = $bindable(), restrict, cover, ...parts }: Props = $props();
+let { tool = $bindable(), restrict, cover, hasCrashes = false, ...parts }: Props = $props();
 const stage = getStage<typeof gameEngine>();
 const { frame, frames, scenario, controller } = $derived(stage);
 const { board } = $derived(frame.state.config);
@@ -44,7 +46,7 @@ const view = $derived.by(() => {
 });
 
 let previewed = $state<string | null>(null);
-const hasCrashes = $derived(tool !== undefined || isRuleOff(board, 'amnesia'));
+const canCrash = $derived(hasCrashes || tool !== undefined || isRuleOff(board, 'amnesia'));
 const controls = $derived.by(() => {
   if (!controller) return undefined;
   const { select, hintedAction = null } = controller;
@@ -60,7 +62,7 @@ const controls = $derived.by(() => {
     { act, select, hintedAction },
     {
       onCard: tool === 'drop' || tool === 'duplicate' ? tool : 'deliver',
-      onNode: tool === 'erase' ? 'erase' : hasCrashes ? 'crash' : null,
+      onNode: tool === 'erase' ? 'erase' : canCrash ? 'crash' : null,
     },
   );
   if (tool !== 'preview') return all;

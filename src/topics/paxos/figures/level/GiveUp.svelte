@@ -12,7 +12,13 @@ import { describeCheckResult } from '../checker/verdict.ts';
 import ResultCard from './ResultCard.svelte';
 
 /** Lets the model checker try every order of moves of a level, and reports what it finds. */
-const { level, onclose }: { level: Level; onclose: () => void } = $props();
+interface Props {
+  level: Level;
+  /** Called when the search has tried everything. */
+  onfinish: () => void;
+  onclose: () => void;
+}
+const { level, onfinish, onclose }: Props = $props();
 const { board } = $derived(level.game.scenario.config);
 
 const job = new Job<TimedProgress, CheckService>(connectCheckService);
@@ -23,6 +29,7 @@ onMount(() =>
     (service, report) => service.check(board, {}, report),
     (outcome) => {
       result = outcome;
+      if (outcome.complete) onfinish();
     },
   ),
 );
@@ -30,10 +37,14 @@ onMount(() =>
 
 <ResultCard
   {level}
+  isPending={!result && !job.error}
   title={result?.complete && !result.violation ? 'Nobody can win this level' : 'Trying every move…'}
 >
   {#if result}
-    <p>{describeCheckResult(result, board)}</p>
+    <p>
+      {describeCheckResult(result, board)}
+      {#if result.complete}<b>The six rules hold, and this level is done.</b>{/if}
+    </p>
   {:else}
     <p aria-hidden={!job.error}>
       {job.error?.message ?? `${formatInteger(job.progress?.distinct ?? 0)} states checked so far.`}

@@ -2,22 +2,35 @@
 import { type Component, type Snippet, untrack } from 'svelte';
 import Button from '#drawing/controls/Button.svelte';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
-import { loadBestResults } from '#player/game/best.ts';
+import FailureNote from '#player/game/FailureNote.svelte';
 import { retryLoad } from '#player/retry-load.ts';
 import type { AnyStageController } from '#player/stage.ts';
 import { getStage, provideStage } from '#player/stage-context.ts';
 import { STEP_MS } from '#player/story.ts';
-import { getLevelNumber, isWinnable, LEVELS, type Level } from '../../games/levels.ts';
+import {
+  getLevelAnchor,
+  getLevelNumber,
+  isWinnable,
+  LEVELS,
+  type Level,
+} from '../../games/levels.ts';
 import GoalBar from './GoalBar.svelte';
 import LevelBar from './LevelBar.svelte';
 import LevelPath from './LevelPath.svelte';
 import { LevelGame } from './level-game.svelte.ts';
+import { getLevelHost, hasLevelHost } from './level-host.ts';
+import { loadLevelResult, storeSearch } from './level-results.ts';
+import { leaveWinOnScroll } from './leave-win.ts';
 import RuleHand from './RuleHand.svelte';
+import { revealNote } from './reveal-note.ts';
 import WinCard from './WinCard.svelte';
 
-/** A board as a level of the article. The figure's first scenario says which level it is. */
-const { board: Board }: { board: Component<StageParts & { cover?: Snippet | undefined }> } =
-  $props();
+/** A board as a level of the game. The figure's first scenario says which level it is. */
+interface Props {
+  board: Component<StageParts & { cover?: Snippet | undefined; hasCrashes?: boolean }>;
+}
+const { board: Board }: Props = $props();
+const host = hasLevelHost() ? getLevelHost() : undefined;
 const stage = getStage();
 /** Absent if the stage is made for another scenario, as for a still of an example. */
 const game = untrack(() => {
@@ -37,27 +50,37 @@ provideStage(Object.create(stage, { controller: { get: () => stage.controller &&
 
 /** Frame at which the reader has given up. */
 let givenUpAt = $state.raw<typeof stage.frame>();
-let won = $state.raw<readonly Level[]>([]);
+let done = $state.raw<readonly Level[]>([]);
 /** Whether a win has been shown, by the reader or by the text, which deals the level's rule. */
 let hasSeenWin = $state(false);
 
+function showResults(): void {
+  done = LEVELS.filter((level) => loadLevelResult(level.game.id));
+  host?.onresult();
+}
+function finishSearch(): void {
+  storeSearch();
+  showResults();
+}
+
 $effect(() => {
   if (game?.isWon) hasSeenWin = true;
-  const results = loadBestResults();
-  won = LEVELS.filter((level) => `paxos/${level.game.id}` in results);
+  game?.storeWin();
+  untrack(showResults);
 });
 
 // Once a move has been shown, a search finds out whether the level can still be won.
 $effect(() => {
   void stage.frame;
   if (!game?.isPlaying || game.isWon || !isWinnable(game.level)) return;
-  const timer = setTimeout(() => stage.controller?.isPlaying || game.solve(), 2 * STEP_MS);
+  const timer = setTimeout(() => stage.controller?.isPlaying || game.findWinnable(), 2 * STEP_MS);
   return () => clearTimeout(timer);
 });
 </script>
 
 {#if game}
   {@const { level } = game}
+  {@const hasWinCard = game.isPlaying && game.isWon}
   {@const isAtStart = game.isInGame && stage.frame.index === level.start}
 
   {#snippet bar()}<LevelBar {game} ongiveup={() => (givenUpAt = stage.frame)} />{/snippet}
@@ -67,24 +90,38 @@ $effect(() => {
   {#snippet cover()}
     {#if givenUpAt === stage.frame}
       {#await retryLoad(() => import('./GiveUp.svelte')) then { default: GiveUp }}
-        <GiveUp {level} onclose={() => (givenUpAt = undefined)} />
+        <GiveUp {level} onfinish={finishSearch} onclose={() => (givenUpAt = undefined)} />
       {/await}
-    {:else if game.isPlaying && game.isWon}
+    {:else if hasWinCard}
       <WinCard {game} />
     {/if}
   {/snippet}
 
-  <div data-level={getLevelNumber(level)}>
-    <div class="path by-hand"><LevelPath current={level} {won} /></div>
+  <div data-level={getLevelNumber(level)} {@attach hasWinCard && !host && leaveWinOnScroll}>
+    {#if !host}
+      <div class="path by-hand"><LevelPath current={level} {done} getHref={getLevelAnchor} /></div>
+    {/if}
     <GoalBar {game} />
   </div>
   <Board
     {cover}
-    bar={game.isPlaying || game.isReplay ? bar : undefined}
+    hasCrashes={!isWinnable(level)}
+    bar={game.isPlaying || game.isReplay || (host && game.isInGame) ? bar : undefined}
     action={isAtStart ? undefined : action}
     remark={game.remark}
   />
-  <RuleHand current={level} isWon={hasSeenWin || game.isExample || won.includes(level)} />
+  {#if game.isUnwinnable || game.failure}
+    <div class="failure" role="status" {@attach revealNote}>
+      <FailureNote
+        isLost={game.isUnwinnable}
+        reason={game.failure}
+        returnMoves={game.returnMoves}
+        onreturn={game.returnToWinnable}
+      />
+    </div>
+  {:else if !host}
+    <RuleHand current={level} isWon={hasSeenWin || game.isExample || done.includes(level)} />
+  {/if}
 {:else}
   <Board />
 {/if}
@@ -92,6 +129,16 @@ $effect(() => {
 <style>
 .path {
   margin-bottom: 6px;
+}
+/* The note is as high as the rules, whose place it takes. */
+.failure {
+  margin-top: 2px;
+}
+/* A narrow figure has no rules, so the legend gives way. */
+@container (width < 680px) {
+  :global(.figure:has(> .stage > .failure) > .side > .legend) {
+    display: none;
+  }
 }
 /* A phone needs the room for the text, whose headings number the levels. */
 @container (width < 560px) {
@@ -125,6 +172,10 @@ $effect(() => {
     :is(.spacer, .notice:not([role='alert']), div:has([role='alert'], .setting-note) > .words)
   ) {
     display: none;
+  }
+  :global(.text > .setting-note) {
+    color: inherit;
+    font-size: inherit;
   }
   @container (width < 700px) {
     grid-template-rows: minmax(3lh, auto);

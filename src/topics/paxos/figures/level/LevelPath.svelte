@@ -1,19 +1,24 @@
 <script lang="ts">
-import { getLevelAnchor, LEVELS, type Level } from '../../games/levels.ts';
+import { isWinnable, LEVELS, type Level } from '../../games/levels.ts';
 
-/** A link to each level, with a tick on those that the reader has won. */
-const { current, won }: { current: Level; won: readonly Level[] } = $props();
+/** A link to each level, with a tick on those that the reader has done. */
+interface Props {
+  current: Level;
+  done: readonly Level[];
+  getHref: (level: Level) => string;
+}
+const { current, done, getHref }: Props = $props();
 </script>
 
 <ol aria-label="Levels">
   {#each LEVELS as level, index (level)}
-    {@const isWon = won.includes(level)}
+    {@const isWon = done.includes(level)}
     <li>
       <a
-        href={getLevelAnchor(level)}
+        href={getHref(level)}
         class:won={isWon}
         aria-current={level === current ? 'step' : undefined}
-        aria-label="Level {index + 1}{isWon ? ', won' : ''}"
+        aria-label="Level {index + 1}{isWon ? (isWinnable(level) ? ', won' : ', done') : ''}"
       >
         {isWon && level !== current ? '✓' : index + 1}
       </a>
@@ -41,8 +46,8 @@ li + li::before {
 a {
   display: grid;
   place-items: center;
-  width: 26px;
-  height: 26px;
+  width: var(--stop-size, 26px);
+  height: var(--stop-size, 26px);
   border: 1.5px solid var(--edge);
   border-radius: 50%;
   background: var(--card);

@@ -1,6 +1,9 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
+import { withBase } from '#core/base-path.ts';
 import Button from '#drawing/controls/Button.svelte';
+import { ENDING_PATH } from '../../games/campaign-paths.ts';
+import { getLevelHost, hasLevelHost } from './level-host.ts';
 import { getLevelAnchor, getLevelNumber, LEVELS, type Level } from '../../games/levels.ts';
 
 /** The end of a level, which covers the tracks and leads to the next level. */
@@ -8,12 +11,16 @@ interface Props {
   level: Level;
   title: string;
   children: Snippet;
+  /** Whether the result is still being computed, so that the card does not lead on yet. */
+  isPending?: boolean;
   /** Button before the link to the next level. */
   button?: Snippet | undefined;
 }
-const { level, title, children, button }: Props = $props();
+const { level, title, children, isPending = false, button }: Props = $props();
 const number = $derived(getLevelNumber(level));
 const next = $derived(LEVELS[number]);
+const host = hasLevelHost() ? getLevelHost() : undefined;
+const href = $derived(next ? (host?.getHref ?? getLevelAnchor)(next) : withBase(ENDING_PATH));
 </script>
 
 <div class="result" data-name="result" data-shared-id="result" data-motion-phase="3" role="status">
@@ -22,10 +29,12 @@ const next = $derived(LEVELS[number]);
     {@render children()}
     <div class="buttons">
       {@render button?.()}
-      <Button isMain class="why" data-reads-on>Read why</Button>
-      <a class="button" href={next ? getLevelAnchor(next) : '#in-practice-multi-paxos'}>
-        {next ? `Level ${number + 1}` : 'Multi-Paxos'} ›
-      </a>
+      {#if !host}<Button isMain class="why" data-reads-on>Read why</Button>{/if}
+      {#if !isPending}
+        <a class="button" class:main={host} {href}>
+          {next ? `Level ${number + 1}` : 'The ending'} ›
+        </a>
+      {/if}
     </div>
   </div>
 </div>

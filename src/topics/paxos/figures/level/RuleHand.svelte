@@ -2,18 +2,26 @@
 import { LEVELS, type Level } from '../../games/levels.ts';
 
 /** The rules of the earlier levels, which are in force, and a place for each later one. */
-const { current, isWon }: { current: Level; isWon: boolean } = $props();
+interface Props {
+  current: Level;
+  isWon: boolean;
+  /** Whether each card spells out its rule, for a page without the article's text. */
+  hasTexts?: boolean;
+}
+const { current, isWon, hasTexts = false }: Props = $props();
 const position = $derived(LEVELS.indexOf(current));
 </script>
 
-<div class="hand">
+<div class="hand" class:spelled={hasTexts}>
   <b>Your rules</b>
   <ul aria-label="Rules so far">
     {#each LEVELS as { rule }, index (index)}
       {#if rule && (index < position || (index === position && isWon))}
-        <li class="dealt" class:new={index === position} title={rule.text}>{rule.name}</li>
+        <li class="dealt" class:new={index === position} title={hasTexts ? undefined : rule.text}>
+          {rule.name}{#if hasTexts}<span>{rule.text}</span>{/if}
+        </li>
       {:else if rule}
-        <li>{index === position ? 'Win this level' : `Level ${index + 1}`}</li>
+        <li>{index === position && !hasTexts ? 'Win this level' : `Level ${index + 1}`}</li>
       {/if}
     {/each}
   </ul>
@@ -61,9 +69,35 @@ li {
   background: var(--active);
   color: var(--on-active);
 }
+.spelled {
+  gap: 6px;
+  grid-template-columns: minmax(0, 1fr);
+  margin: 0;
+
+  b {
+    font-size: 16px;
+  }
+  ul {
+    flex-wrap: wrap;
+    gap: 8px 6px;
+  }
+  .dealt {
+    flex-basis: 100%;
+    place-items: start;
+    gap: 2px;
+    height: auto;
+    padding: 6px 10px;
+    font-size: 14px;
+    text-align: left;
+  }
+  span {
+    font-weight: 400;
+    line-height: 1.25;
+  }
+}
 /* A phone needs the room for the text, and has each rule on the card of its win. */
 @container (width < 680px) {
-  .hand {
+  .hand:not(.spelled) {
     display: none;
   }
 }

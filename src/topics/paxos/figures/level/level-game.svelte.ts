@@ -1,18 +1,17 @@
 import { getGameStatus, getMoveRefusal, isReplying } from '#core/challenge.ts';
 import type { AnyEngine, AnyScenario } from '#core/engine.ts';
-import { Cancelled, runInSlices } from '#core/slices.ts';
+import { Cancelled } from '#core/slices.ts';
 import { type AnyFrame, isSameValue } from '#core/timeline.ts';
 import { storeResult } from '#player/game/best.ts';
+import { RETURN_NOTE, Solutions, type WinnablePosition } from '#player/game/solutions.svelte.ts';
 import type { AnyStageController, StageContext } from '#player/stage.ts';
 import { changeSetting } from '../../engine/game/settings.ts';
+import { explainStoppedAttack } from '../../games/failures.ts';
 import type { Level } from '../../games/levels.ts';
 import { listUsedBallots } from '../board/lanes.ts';
 import { describeHint } from './describe-hint.ts';
 
-const UNWINNABLE = 'You can no longer win from here. Undo a move or two, or restart.';
 const ALREADY_WON = 'This level is won. Restart it to play it yourself.';
-
-type Solution = readonly unknown[] | null;
 
 /**
  * A level on top of an ordinary figure. The reader's moves are an own run of that figure, so views,
@@ -25,14 +24,17 @@ export class LevelGame {
   readonly #startState: unknown;
   /** Text in place of the caption at one frame, with the move that it suggests. */
   #remark = $state.raw<{ at: AnyFrame; text: string; action?: unknown }>();
-  #unwinnableFrame = $state.raw<AnyFrame>();
-  #search: { readonly from: AnyFrame; readonly solution: Promise<Solution> } | undefined;
-  #hasShownIdea = false;
+  readonly #solutions: Solutions;
+  /** Frame of the latest hint; absent before the first, which gives the idea. */
+  #hintFrame: AnyFrame | undefined;
+  /** Whether the reader has moved or asked for a solution. A win from a link is not theirs. */
+  #hasPlayed = false;
 
   /** `stage` has to show the level's scenario. */
   constructor(level: Level, stage: StageContext<AnyEngine>) {
     this.level = level;
     this.#stage = stage;
+    this.#solutions = new Solutions(level.game);
     this.#scenario = stage.scenario;
     this.#startState = stage.frames[level.start]!.state;
   }
@@ -64,11 +66,15 @@ export class LevelGame {
     return !this.isExample && this.level.rule?.removes !== undefined && !config.board.broken;
   }
 
+  get #played(): readonly AnyFrame[] {
+    return this.#stage.frames.slice(this.level.start, this.#stage.frame.index + 1);
+  }
+
   /** Moves and outcome. A scenario may go on after its win, which adds no moves. */
   readonly status = $derived.by(() => {
     if (!this.isInGame) return { moves: 0, outcome: 'open' } as const;
-    const { game, start } = this.level;
-    const played = this.#stage.frames.slice(start, this.#stage.frame.index + 1);
+    const { game } = this.level;
+    const played = this.#played;
     const end = played.findIndex(({ state }) => game.isWon(state));
     return getGameStatus(game, end < 0 ? played : played.slice(0, end + 1));
   });
@@ -81,14 +87,25 @@ export class LevelGame {
     return this.status.outcome === 'won';
   }
   get isUnwinnable(): boolean {
-    return this.isPlaying && this.#unwinnableFrame === this.#stage.frame;
+    return this.isPlaying && !this.isWon && this.#solutions.isUnwinnable(this.#played);
+  }
+  /** Why the attempt has failed; `null` if the level has no sentence that is true of it. */
+  get failure(): string | null {
+    if (!this.isPlaying || this.isWon) return null;
+    return this.level.game.explainFailure!(this.#played, this.isUnwinnable);
+  }
+  /** Number of moves at the last position from which a lost level could be won, once it is known. */
+  get returnMoves(): number | undefined {
+    const frame = this.isUnwinnable && this.#solutions.getLastWinnable(this.#played);
+    if (!frame) return undefined;
+    const { game, start } = this.level;
+    return getGameStatus(game, this.#stage.frames.slice(start, frame.index + 1)).moves;
   }
   get #currentRemark() {
     return this.#remark?.at === this.#stage.frame ? this.#remark : undefined;
   }
   get remark(): string | undefined {
     if (this.#currentRemark) return this.#currentRemark.text;
-    if (this.isUnwinnable) return UNWINNABLE;
     // Without phase 1, Start ballot is no move, and so has no caption.
     const ballot = this.#stage.controller?.selection.ballot;
     if (ballot === undefined) return undefined;
@@ -120,13 +137,19 @@ export class LevelGame {
   };
 
   #move(action: unknown): void {
-    const { game, start } = this.level;
+    // A new run has had help if it continues the text's solution, or if a hint has preceded it.
     const { frame } = this.#stage;
-    if (!this.isPlaying) this.#controller.usedHint = frame.index > start;
+    if (!this.isPlaying)
+      this.#controller.usedHint = frame.index > this.level.start || this.#hintFrame === frame;
+    this.#hasPlayed = true;
     this.#controller.act(action);
     this.#reply();
-    if (this.isWon)
-      storeResult(`paxos/${game.id}`, { moves: this.status.moves, helped: this.isHelped });
+  }
+
+  /** Stores the result if the frame shows a win of the reader's. */
+  storeWin(): void {
+    if (!this.isPlaying || !this.isWon || !this.#hasPlayed) return;
+    storeResult(`paxos/${this.level.game.id}`, { moves: this.status.moves, helped: this.isHelped });
   }
 
   #reply(): void {
@@ -147,8 +170,10 @@ export class LevelGame {
     if (target) this.#controller.goToFrame(target.index);
   };
 
-  readonly restart = (): Promise<void> =>
-    this.#controller.open(this.#scenario, [], this.level.start);
+  readonly restart = (): Promise<void> => {
+    this.#hasPlayed = false;
+    return this.#controller.open(this.#scenario, [], this.level.start);
+  };
 
   /** Repeats the moves with the level's rule on, up to the one that the rule forbids or rejects. */
   readonly replayWithRule = (): void => {
@@ -158,6 +183,7 @@ export class LevelGame {
     this.#controller.configure!(config, {
       isLiteral: true,
       adaptAction,
+      explainRefusal: explainStoppedAttack,
       pace: 'through',
       stopsAt: ({ events }) => events[0]?.kind === 'ignore',
     });
@@ -170,45 +196,47 @@ export class LevelGame {
     if (win) this.#controller.goToFrame(win.index);
   };
 
-  /** Finds a shortest solution from this frame. `undefined` if the reader has moved on meanwhile. */
-  async solve(): Promise<Solution | undefined> {
+  /** Finds the latest position that can be won; `null` if the reader has moved on meanwhile. */
+  async findWinnable(): Promise<WinnablePosition | null> {
     const { frame } = this.#stage;
-    const search = async (): Promise<Solution> => {
-      const solver = await this.level.game.loadSolver();
-      return runInSlices(solver(frame.state), { isCancelled: () => this.#search?.from !== frame });
-    };
-    if (this.#search?.from !== frame) this.#search = { from: frame, solution: search() };
     try {
-      const solution = await this.#search.solution;
-      if (solution === null) this.#unwinnableFrame = frame;
-      return this.#stage.frame === frame ? solution : undefined;
+      const position = await this.#solutions.find(this.#played);
+      return this.#stage.frame === frame ? position : null;
     } catch (error) {
-      if (error instanceof Cancelled) return undefined;
-      this.#search = undefined;
-      this.#say(`The search for a solution failed: ${(error as Error).message}`);
-      return undefined;
+      if (!(error instanceof Cancelled))
+        this.#say(`The search for a solution failed: ${(error as Error).message}`);
+      return null;
     }
   }
 
-  /** Shows the idea of the solution first, and after that the next move. */
-  readonly showHint = async (): Promise<void> => {
-    this.#controller.usedHint = true;
-    if (!this.#hasShownIdea) {
-      this.#hasShownIdea = true;
-      this.#say(`Hint: ${this.level.idea}`);
-      return;
-    }
-    const [action] = (await this.solve()) ?? [];
-    if (!action) return;
-    this.#say(describeHint(this.#scenario, this.#stage.frame.state, action), action);
+  /** Returns a shortest solution. A lost level first goes back to the last position that has one. */
+  readonly returnToWinnable = async (): Promise<readonly unknown[] | undefined> => {
+    const position = await this.findWinnable();
+    if (position && position.frame !== this.#stage.frame)
+      this.#controller.goToFrame(position.frame.index);
+    return position?.actions;
   };
 
-  /** Plays a shortest solution from this frame, or from the start if there is none. */
+  /** Shows the idea of the solution first, and after that the next move. */
+  readonly showHint = async (): Promise<void> => {
+    const before = this.#stage.frame;
+    const [action] = (await this.returnToWinnable()) ?? [];
+    if (!action) return;
+    this.#controller.usedHint = true;
+    const { frame } = this.#stage;
+    const lead = frame === before ? '' : `${RETURN_NOTE} `;
+    if (this.#hintFrame)
+      this.#say(lead + describeHint(this.#scenario, frame.state, action), action);
+    else this.#say(`${lead}Hint: ${this.level.game.idea}`);
+    this.#hintFrame = frame;
+  };
+
+  /** Plays a shortest solution from the last position that has one. */
   readonly showSolution = async (): Promise<void> => {
-    if ((await this.solve()) === null) await this.restart();
-    const solution = await this.solve();
+    const solution = await this.returnToWinnable();
     if (!solution) return;
     this.#controller.usedHint = true;
+    this.#hasPlayed = true;
     this.#controller.actInTurn(solution, 'Playing a solution…');
   };
 }
