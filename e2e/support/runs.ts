@@ -5,6 +5,7 @@ import { getPieceId } from '#core/piece-figure.ts';
 import { type AnyFrame, computeFrames, createMainRun, labelFrames } from '#core/timeline.ts';
 import { getTopicPath, type Topic } from '#core/topic.ts';
 import { createInvitation } from '#player/invitation.ts';
+import { CAMPAIGN_PATH, ENDING_PATH } from '#topics/paxos/games/campaign-paths.ts';
 
 /** Main run of a scenario, computed in Node as the expectation for its embed page at `path`. */
 export interface ExpectedRun {
@@ -105,6 +106,8 @@ const otherPages = [
   '/about/',
   '/glossary/',
   ...indexPages,
+  CAMPAIGN_PATH,
+  ENDING_PATH,
   '/slides/',
   ...proofs,
   ...exercisePages,

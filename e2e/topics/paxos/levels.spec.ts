@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { CAMPAIGN_PATH, ENDING_PATH, getLevelPath } from '#topics/paxos/games/campaign-paths.ts';
 import { getLevelAnchor, LEVELS } from '#topics/paxos/games/levels.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { mentions } from '../../support/facts.ts';
@@ -8,7 +9,7 @@ import { shouldCheck } from '../../support/thorough.ts';
 import { describeScreens, FURTHER_OUTCOMES, LAPTOP, PHONE } from '../../support/topic-cases.ts';
 import { locateControl, pressControl } from './support.ts';
 
-/** The article's levels, played by their buttons. */
+/** The levels of the article and of the campaign, played by their buttons. */
 
 const ARTICLE = '/articles/paxos-board-game/';
 const TRANSPARENT = 'rgba(0, 0, 0, 0)';
@@ -111,11 +112,12 @@ test('levels are linked, and can be lost, won with hints or given up', async ({ 
     await pressControl(figure, '2a-0-1-0');
     await expect(figure.caption).toContainText(mentions('R1', 'may not', 'ballot 0'));
     await play(figure, ['1a-2-1', '1a-2-2', 'propose-2-1']);
-    await expect(figure.caption).toContainText('no longer win');
-    await figure.press('Undo');
+    await expect(locateControl(figure, 'failure')).toContainText(/no longer win.*adopt blue/s);
+    await expect(figure.caption).toContainText(mentions('R2', 'blue'));
+    await figure.press('Back to move 2');
     await expect(locateControl(figure, 'goal')).toContainText('2 moves, par 5');
     await figure.press('Hint');
-    await expect(figure.caption).toContainText(LEVELS[4]!.idea!);
+    await expect(figure.caption).toContainText(LEVELS[4]!.game.idea!);
     await figure.press('Hint');
     await expect(figure.drawing.locator('.hinted')).toHaveAttribute('data-name', '1a-2-0');
     await figure.press('Show me');
@@ -131,6 +133,42 @@ test('levels are linked, and can be lost, won with hints or given up', async ({ 
     await expect(locateControl(figure, 'result')).toContainText(mentions('185,369', 'never'), {
       timeout: 30_000,
     });
+  });
+
+  await test.step('the campaign has the same results, and continues with its first open level', async () => {
+    await page.goto(CAMPAIGN_PATH);
+    await expect(page.locator('[data-level-game="two-reports"]')).toHaveAttribute(
+      'data-mark',
+      'helped',
+    );
+    await expect(page.locator('[data-level-game="all-rules"]')).toHaveAttribute(
+      'data-mark',
+      'done',
+    );
+    await page.getByRole('link', { name: 'Continue with level 1' }).click();
+    const figure = new FigureView(page, 'level');
+    await figure.waitUntilReady();
+    await figure.press('Hint');
+    await expect(figure.caption).toContainText(LEVELS[0]!.game.idea!);
+    await play(figure, SOLUTIONS.opening);
+    await expect(locateControl(figure, 'result')).toContainText('with help');
+    await expectAccessible(page, 'a level of the campaign');
+    await expect(locateControl(figure, 'result').getByRole('link')).toHaveAttribute(
+      'href',
+      getLevelPath(2),
+    );
+  });
+
+  await test.step('the ending sums them up, in a link that stores nothing', async () => {
+    await page.goto(ENDING_PATH);
+    await expect(page.locator('.summary')).toContainText(mentions('3 of 8', '17 moves', 'par 16'));
+    await expect(page.locator('[data-rule-of]:not(.missing)')).toHaveCount(2);
+    const link = (await page.locator('#result-text').inputValue()).split('\n').at(-1)!;
+    await page.evaluate(() => localStorage.clear());
+    await page.goto(link);
+    await expect(page.locator('.ending-page')).toHaveAttribute('data-state', 'shared');
+    await expect(page.locator('.summary')).toContainText(mentions('3 of 8', '17 moves'));
+    expect(await page.evaluate(() => localStorage.length)).toBe(0);
   });
 });
 

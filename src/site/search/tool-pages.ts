@@ -1,5 +1,6 @@
 import { topics } from '#catalog/topics.ts';
 import { getSimulatorPath } from '#core/topic.ts';
+import { CAMPAIGN_PAGE, CAMPAIGN_PATH } from '#topics/paxos/games/campaign-paths.ts';
 import { sortTopics } from '../navigation/topic-order.ts';
 import type { CatalogPage } from './catalog.ts';
 
@@ -35,6 +36,11 @@ export const toolPages: readonly CatalogPage[] = [
     ['simulator', 'visualization'],
   ),
   SLIDES_PAGE,
+  createToolPage(CAMPAIGN_PATH, CAMPAIGN_PAGE.title, CAMPAIGN_PAGE.description, [
+    'Paxos game',
+    'Paxos levels',
+    'campaign',
+  ]),
   createToolPage(
     '/start/',
     'Course',
