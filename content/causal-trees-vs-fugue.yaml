@@ -114,110 +114,174 @@ formerIds:
   which-library-does-what: in-practice-choosing-a-library
   choosing-a-library: in-practice-choosing-a-library
   in-practice-diagnosing-a-bad-merge: diagnosing-a-bad-merge
+
 lecture:
   broken:
-    index-in-turn: operations use plain indexes
     by-index: operations use plain indexes
-    delete-drop-children: no tombstones
-    delete-to-start: no tombstones
     delete-to-parent: no tombstones
   sections:
     Introduction:
-      opening:
-        - Ada and Ben each have a replica, their own copy of a shopping list.
-        - Offline, Ada adds fruit at the top, and then the heading “FRUIT”. Ben does the same with “BAKERY”.
-        - A conflict-free replicated data type (CRDT) merges these concurrent edits, so that both replicas converge on one text.
-        - But the apples end up under “BAKERY”. Why?
       slides:
-        two-lists/merged: A causal tree gives both phones the same list, but it interleaves Ada’s lines with Ben’s.
-        two-lists-fugue/merged: Given the same edits, Fugue keeps each author’s lines together.
+        - at: two-lists/start
+          title: Ada and Ben share a shopping list, and edit it while Ada is offline.
+          text: Each phone has a **replica**, its own copy. Edits made without seeing each other are **concurrent**.
+        - at: two-lists/apart
+          title: Each adds two items at the top, and then a heading above them.
+          notes: Let the class say which merged lists they would accept. Either section may come first, but each item should stay under its heading.
+        - at: two-lists/merged
+          title: After the merge both phones agree, but the apples are under “BAKERY”.
+          text: This mixing of concurrent text is called **interleaving**.
+        - title: What a text CRDT guarantees
+          points:
+            - A **conflict-free replicated data type** merges concurrent edits without a server.
+            - "It guarantees **convergence**: replicas that have received the same edits show the same text."
+            - That text may still interleave, as it does in a **causal tree**. The CRDT **Fugue** avoids it.
+          notes: The merge worked as designed. The phones use a causal tree, which orders text as the Automerge library does. It looks only at the character left of the cursor, whereas Fugue looks at both sides. First we see why simpler designs fail.
     Why indexes fail:
-      opening:
-        - A replica sends each edit to the others as an operation.
-        - "The obvious way to describe an insertion is by its index: “insert m at index 3”."
       slides:
-        index-in-turn/merged: "Indexes work as long as the authors take turns: “tea” becomes “steam” on both replicas."
-        by-index/typed: If Ben types before Ada’s “s” has arrived, he inserts his “m” at index 3.
-        by-index/merged: Ada’s “s” has shifted her text, so she gets “stema”. An index is valid only for the text that its author saw.
+        - at: by-index/start
+          title: Why not send each insertion with its index?
+          text: Both replicas start with “tea”. The number under a character is its index.
+        - at: by-index/typed
+          title: Ada inserts “s” at 0, while Ben inserts “m” at 3. What will Ada end with?
+          choices: [steam, stema, smtea]
+          notes: The answer is “stema”. Both operations are in flight. Let the class count to index 3 in Ada’s text, and then apply her operation to Ben’s.
+        - at: by-index/merged
+          title: "Ada gets “stema” and Ben “steam”: an index fits only the text its author saw."
     Character IDs and convergence:
-      opening:
-        - A text CRDT gives each character an ID that never changes, such as 4B.
-        - "The letter names the replica: A for Ada, and B for Ben."
-        - The number is a timestamp, one higher than the highest that the replica has seen.
+      title: Character IDs
       slides:
-        by-id/typed: "Ben’s operation names the character before his cursor instead of an index: “insert m after 3A”."
-        by-id/merged: Character 3A has moved in Ada’s text, but it has kept its ID, so both replicas converge on “steam”.
+        - at: by-id/start
+          title: A text CRDT gives each character an ID that never changes.
+          text: "In 3A, A is the replica, and 3 a **Lamport timestamp**: one above the highest it has seen."
+        - at: by-id/typed
+          title: "Ben’s operation now names the character before his cursor: “insert m after 3A”."
+        - at: by-id/merged
+          title: Character 3A has moved in Ada’s text but has kept its ID, so both replicas get “steam”.
+          text: "One question remains: if both insert after the same character, whose text comes first?"
     Fractional indexing:
-      opening:
-        - If two authors insert at the same place, whose text comes first?
-        - Fractional indexing gives each character a number between those of its neighbours, and sorts by number.
       slides:
-        fractional/first-word: Ada types “milk” into an empty text. Each letter gets a random number between the previous one and 1.
-        fractional/merged/2: The replicas converge on a useless text, because a number does not record which characters were typed together.
+        - at: fractional/2
+          title: Could the ID itself be the position?
+          text: "**Fractional indexing** sorts characters by a random number between those of their neighbours."
+        - at: fractional/first-word
+          title: Ben now types “eggs” into his empty replica. Which text is likely after the merge?
+          choices: [milkeggs, eggsmilk, A mix of both words, Two different texts]
+          notes: The answer is a mix of both words. Both authors pick their numbers from the same gap, so sorting by number takes a letter from each word in turn.
+        - at: fractional/merged
+          title: They converge on “meiglgks”, because a number does not record which characters were typed together.
     The causal tree:
-      opening:
-        - A new character becomes a child of its left origin, the character before the cursor.
-        - Siblings are sorted by timestamp and then by replica ID, highest first.
-        - To read the text, read a node, and then the whole subtree of each child in turn.
       slides:
-        milk-and-eggs/typed: In a word that is typed forwards, each character is the only child of the previous one, so the word is a chain.
-        milk-and-eggs/first-letter: Ben’s “e” becomes a sibling of Ada’s “m”. Their timestamps are equal, so the replica IDs put “e” first.
-        milk-and-eggs/merged: One comparison orders both chains, so a causal tree does not interleave words that were typed forwards.
+        - title: The algorithm of a causal tree
+          points:
+            - A new character becomes a child of its **left origin**, the character before the cursor.
+            - "**Siblings** are sorted by timestamp and then by replica ID, highest first."
+            - "The text is the **preorder traversal**: a node, and then the whole subtree of each child."
+        - at: milk-and-eggs/first-word
+          title: "A word that is typed forwards is a chain: each character is a child of the previous one."
+          text: The tree lies on its side. It begins at the start node, and its text is read row by row.
+          notes: At the beginning of the text, the left origin is a special node named start. Each character has its ID under it. These are the keystrokes that fractional indexing has just interleaved.
+        - at: milk-and-eggs/typed
+          title: Both words hang from the start node, with timestamp 1. Which text will the merge give?
+          choices: [milkeggs, eggsmilk, meiglgks]
+          notes: "The answer is “eggsmilk”. Let the class apply the rules: “m” is 1A and “e” is 1B, so the timestamps tie, and the higher replica ID comes first."
+        - at: milk-and-eggs/first-letter
+          title: Ben’s “e” becomes a sibling of Ada’s “m”, and his higher replica ID puts it first.
+        - at: milk-and-eggs/merged
+          title: That one comparison orders both chains, so the text is “eggsmilk”, without interleaving.
+          text: Characters that were typed one after another are a **run**. From here on, one node stands for a run.
     Interleaving in a causal tree:
-      opening:
-        - So why did the shopping list interleave?
-        - Ada and Ben added their lines backwards, each above the previous one.
-        - From here on, one node stands for a run of characters that were typed one after another.
       slides:
-        tunnel/three-lines: Ada types each line at the top of the list, so all three are children of the start node.
-        tunnel/apart: Only timestamps hold each list in order. Nothing in Ada’s tree says that “apples” belongs under “FRUIT”.
-        tunnel/arrived: After the merge, all six lines are siblings. “BAKERY” at timestamp 12 lands between “FRUIT” at 16 and “apples” at 9.
+        - at: tunnel/start
+          title: So why did the shopping list interleave?
+          text: Its lines were added **backwards**, each above the previous one.
+        - at: tunnel/three-lines
+          title: Ada types each line at the top, so all three become children of the start node.
+        - at: tunnel/apart
+          title: Ben’s lines are siblings too, and only their timestamps hold each list in order.
+        - at: tunnel/arrived
+          title: “BAKERY” at timestamp 12 lands between “FRUIT” at 16 and “apples” at 9.
+          text: The tree does not record what was right of the cursor, so nothing ties “FRUIT” to “apples”.
     Fugue’s rule:
-      opening:
-        - Fugue also uses the right origin, the character directly after the left origin, even if it is deleted.
-        - If the left origin has no right child, the new character becomes its right child.
-        - Otherwise the new character becomes a left child of the right origin.
-        - To read the text, read a node’s left subtrees, then the node, and then its right subtrees.
       slides:
-        fugue-rule/a: Ada types “a” into the empty text. The start node has no right child, so “a” becomes that child.
-        fugue-rule/at: Ada types “t” after “a”, which has no right child. So “t” becomes the right child of “a”.
-        fugue-rule/cat: Ada types “c” before “a”. The start node already has a right child, so “c” becomes a left child of “a”.
-        fugue-rule/cart: Ada types “r” between “a” and “t”. Since “a” has a right child, “r” becomes a left child of “t”.
+        - title: The algorithm of Fugue
+          points:
+            - The **right origin** is the character directly after the left origin.
+            - If the left origin has no right child, insert as its **right child**.
+            - Otherwise, insert as a **left child** of the right origin.
+            - The text is the **in-order traversal**. Siblings are sorted by replica ID.
+          notes: In the in-order traversal, we read the subtrees of a node’s left children, then the node, and then the subtrees of its right children. In both cases of the rule, it reaches the new character between its two origins. Only the author applies the rule, and sends the parent and side with the character. Two nodes share a parent and a side only if they were inserted concurrently.
+        - at: fugue-rule/at
+          title: Ada types “a” and then “t”, and each becomes a right child of its left origin.
+          text: "**Rule**: right child of the left origin, if it has none. Otherwise, left child of the right origin."
+        - at: fugue-rule/cat
+          title: "She types “c” before “a”: the start node has a right child, so “c” goes left of “a”."
+          text: "**Rule**: right child of the left origin, if it has none. Otherwise, left child of the right origin."
+        - at: fugue-rule/cart
+          title: She types “r” after “a”, which has a right child, so “r” goes left of “t”.
+          text: "**Rule**: right child of the left origin, if it has none. Otherwise, left child of the right origin."
+        - at: fugue-rule/cart
+          title: Next, Ada types “h” between “c” and “a”. Where does “h” go?
+          choices: [left child of “a”, right child of “a”, left child of “c”, right child of “c”]
+          text: "**Rule**: right child of the left origin, if it has none. Otherwise, left child of the right origin."
+          notes: The answer is a right child of “c”. The labels in the picture are still those of “r”, so first let the class name the two origins of “h”.
+        - at: fugue-rule/chart
+          title: The left origin “c” has no right child, so “h” becomes that child.
+          text: "**Rule**: right child of the left origin, if it has none. Otherwise, left child of the right origin."
+          notes: "A second exercise: where would an “i” between “a” and “r” go? The left origin “a” already has a right child, so it becomes a left child of “r”."
     Why Fugue does not interleave:
-      opening:
-        - We now give Fugue the keystrokes of the shopping list.
-        - "The trees lie on their sides: a left child (L) is above its parent, and a right child (R) below it."
       slides:
-        tunnel-fugue/two-lines: Ada types “apples” above “bananas”, so Fugue makes it a left child of “bananas”.
-        tunnel-fugue/apart: Each author’s lines form a chain of left children. Only the oldest line is attached to the start node.
-        tunnel-fugue/arrived: Ada’s lines reach Ben as one subtree, so one comparison of replica IDs orders both lists.
-        tunnel-fugue/merged: The two trees differ only in the parents of the four lines that were inserted above another line.
-      conclusion:
-        title: One passage is one subtree
-        points:
-          - Whatever Ada types at one place descends from her first character, forwards or backwards.
-          - Ben has not seen that character, so nothing that he types descends from it.
-          - A subtree is read without interruption, so his text cannot enter hers.
+        - at: tunnel-fugue/start
+          title: Which shape does the shopping list get in Fugue?
+          text: "The trees lie on their sides again: a left child (L) is above its parent, and a right child (R) below it."
+        - at: tunnel-fugue/two-lines
+          title: Ada types “apples” above “bananas”, so it becomes a left child of “bananas”.
+        - at: tunnel-fugue/apart
+          title: Each author’s lines form a chain, and only the oldest is attached to the start node.
+        - at: tunnel-fugue/arrived
+          title: Ada’s lines reach Ben as one subtree, so one comparison orders both lists.
+        - at: tunnel-fugue/merged
+          title: From the same keystrokes, the causal tree interleaves the lists, and Fugue keeps them apart.
+        - title: "Why: one passage is one subtree"
+          points:
+            - Whatever Ada types at one place **descends from her first character**, forwards or backwards.
+            - Ben has not seen that character, so nothing that he types descends from it.
+            - The traversal reads a subtree without interruption, so his text cannot enter hers.
+          notes: Call Ada’s first character x. If she types after one of her own characters, the rule attaches the new one to that character or to one of its descendants. If she types in front of them all, the left origin already has a right child, so the new character attaches to its right origin, which is hers.
     "Tombstones: deleting a character":
-      opening:
-        - Both replicas have “cat”. Ada deletes “a”, while Ben inserts “r” after it.
-        - Ben’s operation names the deleted character, so Ada must still be able to find it.
-        - Both algorithms keep it in the tree as a tombstone, which is left out of the text.
+      title: Deleting
       slides:
-        delete-tombstone/merged: With a tombstone for “a”, both replicas converge on “crt”.
-        delete-drop-children/merged: If a deletion removes the node with its subtree, the rest of the word is lost.
-        delete-to-start/deleted: If a deleted node’s children move to the start node, they jump to the front of the text.
-        delete-to-parent/merged: "If the children move to the deleted node’s parent, the replicas diverge: Ada cannot tell where “r” belongs."
-        delete-tombstone/merged/2: A tombstone has to stay for as long as any replica’s operation can still refer to it.
+        - at: delete-to-parent/start
+          title: Can a deletion remove its node, and move the children up?
+          text: Both replicas have “cat”. Ada will delete “a”, while Ben inserts “r” after it.
+          notes: "Ben’s operation will name “a” as its left origin. Other ways to remove a node fail sooner: deleting its subtree loses the rest of the word, and moving its children to the start node moves them to the front of the text."
+        - at: delete-to-parent/deleted
+          title: Ada has removed the parent of Ben’s “r”. Will they converge?
+          choices: ["Yes, on “crt”", "Yes, on “ct”", No]
+          notes: The answer is no. Ask what Ada can do with the operation “insert r after a”, now that she has forgotten where “a” was.
+        - at: delete-to-parent/merged
+          title: "No: Ada cannot find the parent of “r”, so the replicas diverge."
+        - at: delete-tombstone/merged
+          title: If the deleted “a” stays in the tree, “r” finds its parent, and both replicas get “crt”.
+          text: Such a node is a **tombstone**. It is left out of the text, and stays as long as any operation can name it.
     "In practice: choosing a library":
-      opening:
-        - Automerge orders text as a causal tree does, so lists that are written newest first can interleave.
-        - Yjs keeps such lists intact, unless an author changes replica, for example by reloading the page.
-        - Loro and Diamond Types order text as Fugue or its variant FugueMax does.
-        - None of the four interleaves text that was typed forwards.
+      title: In practice
       slides:
-        tunnel-fugue/merged: Automerge would interleave the list, as on the left. Loro would keep each author’s lines together, as on the right.
+        - title: What can interleave in each library?
+          table:
+            - [Library, Algorithm, Typed forwards, Inserted backwards]
+            - [Automerge, "RGA, the causal tree’s order", intact, can interleave]
+            - [Yjs, YATA, intact, "intact, unless the author changes replica"]
+            - [Loro, Fugue, intact, intact]
+            - [Diamond Types, FugueMax’s order, intact, intact]
+          notes: "All four converge. The table is about the passages of two authors who insert concurrently at one place, which becomes likelier the longer they work offline. In Yjs, a page reload makes a new replica. No library merges meaning: if two authors fix the same typo, both corrections appear."
   summary:
-    - Character IDs make replicas converge, but do not make the merged text readable.
-    - A causal tree records only the left neighbour, so backward insertions become siblings, which can interleave.
-    - Fugue also uses the right neighbour, so the text that an author types at one place stays in one subtree.
+    - "**Character IDs** make replicas converge, but do not make the merged text readable."
+    - A **causal tree** records only the left neighbour, so backward insertions become siblings, which can interleave.
+    - "**Fugue** also uses the right neighbour, so a passage stays in one subtree."
+    - A deleted character stays as a **tombstone**.
+  sources:
+    - "The Art of the Fugue: Minimizing Interleaving in Collaborative Text Editing"
+    - Deep Hypertext with Embedded Revision Control Implemented in Regular Expressions
+    - Interleaving Anomalies in Collaborative Text Editors
+    - "Collaborative Text Editing with Eg-walker: Better, Faster, Smaller"

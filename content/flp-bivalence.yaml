@@ -101,139 +101,189 @@ formerIds:
   hatches: loop
   rounds: loop
   rounds-still: the-endless-run-round-by-round
+
 lecture:
   sections:
     Introduction:
-      opening:
-        - A bank, a shop and a hall must all record a ticket purchase, or all cancel it. The hall stops responding.
-        - If the others wait and the hall has crashed, they wait forever.
-        - If they go on and the hall was only slow, it may have decided differently.
-        - Can a cleverer protocol avoid both risks?
       slides:
-        slow-hall/waiting: The bank collects the votes. The hall is only slow, but the bank cannot see the vote that is on its way.
-        crashed-hall/waiting: Here the hall has crashed, and the bank sees exactly the same. A slow party looks like a crashed one.
-        slow-hall/gives-up: The bank can stop waiting and cancel. That only moves the problem, because the others now wait for the bank.
+        - at: slow-hall/0
+          title: A bank, a shop and a hall must all record a ticket purchase, or all cancel it.
+          text: All three want to say yes. The bank collects the votes.
+        - at: slow-hall/waiting
+          title: The hall’s vote is slow, and the bank cannot see that it is on its way.
+        - at: crashed-hall/waiting
+          title: Here the hall has crashed, and the bank sees exactly the same.
+          text: Waiting may take forever. Giving up only moves the problem, because the others then wait for the bank.
     "The model: asynchronous, deterministic, one crash":
-      opening:
-        - Messages arrive eventually, but after any delay and in any order.
-        - Processes have no clocks, and toss no coins.
-        - One process may crash.
+      title: The model
       slides:
-        timely-hall/start: Each party runs a process, which starts with an input, 0 or 1, and has to make one final decision.
-        timely-hall/voted: Messages that have been sent wait in the message buffer, for any length of time.
-        timely-hall/received: In an event, one process receives at most one message, updates its state and sends messages.
-        timely-hall/committed: In two-phase commit, p0 decides 1 once it has three yes votes, and tells the others.
-        timely-hall/one-told: "A configuration is this whole picture: the state of every process, and the buffer."
-        slow-hall/gives-up: A timeout is a step without a message. If it precedes the last vote, the same inputs lead to 0.
-        slow-hall/waiting: A scheduler picks the sequence of events, or schedule. Here its choice between vote and timeout determines the decision.
-        crashed-hall/waiting: A crashed process takes no more steps, and the live processes are not notified.
-      conclusion:
-        title: Consensus, and the FLP theorem
-        points:
-          - "Agreement: no two processes decide different values."
-          - "Validity: some run decides 0, and some other run decides 1."
-          - "Termination: some process eventually decides."
-          - Fischer, Lynch and Paterson proved that no deterministic protocol guarantees all three, if messages can be delayed and one process can crash.
+        - at: timely-hall/voted
+          title: Each party is a process with an input, 0 or 1, and its messages wait in a buffer.
+          text: "The system is **asynchronous**: every message arrives, but after any delay. There are no clocks."
+        - at: timely-hall/received
+          title: In one event, a process receives at most one message, changes its state and sends messages.
+          text: Steps are **deterministic**. A step without a message, written ∅, lets a process start or time out.
+        - at: timely-hall/one-told
+          title: "A configuration is this whole picture: the state of every process, and the buffer."
+          text: A **schedule** is a sequence of events. In this one, **two-phase commit** got all votes and decided 1.
+        - title: Fischer, Lynch and Paterson’s theorem
+          points:
+            - "**Agreement**: no two processes decide differently."
+            - "**Validity**: some run decides 0, and some run decides 1."
+            - "**Termination**: some process eventually decides."
+            - In an asynchronous system where **one process may crash**, no deterministic protocol guarantees all three.
+          notes: "The result is from 1985. A crashed process takes no more steps, and the others are not notified. The requirements are weak on purpose: if this is impossible, so is anything harder, such as atomic commit, or consensus with lost messages."
     "Valency: which decisions are still reachable":
-      opening:
-        - A configuration is bivalent if both decisions can still be reached from it.
-        - "It is univalent if only one can: 0-valent or 1-valent."
-        - After any decision, agreement forbids the other value. So in a bivalent configuration, no process has decided.
+      title: Valency
       slides:
-        all-wait/start: Each node is a configuration of two-phase commit. The first is bivalent, because p0 may get every vote or time out.
-        slow-or-dead/committed: After p0 has committed, only 1 is reachable, so the configuration is 1-valent.
-        all-wait/critical: In this critical configuration, the next step of p0 alone settles the outcome.
-        all-wait/stopped: The others cannot know whether p0 has decided. Two-phase commit keeps agreement, but blocks.
+        - title: Which decisions are still reachable?
+          points:
+            - A configuration is **bivalent** if one schedule leads from it to 0, and another to 1.
+            - It is **0-valent** or **1-valent** if only that decision is reachable. Both are called **univalent**.
+            - By agreement, no process has decided in a bivalent configuration.
+        - at: all-wait/start
+          title: From the initial configuration, any of the three processes can take the first step.
+          text: Each node is a configuration of two-phase commit, and each line an event. Time runs to the right.
+        - at: all-wait/2
+          title: A timeout of p0 would lead to 0, whereas p2’s vote keeps both decisions open.
+          notes: "The coordinator p0 has two of the three votes. It can still receive the last one or time out. Point out that no line leads back into the bivalent region: everything after a univalent configuration has the same valency."
+        - at: all-wait/critical
+          title: The last vote is in the buffer. If p0 crashes now, what can the others decide?
+          choices: [Only 0, Only 1, 0 or 1, Nothing]
+          notes: "The answer is nothing. This configuration is called critical: p0 either receives the vote or times out, and only p0 knows which. Ask what the other two can see."
+        - at: all-wait/stopped
+          title: "Nothing: the others cannot know whether p0 has committed or timed out, so they block."
     Outline of the proof:
-      opening:
-        - Suppose that a protocol tolerates one crash, and always terminates.
-        - "Lemma 2: it can start in a bivalent configuration."
-        - "Lemma 3: the scheduler can deliver any message and stay bivalent, if it may apply other events first."
-        - "Repeating that delivers every message, but never decides: a contradiction."
       slides:
-        all-wait/start: false
-        all-wait/critical: Two-phase commit must leave the bivalent region to deliver its last vote. A crash-tolerant protocol has no such point.
+        - title: "The plan: never leave the bivalent region"
+          points:
+            - Suppose that a protocol always terminates, even after one crash.
+            - "**Lemma 2**: it has a bivalent initial configuration."
+            - "**Lemma 3**: any message can be delivered so that it stays bivalent."
+            - "So every message arrives, and no process decides: a contradiction."
     "Lemma 1: steps of different processes commute":
-      opening:
-        - Take two schedules from the same configuration, such that no process takes a step in both.
-        - They can be applied in either order, with the same result. We say that they commute.
+      title: Lemma 1
       slides:
-        commuting-steps/first-order: In one order, p0 receives p1’s vote, and then p2 votes.
-        commuting-steps/conclusion: The other order ends in the same configuration, because neither step changes what the other one reads.
-        steps-of-one-process/conclusion: Two steps of the same process need not commute, because the first changes the state that the second reads.
+        - at: commuting-steps/first-order
+          title: From configuration C, p0 takes a step and then p2. Does the order matter?
+          notes: "Ask what each step reads: the state of its own process, and at most one message that was already in the buffer."
+        - at: commuting-steps/conclusion
+          title: "Lemma 1: schedules of different processes commute, so both orders end in the same configuration."
+          text: Neither step changes the state or the message that the other reads. Two steps of one process need not commute.
     A protocol that survives one crash:
-      opening:
-        - To watch Lemmas 2 and 3, we need a protocol that tolerates a crash.
-        - In majority rounds, a process waits for only one of the other two.
-        - Each round has a phase of reports, and a phase of proposals.
+      title: An example protocol
       slides:
-        ordinary-round/start: Each process reports its estimate of the decision, which is at first its input.
-        ordinary-round/reported: If the first report that a process receives matches its estimate, it proposes that value.
-        ordinary-round/mismatch: If the report differs from its estimate, the process proposes ⊥, which means no value.
-        ordinary-round/late: Only the first message of each phase counts, so a late one is ignored.
-        ordinary-round/decided: A process decides when its own proposal and the first one that it receives name the same value.
-        split-round/adopted: In another run, only one of p2’s two proposals names a value. That value becomes its next estimate.
-        split-round/no-value: If both proposals are ⊥, the next estimate is 1 by default.
-        ordinary-round/decided/2: Every process sees at least one proposal of 0, so all enter round 2 with the estimate 0.
-        two-survivors/decided: Both propose ⊥ and take the default estimate 1, which they decide in round 2.
-      conclusion:
-        title: "The example protocol: majority rounds"
-        points:
-          - Each process reports its estimate, which is at first its input. A message counts only in its own round and phase.
-          - If the first report that it receives matches, it proposes that value. Otherwise it proposes ⊥, no value.
-          - It decides if its own proposal and the first that it receives both name a value.
-          - If only one does, that value is its next estimate. If neither does, its next estimate is 1.
+        - title: "Majority rounds: two of three are enough"
+          points:
+            - "**Report** your estimate, which is at first your input."
+            - If the first report to arrive matches, **propose** that value. Otherwise propose ⊥, no value.
+            - If your proposal and the first to arrive both have a value, **decide** it.
+            - Repeat, with the estimate that either proposal names, or else with 1.
+          notes: To watch Lemmas 2 and 3, we need a protocol that tolerates a crash. This one is based on Ben-Or’s. The sign ⊥ means no value. A process never waits for both of the others. Every message names its round and phase, so a late one is ignored and an early one is stored. A process that has decided keeps taking part.
+        - at: ordinary-round/start
+          title: With the inputs 0, 0 and 1, each process reports its estimate to the other two.
+          text: Each process has a lane. Only the first message of each phase counts, and the scheduler picks it.
+        - at: ordinary-round/mismatch
+          title: The report 0 matches at p1, which proposes 0, but not at p2, which proposes ⊥.
+        - at: ordinary-round/proposed
+          title: The proposals are 0, 0 and ⊥. Which decisions are still reachable?
+          choices: [Only 0, Only 1, 0 or 1]
+          notes: The answer is only 0, although no process has decided. Every process will see two of the three proposals, and so at least one 0.
+        - at: ordinary-round/decided
+          title: "Only 0: p0 decides 0, and every other process will see a 0 and adopt it."
     "Lemma 2: some initial configuration is bivalent":
-      opening:
-        - If the inputs alone determined the decision, the scheduler would have no influence.
-        - But a protocol that tolerates a crash must decide without one of its inputs.
-        - We write the inputs of p0, p1 and p2 as three digits, and compare neighbours that differ in one.
+      title: Lemma 2
       slides:
-        indistinguishable-runs/first-crash: The inputs 000 and 001 differ only at p2. Let p2 crash before its first step.
-        indistinguishable-runs/first-decision: The other processes cannot tell the two runs apart, so they decide 0 in both. So 001 can reach 0.
-        indistinguishable-runs/second-crash: The inputs 001 and 011 differ only at p1. This time, let p1 crash at the start.
-        indistinguishable-runs/conclusion: Without p1, both runs decide 1. The inputs 001 can reach both decisions, so they are bivalent.
-        indistinguishable-runs/general: In any protocol without a bivalent start, some neighbours would have opposite valencies. But one crash makes them decide alike.
+        - at: indistinguishable-runs/chain
+          title: Could the inputs alone always determine the decision?
+          text: The three digits are the inputs of p0, p1 and p2. Neighbours in this chain differ in one input.
+        - at: indistinguishable-runs/first-decision
+          title: If p2 crashes at once, the others cannot tell 001 from 000, so they decide 0.
+        - at: indistinguishable-runs/second-crash
+          title: Now start from 001 again, but let p1 crash at once. What do p0 and p2 decide?
+          choices: ["0, the majority’s input", 1, Nothing]
+          notes: The answer is 1. The inputs 001 and 011 differ only at p1, so p0 and p2 cannot tell them apart. Their reports differ, so both propose ⊥, and both take the default estimate 1.
+        - at: indistinguishable-runs/conclusion
+          title: They decide 1, as from 011, so 001 can reach both decisions and is bivalent.
+        - at: indistinguishable-runs/general
+          title: "Lemma 2: every protocol that tolerates a crash has a bivalent initial configuration."
+          text: Otherwise a 0-valent start has a 1-valent neighbour. But if the one differing process p crashes, both decide the same.
     "Lemma 3: an event can be delayed to preserve bivalence":
-      opening:
-        - The scheduler must deliver each message eventually. What if that event, e, would settle the outcome?
-        - "Lemma 3: from a bivalent configuration C, some schedule that ends with e leads to a bivalent configuration."
-        - A white circle is a configuration that is reached without e. The symbol beside it is the result of applying e there.
+      title: Lemma 3
       slides:
-        lemma-3-proof/start: "An example from majority rounds: C is bivalent, and the event e delivers p1’s report of 0 to p0."
-        lemma-3-proof/at-once: If the event e is applied at once, p0 decides 0, so the result is 0-valent.
-        lemma-3-proof/held-back: The scheduler can hold e back, and apply other events first.
-        lemma-3-proof/claim: If p2’s report overtakes it, e no longer matters, and its result is bivalent.
-        lemma-3-proof/assumption: To prove this for every protocol, let e be a step of process p, and suppose that every result of e is univalent.
-        lemma-3-proof/both-values: C can reach both decisions, so some results of e are 0-valent, and others are 1-valent.
-        lemma-3-proof/flip: Somewhere between them, a single event e′ flips the result of e from 0-valent to 1-valent.
-        lemma-3-proof/case-1: "Case 1: the events e and e′ are steps of different processes."
-        lemma-3-proof/case-1-refuted: By Lemma 1 the events commute, so a 0-valent configuration leads to a 1-valent one. Case 1 is impossible.
-        lemma-3-proof/case-2: "Case 2: both events are steps of p. Since p might have crashed, the others can decide without it, by a schedule σ."
-        lemma-3-proof/copied: The schedule σ needs nothing from p, so it also applies after p’s steps. One result stays 0-valent, and the other 1-valent.
-        lemma-3-proof/case-2-refuted: If p was only slow, its steps still reach both results after a decision. That violates agreement, which proves Lemma 3.
-        lemma-3-proof/exception: "Two-phase commit escapes Lemma 3 only because it tolerates no crash: without p0, the others never decide."
+        - at: lemma-3-proof/start
+          title: Every message must arrive. What if its delivery, the event e, would end bivalence?
+          text: In this example from majority rounds, C is bivalent, and e delivers p1’s report of 0 to p0.
+        - at: lemma-3-proof/at-once
+          title: If e is applied at once, p0 decides 0, so the result is 0-valent.
+        - at: lemma-3-proof/claim
+          title: If the scheduler applies other events first, one result of e is bivalent.
+          text: A white circle is a configuration that is reached without e. The symbol below it is the **result** of applying e there.
+        - at: lemma-3-proof/assumption
+          title: To prove this for every protocol, suppose that every result of e is univalent.
+          text: "**Lemma 3**: if C is bivalent and e is enabled, some schedule that ends with e leads to a bivalent configuration."
+        - at: lemma-3-proof/both-values
+          title: C can reach both decisions, so some results of e are 0-valent, and others 1-valent.
+        - at: lemma-3-proof/flip
+          title: Somewhere between them, a single event e′ flips the result of e.
+        - at: lemma-3-proof/case-1
+          title: "Case 1: e and e′ are steps of different processes. What must e′ lead to from D₀?"
+          choices: [D₁, Back to C₀, We cannot tell]
+          notes: The answer is D₁, by Lemma 1. Both orders of e and e′ end in the same configuration. Let the class find the contradiction before you go on.
+        - at: lemma-3-proof/case-1-refuted
+          title: By Lemma 1, the 1-valent D₁ follows the 0-valent D₀, so case 1 is impossible.
+        - at: lemma-3-proof/case-2
+          title: "Case 2: both are steps of p, which might have crashed, so the others can decide alone."
+          text: Their schedule σ leads to a configuration A, in which some process has decided.
+        - at: lemma-3-proof/copied
+          title: The schedule σ needs nothing from p, so it also applies to D₀ and D₁.
+        - at: lemma-3-proof/case-2-refuted
+          title: If p was only slow, A still reaches both E₀ and E₁, although a process has decided.
+          text: That violates agreement. Both cases are impossible, which proves Lemma 3.
+        - at: lemma-3-proof/exception
+          title: Two-phase commit has such a flip, and escapes only because it blocks without p0.
     The endless run:
-      opening:
-        - "A schedule must be fair: every live process keeps taking steps, and every message arrives."
-        - Start bivalent, by Lemma 2, and let the processes take turns.
-        - On each turn, deliver that process’s oldest message, if any, and stay bivalent by Lemma 3.
-        - The run is fair and always bivalent, so no process ever decides. This proves the theorem.
       slides:
-        fair-cycle/threat: In majority rounds, we deliver the oldest message of all. This one would make the configuration 0-valent.
-        fair-cycle/detour: So the scheduler delivers p2’s report of 1 first. It does not match p0’s estimate, so p0 proposes ⊥.
-        fair-cycle/harmless: The delayed report can now arrive, because p0 ignores it. This is the harmless moment of Lemma 3.
-        fair-cycle/second-threat: The proposal of p1 would give every process the estimate 0, so the scheduler lets p2 receive a ⊥ first.
-        fair-cycle/closed: All twelve messages of round 1 have arrived, and the estimates are 0, 0 and 1 again.
-        fair-cycle/twice: The protocol is deterministic, so the same deliveries repeat forever, although no process has crashed.
+        - title: The adversary’s algorithm
+          points:
+            - Start in a bivalent configuration (Lemma 2), and let the processes take turns.
+            - On each turn, let e deliver that process’s oldest message, or ∅.
+            - Reach a bivalent configuration by a schedule that ends with e (Lemma 3).
+            - Every message arrives, so the run is **fair**, but it never decides.
+          notes: It would be easy to prevent a decision by never delivering some message, but the model forbids that. In a fair run, every live process keeps taking steps and receives every message. Here every process gets infinitely many turns, and every message arrives because only finitely many older ones are ahead of it. This completes the proof.
+        - at: fair-cycle/start
+          title: Let’s run an adversary against majority rounds, from the bivalent inputs 001.
+          text: The oldest message is **due**. The symbol on each message shows the valency after its delivery.
+          notes: In majority rounds every process keeps receiving messages, so it is fair to deliver the oldest message of the whole buffer. The adversary departs from that order only when it has to.
+        - at: fair-cycle/threat
+          title: The third due message would let p0 propose 0, and make the configuration 0-valent.
+        - at: fair-cycle/harmless
+          title: So p2’s report of 1 goes first, and p0 then ignores the due report.
+          text: This is the harmless moment that Lemma 3 promises.
+        - at: fair-cycle/closed
+          title: After one more detour, round 1 is over, and the estimates are 0, 0 and 1 again.
+        - at: fair-cycle/twice
+          title: The same deliveries repeat in every round, although no process has crashed.
+          text: The possibility of a crash forces the protocol to go on without a slow process, and the scheduler exploits that.
     "In practice: Paxos and Raft":
-      opening:
-        - Paxos and Raft guarantee agreement under every schedule.
-        - They terminate only while the network is timely enough for one leader to finish.
-        - Their endless run is a series of elections, which random timeouts make unlikely.
-        - In your own designs, a wrong timeout should only delay progress, and never allow two decisions.
+      title: In practice
+      slides:
+        - title: To terminate, change an assumption
+          table:
+            - [Assumption, What terminates, Source]
+            - [Delays are eventually bounded, "Paxos and Raft, with timeouts", "Dwork, Lynch and Stockmeyer, 1988"]
+            - [All eventually trust one live leader, Paxos with a failure detector, "Chandra, Hadzilacos and Toueg, 1996"]
+            - [Processes toss coins, "Majority rounds, with probability 1", "Ben-Or, 1983"]
+          points:
+            - A wrong timeout should only delay progress, and never allow two decisions.
+          notes: "Paxos and Raft do not contradict the theorem. They guarantee agreement under every schedule, and terminate only while the network is timely enough for a leader to finish. Their endless run is a duel of proposers, or a series of elections. The theorem says only that such a run exists: most schedules decide quickly."
   summary:
     - A slow process looks the same as a crashed one.
-    - A protocol that tolerates a crash can start bivalent, and a fair scheduler can keep it bivalent forever.
+    - A protocol that tolerates a crash can start **bivalent**, and a fair scheduler can keep it bivalent forever.
     - So no deterministic protocol guarantees consensus in an asynchronous system.
     - Real systems always keep agreement, and rely on timing for termination.
+  sources:
+    - Impossibility of Distributed Consensus with One Faulty Process
+    - "Another advantage of free choice: completely asynchronous agreement protocols"
+    - Consensus in the Presence of Partial Synchrony
+    - The weakest failure detector for solving consensus

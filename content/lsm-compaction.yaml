@@ -189,115 +189,185 @@ formerIds:
   growth: term-manual-compaction
   term-sorted-table: term-sstable
   term-flushed: term-flush
+
 lecture:
   sections:
     Introduction:
-      opening:
-        - A service writes 10 MB per second to LevelDB or RocksDB, but the disk reports 60 MB per second.
-        - Now and then, writes stall.
-        - After half of the data is deleted, disk usage goes up.
-        - All three effects come from the way these stores organize their files.
+      slides:
+        - title: Three puzzles from one storage engine
+          points:
+            - A service writes 10 MB per second to LevelDB or RocksDB, but the disk reports 60.
+            - Now and then, writes stall.
+            - After half of the data is deleted, disk usage goes up.
     How an LSM tree stores data:
-      opening:
-        - An append-only file is slow to search, and a sorted file is slow to update.
-        - A B-tree updates sorted pages in place, so a 100-byte record can cost a random 4 KB write.
-        - A log-structured merge (LSM) tree sorts in batches, and needs only sequential writes.
-        - In the figures, each column is a key, and each number a value.
       slides:
-        first-writes/put: A put goes to the write-ahead log (WAL) on disk, and to the memtable in memory. A dot counts each disk write.
-        first-writes/full: The WAL keeps writes in order of arrival, to survive a crash. The memtable sorts them by key.
-        first-writes/flushed: A flush saves the full memtable as an SSTable, a sorted file that is never modified.
-        first-writes/second-flush: SSTables pile up, old values stay in them, and a read may have to try them all.
-        first-writes/end: Compaction merges SSTables and drops old values. The disk has now written each remaining entry three times.
-        store/start: In a whole tree, SSTables lie in levels, from the newest data in L0 to the oldest.
-        store/deleted: An SSTable cannot be modified, so deleting key d writes a tombstone, an entry that marks the key as deleted.
-        store/flushed: A flush writes the full memtable to L0 as a new SSTable. Key d now has entries in four SSTables.
+        - title: How would you store keys and values?
+          table:
+            - [Design, A write, A read]
+            - [Append-only file, appends, searches the whole file]
+            - [B-tree, "rewrites a 4 KB page, at a random place", follows one path of pages]
+            - [LSM tree, "appends, and is sorted later in batches", searches a few sorted files]
+        - at: first-writes/0
+          title: A log-structured merge (LSM) tree starts with an empty table and an empty log.
+          text: Each column is a key. A larger value is always a newer one.
+          notes: We follow the rules of LevelDB, in a store whose memtable holds only four entries. RocksDB is built in the same way. Point out which part of the picture is memory, and which is disk.
+        - at: first-writes/put
+          title: A put is appended to a log on disk, and inserted into a table in memory.
+          text: These are the **write-ahead log** (WAL) and the **memtable**. An entry’s dots count its writes to disk.
+        - at: first-writes/full
+          title: The WAL keeps writes in order of arrival, whereas the memtable sorts them by key.
+        - at: first-writes/flushed
+          title: A flush saves the full memtable as a sorted file, and the WAL is deleted.
+          text: That file is an **SSTable**, and is never modified. Its box spans its key range.
+        - at: first-writes/second-flush
+          title: The store will now merge these two files. How often will it then have written m = 1?
+          choices: [Once, Twice, Three times]
+          notes: "The answer is three times: to the WAL, by the flush and by the merge. First ask why it should merge at all. SSTables pile up, old values such as c = 2 stay in them, and a read may have to try them all."
+        - at: first-writes/end
+          title: "Three times: compaction drops the old values, but writes all the others again."
     "Reads: why SSTables must be compacted":
-      opening:
-        - A lookup searches from the newest data to the oldest, and stops at the first entry for its key.
-        - It checks each SSTable whose key range includes that key, and each check can cost a disk read.
-        - The number of these checks is the read amplification.
+      title: Reads
       slides:
-        reads/in-level-0: The key ranges of the SSTables in L0 overlap, so the lookup of key p checks all three.
-        reads/in-level-2: An old key costs five checks. Every flush adds another SSTable to L0, so reads keep getting slower.
-        reads/end: A few writes later, compaction has merged L0 into levels whose SSTables do not overlap. Key k now costs two checks.
+        - at: reads/0
+          title: In a whole tree, SSTables lie in levels, from the newest data in L0 to the oldest.
+          text: A lookup descends its key’s column, checks each SSTable that it crosses, and stops at the first entry.
+        - at: reads/in-level-0
+          title: The lookup of p checks three SSTables. How many will the lookup of k check?
+          choices: [One, Two, Five, All nine]
+          notes: "The answer is five. A lookup must check every SSTable whose key range includes the key, even if the key is not in it: three in L0, one in L1 and one in L2."
+        - at: reads/in-level-2
+          title: "Five: all three in L0, whose key ranges overlap, and one in each deeper level."
+          text: The number of SSTables that a lookup may have to check is the **read amplification**.
+        - at: reads/end
+          title: After compaction has emptied L0, the same lookup checks only two SSTables.
+        - at: filters/found
+          title: A Bloom filter lets a lookup skip an SSTable if any of the key’s bits is unset.
+          text: Each row is one SSTable’s **Bloom filter**, kept in memory. Every stored key sets six of its bits.
+          notes: When an SSTable is written, each key is hashed to a few positions in a bit array, and those bits are set. A lookup tests the same positions, which are the tall marks. It skips four SSTables, and reads only the fifth, which has the key.
+        - at: filters/in-vain
+          title: A false positive costs one needless read, because other keys have set all six bits.
+          text: "Filters do not replace compaction: they free no space, and cannot help a range scan."
+          notes: This second lookup is for a key that no SSTable has. With ten bits per key, about 1% of the tests for an absent key are false positives. A filter never misses a key that is present.
     "Compaction: merging SSTables":
-      opening:
-        - Compaction turns overlapping SSTables into new ones that do not overlap.
-        - Its inputs are sorted, so it can merge them in one pass, even if they are larger than memory.
+      title: Compaction
       slides:
-        store/picked: The inputs of this compaction are both SSTables of L0, and the SSTables of L1 that they overlap.
-        store/first-copy: Compaction copies the smallest key first. Key a is written to disk again, although no client has touched it.
-        store/first-dropped: Only the newest version of a key is copied. This is how overwritten values leave the disk.
-        store/mid-merge: Reads use the inputs until the merge ends, so a compaction needs free space for its whole output.
-        store/installed: The output replaces all inputs at once. Fifteen entries have become ten, and those ten were written once more.
+        - at: store/start
+          title: How do you delete key d, if its SSTables can never be modified?
+          text: Three SSTables hold a value of d. This small store compacts L0 at two SSTables.
+          notes: Collect suggestions. Finding and rewriting all three SSTables would make a delete far more expensive than a put.
+        - at: store/deleted
+          title: A delete writes a tombstone, an entry that marks the key as deleted.
+          notes: Writing is cheap, because the store never looks for the old values. A lookup that meets the tombstone first returns “not found”.
+        - at: store/picked
+          title: A flush fills L0, so compaction takes its SSTables and those of L1 that they overlap.
+          text: The inputs are sorted, so one pass with a cursor in each row can merge them.
+        - at: store/first-dropped
+          title: Compaction copies the newest version of each key, and drops older ones such as c = 31.
+        - at: store/first-dropped
+          title: The cursors have reached the deleted key d. Which of its entries may be dropped?
+          choices: [The two values and the tombstone, Only the two values, None]
+          notes: The answer is only the two values, 36 and 30. Ask what a lookup of d would return if the tombstone were dropped too. L2 is not part of this compaction.
+        - at: store/12
+          title: "Only the two values: without the tombstone, d = 10 in L2 would come back."
+          notes: Compaction copies the tombstone like any other entry, because an SSTable outside this compaction may hold an older value of its key.
+        - at: store/mid-merge
+          title: Reads use the inputs until the merge ends, so compaction needs free space for its output.
+        - at: store/installed
+          title: The output replaces all inputs at once, and fifteen entries have become ten.
     Deletes and tombstones:
-      opening:
-        - Why does a deleted key still take up space?
-        - Three SSTables hold a value of key d. The next slides show only that key’s column, once after each change.
       slides:
-        one-key/deleted: A delete adds a tombstone and removes nothing, which is why disk usage can rise.
-        one-key/flushed: The flush writes the tombstone to L0 without reading other SSTables, so all four entries remain.
-        one-key/in-level-1: The compaction into L1 drops two values. It must keep the tombstone, or the value in L2 would come back.
-        one-key/end: Only the compaction into L2 meets the last value, and can drop it together with the tombstone.
+        - at: one-key/deleted
+          title: A delete adds an entry and removes nothing, which is why disk usage can rise.
+          text: We follow the same delete again. The picture repeats the column of key d after each change.
+        - at: one-key/in-level-1
+          title: Space returns only as compaction carries the tombstone down to the values that it hides.
+        - at: one-key/end
+          title: The tombstone is dropped only when no older value can exist outside the compaction.
     "Leveled compaction: one key range at a time":
-      opening:
-        - Why several levels? With random keys, compacting L0 rewrites the whole level below it.
-        - If that level held 100 GB, adding 16 MB would rewrite 6,000 bytes for each new byte.
-        - So L1 stays small, and moves its excess into a level that is only ten times as large.
+      title: Leveled compaction
       slides:
-        store/second-pick: In our small store, the levels only double. When L1 is full, one SSTable is merged with the part of L2 that it overlaps.
-        uniform/fourth-file: A larger store has 800 random keys and a ratio of ten. Each box is an SSTable, and the four in L0 overlap all of L1.
-        uniform/first-pick: Compacting L0 rewrites all of L1. That is affordable, because L1 is hardly larger than L0.
-        uniform/level-0-installed: The output pushes L1 over its size limit, so some of its SSTables must move on.
-        uniform/level-1-pick: L2 is up to ten times as large as L1, so moving one SSTable rewrites up to about ten. This one rewrites eight.
-        uniform/level-1-turn: Compactions move through the keys from left to right.
-      conclusion:
-        title: Why the levels grow tenfold
-        points:
-          - From 10 MB in L1, five levels reach 100 GB.
-          - They replace one merge at a size ratio of 6,000 with five merges at a ratio of ten or less.
-          - "Sizes multiply, but costs only add up: about 5 × 10 bytes for each new byte."
-          - A larger ratio makes each merge more expensive. A smaller one adds levels for reads to check.
+        - at: uniform/0
+          title: Why have several levels, if reads would be fastest with one?
+          text: This store has 800 random keys. Each box is a whole SSTable over its key range.
+        - at: uniform/fourth-file
+          title: L0 has reached its limit of four SSTables. How much of L1 must their compaction rewrite?
+          choices: [One SSTable, About half, All of it]
+          notes: The answer is all of it. The keys are random, so each SSTable in L0 spans almost the whole key range. The diamond marks one key, 217.
+        - at: uniform/first-pick
+          title: All of it, which is affordable only because L1 is hardly larger than L0.
+          text: If L1 held 100 GB, adding 16 MB would rewrite about 6,000 bytes for each new byte.
+        - at: uniform/level-0-installed
+          title: The output pushes L1 over its size limit, so some of its SSTables must move on.
+        - at: uniform/level-1-pick
+          title: L2 may be ten times as large, so moving one SSTable rewrites about ten, here eight.
+        - title: "The algorithm: leveled compaction"
+          points:
+            - "**When**: L0 has four SSTables, or a level exceeds its limit. Limits grow tenfold."
+            - "**Pick** the level’s next SSTable in key order, and all that overlap it."
+            - "**Merge** them, keeping each key’s newest entry."
+            - "**Replace** the inputs atomically, one level down."
+          notes: "In L0, the overlapping SSTables of L0 itself are inputs too. A tombstone is kept while a deeper level may hold its key, and an open snapshot keeps the older versions that it sees. From 10 MB in L1, five levels reach 100 GB: sizes multiply, whereas costs only add up. A larger ratio makes each merge more expensive, and a smaller one adds levels for reads to check."
     "Write amplification: why six times":
-      opening:
-        - Write amplification is the number of bytes written to disk for each byte that the client writes.
-        - We follow one entry, drawn as a diamond, through a smaller store of 500 keys.
-        - Bars count the average entry’s writes. Fewer than 1.0 move into a level, because some entries are overwritten first.
+      title: Write amplification
       slides:
-        kilobyte/flushed: An entry is first written to the write-ahead log, and a second time by the flush.
-        kilobyte/in-level-2: An entry moves down by being copied, so it has been written four times when it reaches L2.
-        kilobyte/rewritten: Even in the last level, the entry is rewritten whenever other keys move down into its key range.
-        kilobyte/dropped: When its key is overwritten, compaction finally drops the entry. It has been written six times.
-        kilobyte/end: The average entry of this store is written six times too, which turns 10 MB per second into 60.
-        kilobyte-deeper/end: With ten times as many keys, the store needs another level, and write amplification rises to 11.7.
+        - at: kilobyte/0
+          title: How often does the disk write one entry during its life?
+          text: "**Write amplification** is the number of bytes written to disk for each byte that the client writes."
+        - at: kilobyte/in-level-2
+          title: The entry moves down by being copied, so it reaches L2 with its fourth write.
+        - at: kilobyte/last-write
+          title: Even there, it is rewritten whenever other keys move down into its key range.
+          notes: These rewrites continue until the key is overwritten and compaction drops the entry. By then, the store has written this entry six times.
+        - at: kilobyte/end
+          title: The average entry is written six times too, which turns 10 MB per second into 60.
+          notes: Dark bars count entries that move into a level, and yellow bars those that were already there. A dark bar can be below 1, because some entries are overwritten first. Six is the cost in a small store of 500 keys. With 5,000 keys it is 11.7, and RocksDB’s developers call 20 to 30 typical.
     Leveled or tiered compaction?:
-      opening:
-        - In a large store, most disk writes are rewrites of overlapping data.
-        - "Tiered compaction avoids them: it merges only SSTables of similar size, and leaves the larger ones alone."
-        - We send the same 32,000 writes to a leveled and a tiered store.
       slides:
-        large-store/wave: The leveled store keeps rewriting its last level, but a lookup checks only one SSTable there.
-        large-store/major-compaction: The tiered store writes about half as much, but on average its lookups check twice as many SSTables.
-        large-store/end: "Tiered compaction also pays with space: it peaks at 24 MB for 8 MB of live data, and leveled at 10 MB."
-        large-store-in-order/end: If keys are written in increasing order, SSTables never overlap, and leveled compaction rewrites nothing.
+        - at: large-store/6
+          title: Could compaction leave the overlapping data alone?
+          text: Both stores receive the same writes. The lower one uses **tiered compaction**, which lets SSTables pile up.
+        - at: large-store/16
+          title: The tiered store waits for four SSTables of similar size, and merges only those.
+          notes: The area of an SSTable shows its size. These four, in yellow, have 7.4 MB together, which stay on disk until the output is complete.
+        - at: large-store/18
+          title: The four become one of 5.3 MB, which rests until there are four of its size.
+          notes: No larger SSTable is read or rewritten, so an entry is written only once for each tier.
+        - at: large-store/wave
+          title: So far, the tiered store has written half as much as the leveled store.
+          notes: For the same 12 MB from the client, the leveled store has written 126 MB, and the tiered store 62 MB. The leveled store keeps rewriting its last level, but a lookup crosses only one SSTable there.
+        - at: large-store/major-compaction
+          title: "Tiered compaction pays with reads and space: its SSTables pile up, and keep old versions."
+          text: Bytes on disk for each byte of live data are the **space amplification**.
+        - at: race-small/30
+          title: With 100-byte records, a B-tree still writes about three times as much as leveled compaction.
+          text: In return, a lookup in the B-tree searches only one structure.
+          notes: All stores receive the same overwrites, and these numbers exclude the WAL. Bitcask and Jungle are two other designs, which the article describes. Halfway through the run, write amplification is 10.9 for the B-tree and 3.4 for leveled compaction, because the B-tree writes a page of 4 KB for one small record.
     "In practice: write stalls and disk space":
-      opening:
-        - Compaction runs in the background, so a client can outrun it.
-        - L0 would then grow without limit, and reads would get ever slower.
-        - LevelDB therefore stops writes at 12 SSTables in L0. Our small store stops them at three.
+      title: Write stalls
       slides:
-        write-stall/stop-limit: Compaction started at two SSTables in L0. Flushes continue while it runs, so L0 grows to its stop limit of three.
-        write-stall/stalled: The memtable is full and may not be flushed, so the next put has to wait. This is a write stall.
-        write-stall/end: Compaction has made room in L0. The full memtable becomes immutable until its flush, and the put enters a new one.
-      conclusion:
-        title: What to do about each effect
-        points:
-          - If the disk cannot sustain the writes, write keys in increasing order, or use tiered compaction.
-          - If writes stall, read the cause in the store’s diagnostic log, and give compaction more threads if the disk has capacity.
-          - If deletes free no space, compact that key range manually, before the disk is full.
+        - at: write-stall/0
+          title: What if the client writes faster than compaction can merge?
+          text: L0 would grow without limit. LevelDB stops writes at 12 SSTables in L0, and this store at three.
+          notes: Compaction runs in the background, so a client can outrun it, and reads would get ever slower. LevelDB first delays writes at 8 SSTables in L0.
+        - at: write-stall/stalled
+          title: L0 is at its limit and the memtable is full, so the next put has to wait.
+          text: This is a **write stall**. Reads still work.
+        - at: write-stall/end
+          title: Only when compaction has made room in L0 does the put enter a new memtable.
+        - title: The three puzzles, solved
+          table:
+            - [Symptom, Cause, Remedy]
+            - [Six times the writes, Compaction rewrites overlapping data, "Write keys in order, or use tiered compaction"]
+            - [Writes stall, Compaction has fallen behind, "Give it more threads, if the disk has capacity"]
+            - [Deletes free no space, Tombstones have not reached the values, Compact that key range manually]
+          notes: Six is a low value for leveled compaction, so nothing is wrong if the disk can sustain it. Tiered and manual compactions need free space for their output, so do not wait until the disk is full. If space still does not return, look for an iterator or a snapshot that was never released.
   summary:
-    - An LSM tree makes writes cheap by saving them in sorted files that it never modifies.
-    - Compaction merges those files to keep reads fast and to free space.
-    - That rewriting multiplies disk traffic, and stalls writes when it falls behind.
-    - Leveled compaction pays with writes, and tiered compaction with reads and space.
+    - An **LSM tree** makes writes cheap by saving them in sorted files that it never modifies.
+    - "**Compaction** merges those files, to keep reads fast and to free space."
+    - That multiplies disk traffic, and stalls writes when it falls behind.
+    - "**Leveled** compaction pays with writes, and **tiered** compaction with reads and space."
+  sources:
+    - The log-structured merge-tree
+    - LevelDB, implementation notes
+    - "Dostoevsky: better space-time trade-offs for LSM-tree based key-value stores"
+    - Size Tiered Compaction Strategy

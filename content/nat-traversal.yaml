@@ -138,100 +138,174 @@ formerIds:
   term-quic: in-practice-fixing-a-failed-connection
   term-wireguard: derp-and-peer-relays
   term-disco: derp-and-peer-relays
+
 lecture:
   sections:
     Introduction:
-      opening:
-        - A video call works on Wi-Fi, but fails on mobile data, although both phones can reach any server.
-        - Each phone shares a public address through a NAT, a router that performs network address translation.
-        - A NAT accepts replies to packets that it saw leave, and drops everything else.
-        - So each phone has to send before it can receive. How can a call ever start?
       slides:
-        call/dropped: Each wall is a NAT. B’s carrier drops A’s packet, because it is not a reply to anything that B has sent.
+        - at: call/0
+          title: Both phones can reach any server, so why can’t they call each other?
+          text: "Each wall is a **NAT**: a router that lets many devices share one public address, by network address translation."
+        - at: call/dropped
+          title: B’s carrier drops A’s packet, because it is not a reply to anything that B has sent.
+          text: So each phone has to send before it can receive. How can a call ever start?
     Address translation and STUN:
-      opening:
-        - Host B needs an address at which it can reach host A.
-        - A knows only its private address, which countless other networks use too.
-        - In the pictures, a card shows a packet’s source and destination.
       slides:
-        stun/mapped: A’s first outbound packet makes the NAT tie A’s socket to a public port. This mapping is the hole in the wall.
-        stun/rewritten: The NAT rewrites the packet’s source to its own public address and the mapped port.
-        stun/restored: The NAT rewrites the reply’s destination back, so A never sees its own public address in a header.
-        stun/learned: A STUN server tells A which source address it saw. That does not make A’s NAT accept packets from B.
+        - at: stun/request
+          title: Host A knows only its private address, which countless other networks use too.
+          text: The card shows a packet’s source and destination. This one is a request to a public server.
+        - at: stun/rewritten
+          title: The NAT ties A’s socket to a public port, and rewrites the packet’s source.
+          text: That tie is a **mapping**, drawn as a hole in the wall.
+        - at: stun/restored
+          title: The NAT rewrites the reply’s destination back, so no header shows A its public address.
+        - at: stun/learned
+          title: A STUN server puts the source that it saw into its response, so A learns its public address.
+          text: "**STUN** only reports a mapping. It does not make the NAT accept packets from B."
     "Filtering: which inbound packets are accepted":
-      opening:
-        - A stateful firewall adds an entry for the destination of each outbound packet. The pictures draw an entry as a pipe.
-        - It drops every inbound packet that matches no entry.
-        - With a firewall on each side, the first packet is certain to be dropped. Let A send it anyway.
+      title: Filtering
       slides:
-        two-doors/dies: B’s firewall drops A’s packet. But on its way out, that packet created an entry for B in A’s firewall.
-        two-doors/enters: A’s firewall never checked that A’s packet arrived, so it accepts B’s packet as a reply.
-        two-doors/shut: Each firewall accepts only the peer that its own host chose, and only until the entry expires.
+        - at: two-doors/0
+          title: A stateful firewall accepts packets only from an address that its host has sent to.
+          text: It keeps an **entry** for each such address, drawn as a pipe. With two firewalls, the first packet cannot arrive.
+        - at: two-doors/dies
+          title: A sends anyway, and B’s firewall drops the packet. What happens if B sends now?
+          choices: [B’s firewall drops it, A’s firewall drops it, It reaches A]
+          notes: The answer is that it reaches A. On its way out, A’s packet created an entry for B in A’s firewall. Ask how that firewall could know that the packet was dropped.
+        - at: two-doors/enters
+          title: It reaches A, whose firewall never checked that the first packet arrived.
+        - at: two-doors/shut
+          title: After 30 idle seconds the entries expire, and both firewalls are closed again.
+          text: Programs therefore repeat their first packets, and send **keepalives** on an idle connection.
     Hole punching through two NATs:
-      opening:
-        - Hole punching means that both hosts send first, to the public addresses that STUN reported.
-        - The small test packets that they send are called probes.
-        - "Both NATs here are port-restricted: an entry accepts one source address and port."
+      title: Hole punching
       slides:
-        two-cones/signalled: The hosts exchange their public addresses through a server that both can reach. This is signalling.
-        two-cones/a-sends: A sends a probe from the socket that it used for STUN, because B knows only that socket’s public port.
-        two-cones/dies: B’s NAT drops A’s probe, because B has not sent to A. But A’s NAT now has an entry for B.
-        two-cones/b-entry: B sends its own probe without waiting for A’s, which adds an entry for A to B’s NAT.
-        two-cones/enters: The first probe was dropped, but it created the entry that accepts the second. Data now flows directly.
-        try-again/enters: Programs repeat their probes to keep an entry alive. If A retries every 20 seconds, B’s late probe is accepted.
+        - at: two-cones/start
+          title: Does this also work between NATs, where neither host knows its public address?
+          text: "Both NATs are **port-restricted**: an entry accepts one source address and port."
+        - at: two-cones/signalled
+          title: Each host asks the STUN server, and sends the result to its peer through a server.
+          text: This exchange is **signalling**. Even a peer-to-peer call needs a server to begin.
+        - at: two-cones/dies
+          title: B’s NAT drops A’s first probe, but A’s NAT now has an entry for B.
+          text: A **probe** is a small test packet. It must leave from the socket that was used for STUN.
+        - at: two-cones/enters
+          title: B sends its own probe without waiting, and the entry in A’s NAT accepts it.
+        - at: two-cones/connected
+          show: timeline
+          title: A’s reply passes B’s NAT too, so the direct path works in both directions.
+          notes: "Read the whole run from the timeline: two STUN requests, signalling, one dropped probe, one accepted probe and its reply. From now on, data flows without a server."
+        - title: "The algorithm: hole punching"
+          points:
+            - Ask a **STUN** server for your socket’s public address.
+            - Exchange addresses with the peer by **signalling**.
+            - Send **probes** from the same socket, and repeat them.
+            - Reply to the source of any probe that arrives.
+            - Send **keepalives** while the connection is idle.
+          notes: Both hosts run the same steps. The probes need not be simultaneous, but the second must arrive before the first one’s entry expires, which can take only 30 seconds. Ask which assumption the third step makes about the NAT.
     Symmetric NATs:
-      opening:
-        - Hole punching assumes that a probe leaves from the public port that STUN reported.
-        - A cone NAT, like most home routers, keeps one public port for all destinations.
-        - A symmetric NAT, like those of many mobile carriers, picks a new port for each destination.
       slides:
-        hard-and-easy/a-sends: A’s NAT is symmetric. Both hosts probe the addresses that STUN reported. What happens to A’s next probe?
-        hard-and-easy/new-port: "Back to A’s first probe: B was a new destination, so the symmetric NAT picked a new port, which neither host knows."
-        hard-and-easy/dies-too: B’s probe goes to the port that accepts only the STUN server. The two entries name different ports, so retries cannot help.
-        looser-filter/enters: If B’s NAT checks only the source address (a restricted cone), it accepts A’s probe from the new port.
-        looser-filter/answers-there: B reads A’s new port from the probe’s header and replies to it, so one symmetric NAT is not always fatal.
+        - at: hard-and-easy/start
+          title: What if A’s NAT picks a new public port for each destination?
+          text: A **symmetric** NAT does, as at many mobile carriers. A **cone** NAT, like B’s, keeps one port for all destinations.
+        - at: hard-and-easy/a-sends
+          title: STUN has reported port 36646 for A, and A now sends its probe to B.
+          notes: The hosts have taken the same steps as before, and B has received the port 36646 by signalling. Each host has also connected a second socket to a relay, which we ignore for now.
+        - at: hard-and-easy/new-port
+          title: B is a new destination, so the probe leaves from port 21703, which neither host knows.
+        - at: hard-and-easy/dies-too
+          title: B’s probe is dropped too, but creates an entry. What happens to A’s next probe?
+          choices: [It reaches B, A’s NAT drops it, B’s NAT drops it]
+          notes: The answer is that B’s NAT drops it. B’s probe went to port 36646, which accepts only the STUN server. Ask which source port B’s new entry accepts, and from which port A’s probes leave.
+        - at: hard-and-easy/wrong-port
+          title: "B’s NAT drops it: the entry accepts only port 36646, so no retry can help."
+        - at: looser-filter/30
+          from: a-sends
+          title: What if B’s NAT checks only the source address? Can the hosts connect now?
+          choices: [Yes, "No, neither knows port 21703"]
+          notes: The answer is yes. This type of NAT is called a restricted cone. A’s first probe has been dropped as before. B will now send its own, and then A will retry.
+        - at: looser-filter/answers-there
+          title: "Yes: A’s second probe gets through, and its header tells B the port to reply to."
+        - title: Which NAT types connect directly?
+          table:
+            - [A and B, Full cone, Restricted cone, Port-restricted, Symmetric]
+            - [Full cone, yes, yes, yes, yes]
+            - [Restricted cone, yes, yes, yes, yes]
+            - [Port-restricted, yes, yes, yes, ✗ no]
+            - [Symmetric, yes, yes, ✗ no, ✗ no]
+          points:
+            - A **full cone** accepts any source, and a **restricted cone** any port of a known address. The other two also check the port.
+          notes: A full cone accepts any source on a mapped port. A restricted cone checks the source address, and a port-restricted cone also its port. Most home routers are port-restricted, so the common pair of a home router and a mobile carrier is one that fails. Each cell is the result of a simulated run.
     "Relays: TURN":
-      opening:
-        - Hole punching fails between a symmetric NAT and a NAT that checks the source port.
-        - Both hosts can still reach a public server, which can relay their packets.
-        - In the relay protocol TURN, the server lends one of its own ports to a client.
       slides:
-        turn/request: A asks the TURN server for a port. A will send only to this server, so a symmetric NAT does no harm.
-        turn/allocated: The server reserves one of its public ports for A. This is A’s relayed address.
-        turn/signalled: A sends its relayed address to B by signalling. B does not have to speak TURN.
-        turn-no-permission/dropped: If B sends too early, the server drops the packet, because a relay must not be a way around A’s firewall.
-        turn/permitted: So A first creates a permission for B’s public IP address. A permission ignores the port.
-        turn/accepted: The server forwards B’s packet, and A’s NAT accepts it as a reply from the server.
-        turn/connected: A relay works through any NAT, because each host receives packets only from an address that it has sent to.
+        - at: turn/start
+          title: If hole punching fails, the hosts need an address that both can reach.
+          text: A **relay** is a public server that forwards packets. In the protocol **TURN**, it lends one of its ports to a client.
+        - at: turn/allocated
+          title: "A asks the TURN server for a port, and the server reserves one: A’s relayed address."
+          text: A will send only to this server, so its symmetric NAT does no harm.
+        - at: turn/signalled
+          title: A signals its relayed address to B, which does not have to speak TURN.
+        - at: turn/permitted
+          title: The relay filters too, so A creates a permission for B’s public IP address.
+          text: Without a **permission**, the server would drop B’s packets. A permission ignores the port.
+        - at: turn/accepted
+          title: The server forwards B’s packet, and A’s NAT accepts it as a reply from the server.
+        - at: turn/connected
+          title: A relay works through any NAT, because each host receives only replies.
+          text: The cost is a detour for every packet, and the server’s bandwidth for the whole call.
     "ICE: testing every candidate pair":
-      opening:
-        - A relay costs a detour and bandwidth, but a host cannot predict whether it needs one. ICE therefore tries every path.
-        - "Each host lists its candidates: its own address (host), its STUN result (srflx) and its relayed address (relay)."
-        - The hosts probe each pair of candidates, local addresses first and relays last. ICE calls these probes checks.
+      title: ICE
       slides:
-        ice/private: The check between the two private addresses gets no reply, because the hosts are on different networks.
-        ice/first-success: The pair with B’s STUN result works. Both hosts send checks, so the checks themselves punch the holes.
-        ice/end: Several pairs work, so A selects the one with the highest priority, and tells B.
-        ice-symmetric/wrong-port: If A’s NAT is symmetric, B’s NAT drops the direct check, which comes from a port that STUN never saw.
-        ice-symmetric/end: With no direct pair left, ICE selects the relay, provided that the application has given it a TURN server.
+        - title: "ICE: try every path, and keep the best"
+          points:
+            - "**Gather** candidates: your own address (**host**), your STUN result (**srflx**) and your relayed address (**relay**)."
+            - "**Exchange** them by signalling."
+            - "**Check** each pair with a probe, host candidates first and relays last."
+            - One host **nominates** the best pair that works.
+        - at: ice/5
+          title: Both NATs are port-restricted, and A has six pairs. Which will it select?
+          choices: [host → host, host → srflx, host → relay]
+          notes: The answer is host → srflx, in which A sends from its own address to B’s STUN result. The pairs are listed in order of priority. ICE stands for Interactive Connectivity Establishment, and every browser runs it as part of WebRTC.
+        - at: ice/first-success
+          title: "The private address is unreachable, but host → srflx works: the checks themselves punch the holes."
+        - at: ice/end
+          title: Relayed pairs work too, but A selects host → srflx, which has the highest priority.
+        - at: ice-symmetric/wrong-port
+          title: If A’s NAT is symmetric, B’s NAT drops that check, which comes from an unexpected port.
+        - at: ice-symmetric/26
+          title: "ICE does not have to find out why: it goes on, and host → relay succeeds."
+          notes: The direct pairs get no reply. A keeps waiting for a better pair, for three seconds in this run.
+        - at: ice-symmetric/end
+          title: The same procedure ends at the relay, provided that the application has configured a TURN server.
     "In practice: fixing a failed connection":
-      opening:
-        - Why did the call work on Wi-Fi, but not on mobile data?
-        - Host A is at home, and host B is the phone behind its carrier’s NAT.
+      title: In practice
       slides:
-        home-and-phone/dies-too: The carrier’s NAT is symmetric, and the home router checks the source port, so both hosts’ probes are dropped.
-        home-and-phone/end: With a relay the call connects. The fix for every type of NAT is to run a TURN server.
-        home-and-phone-mapped/enters: A port mapping on the home router (UPnP or port forwarding) accepts any source, which gives a direct path.
-        home-and-phone/end/2: false
-      conclusion:
-        title: What a program has to do
-        points:
-          - Give ICE a TURN server, also over TLS on port 443 for networks that block UDP.
-          - Do not let that server relay into your private network.
-          - Send a keepalive from both hosts every 15 seconds, because idle entries expire.
-          - Restart ICE when a phone changes networks, because the selected addresses are no longer valid.
+        - at: home-and-phone/start
+          title: "Back to our call: why does hole punching fail on mobile data?"
+          text: A is at home, behind a port-restricted router. B is behind its carrier’s symmetric NAT.
+        - at: home-and-phone/dies-too
+          from: a-sends
+          title: The carrier changes the port, and the home router checks it, so both probes are dropped.
+        - at: home-and-phone-mapped/enters
+          from: a-sends
+          title: A port mapping on the home router accepts any source, which gives a direct path.
+          text: A host requests a **port mapping** by UPnP or PCP. Where it cannot, the call needs the relay.
+        - title: What a program has to do
+          points:
+            - Give ICE a **TURN server**, also over TLS on port 443 for networks that block UDP.
+            - Do not let that server relay into your private network.
+            - Send **keepalives** from both hosts, because idle entries expire.
+            - "**Restart ICE** when a phone changes networks."
+          notes: "A TURN server is the only fix that works behind every type of NAT. Most connections do not need it: Tailscale reports direct paths for more than 90% of its connections, and in a study of 4.4 million attempts, hole punching succeeded about 70% of the time when the hosts knew their public addresses."
   summary:
-    - STUN tells each host its public address, and signalling exchanges the addresses.
+    - "**STUN** tells each host its public address, and signalling exchanges the addresses."
     - The first probe is dropped, but it creates the entry that accepts the second.
-    - A symmetric NAT changes the port, so the hosts usually need a relay or a port mapping.
-    - ICE tests all of these paths, and selects the best one that works.
+    - A **symmetric NAT** changes the port, so the hosts usually need a relay.
+    - "**ICE** tests all of these paths, and selects the best one that works."
+  sources:
+    - "RFC 4787: Network Address Translation (NAT) Behavioral Requirements for Unicast UDP"
+    - "RFC 8489: Session Traversal Utilities for NAT (STUN)"
+    - "RFC 8656: Traversal Using Relays around NAT (TURN)"
+    - "RFC 8445: Interactive Connectivity Establishment (ICE)"
+    - How NAT traversal works

@@ -115,134 +115,202 @@ formerIds:
   phase-1-promises-close-lower-ballots: level-4-the-late-message
   phase-2-which-value-to-propose: level-5-two-reports
   liveness-duelling-proposers: level-8-the-duel
+
 lecture:
   broken:
     split-vote: no proposer
-    one-leader: no node can take over
-    leader-dead: no node can take over
+    two-claims: a plain vote
     no-phase-1: proposers skip phase 1
     late-accept: acceptors ignore their promises
     any-vote: any reported value may be adopted
     forgotten-value: acceptors keep their state only in memory
   sections:
     Introduction:
-      opening:
-        - Two clients claim the same user name, and five nodes must agree on one owner. This is consensus.
-        - Nodes can crash, and messages can be lost or late, so a crashed node looks like a slow one.
-        - If one node decides and crashes, its answer is lost. If another takes over, both may give the name away.
-        - We will build Paxos by leaving out one rule at a time.
       slides:
-        two-claims/decided: Green wins by R2’s vote. If R2 crashes now, the others see a tie and cannot know who has the name.
+        - at: two-claims/0
+          title: Five nodes must agree which of two clients gets a user name.
+          text: "The clients are green and blue. First try: each node votes for the first claim that reaches it."
+        - at: two-claims/decided
+          title: Green wins by R2’s vote, but if R2 crashes now, the others see a tie.
+        - title: "Consensus: choose one value"
+          points:
+            - Nodes can **crash**, and restart with the data on their disks. They never lie.
+            - Messages can be lost, delayed or duplicated, so a crashed node looks like a slow one.
+            - "**Safety**: two different values are never chosen."
+            - "**Liveness**: some value is eventually chosen."
+          notes: Ask for simpler designs. If one node decides and crashes, its answer is lost. If a second takes over, the first may only be slow, and both give the name away. Leslie Lamport’s Paxos lets a node take over without knowing whether its predecessor has crashed. We will watch it once, and then remove one rule at a time.
     "Level 1: The normal run":
-      opening:
-        - A proposer suggests a value, here a colour. The acceptors, R0 to R4, store it.
-        - One attempt is a ballot, which has a unique number.
-        - "A proposer waits only for a quorum: any majority of the acceptors."
-        - The board has a row for each acceptor, and a column for each ballot. Messages are cards.
+      title: The normal run
       slides:
-        one-ballot/prepared: "Phase 1: the proposer sends a prepare message with its ballot number to all acceptors."
-        one-ballot/promised: An acceptor promises to reject lower ballots, drawn as a wall, and reports the last value that it accepted.
-        one-ballot/quorum: A quorum has promised and reported no value, so the proposer is free to pick one.
-        one-ballot/proposed: "Phase 2: the proposer asks all acceptors to accept its value, green."
-        one-ballot/chosen: A value is chosen once a quorum has accepted it in one ballot, even before any node knows that.
-        one-ballot/learned: The proposer learns the result from three replies. The other two acceptors could have crashed.
+        - at: one-ballot/0
+          title: In Paxos, a proposer suggests a value, and the acceptors decide whether it is chosen.
+          text: "Each row is an **acceptor**. Each column is a **ballot**: one numbered attempt by one **proposer**."
+        - at: one-ballot/promised
+          title: "Phase 1: the proposer sends prepare, and acceptors promise to reject all lower ballots."
+          text: A **promise** is drawn as a wall. The reply also reports the last value that the acceptor has accepted.
+          notes: The prepare message has only the ballot number. It names no value yet, because the replies decide which values are allowed. Here no acceptor has accepted anything. R3 and R4 are slow, and the proposer will not wait for them.
+        - at: one-ballot/proposed
+          title: "Phase 2: a quorum has reported no value, so the proposer asks all to accept green."
+          text: A **quorum** is any majority of the acceptors, here three of five.
+        - at: one-ballot/chosen
+          title: Green is chosen once a quorum has accepted it in one ballot, before any node knows that.
+        - at: one-ballot/learned
+          show: timeline
+          title: The proposer learns the result after two round trips, without R3 and R4.
     "Level 2: No proposer":
-      opening:
-        - Why not just vote? Each acceptor accepts one value, and a majority wins.
-        - Any two majorities share an acceptor, so two values are never chosen. This is safety.
-        - We also want some value to be chosen eventually. This is liveness.
+      title: Why a proposer?
       slides:
-        split-vote/stuck: A plain vote can split. Voting again is unsafe, because a silent acceptor may have completed a majority.
-        one-leader/decided: A single proposer prevents a split, because the acceptors get only one value to accept.
-        leader-dead/gone: If the only proposer crashes, the acceptors wait forever.
+        - at: split-vote/0
+          title: Is a plain vote enough if no node crashes?
+          text: Any two majorities share an acceptor, which votes only once. So a plain vote is safe.
+        - at: split-vote/stuck
+          title: A plain vote can split, and then no value is ever chosen.
+          text: So each ballot has **one proposer**, which offers **one value**. If it crashes, another node starts a higher ballot.
     "Level 3: No phase 1":
-      opening:
-        - Any node may now take over, with a ballot number of its own.
-        - An acceptor may accept one value in each ballot.
-        - What if a new proposer ignores the ballots before its own? With three acceptors, a quorum is two.
+      title: "Taking over: phase 1"
       slides:
-        no-phase-1/decided: A quorum accepts green in ballot 0, so the first client gets the user name.
-        no-phase-1/two-winners: R1 proposes blue without asking, and blue is chosen too. Two clients now own the name.
-        second-proposer/crashed: "The fix is phase 1: ask a quorum first. Here three of five acceptors have chosen green, and the proposer crashes."
-        second-proposer/two-promises: R1 takes over and wants blue. Two acceptors report no value, but two of five are not a quorum.
-        second-proposer/reported: Any three acceptors include one that accepted green. Here R2 reports green from ballot 0, written @0.
-        second-proposer/adopted: R1 cannot tell whether green is chosen, so it has to propose green instead of blue.
-      conclusion:
-        title: "Rule: ask a quorum, and adopt its value"
-        points:
-          - A value is safe if no lower ballot has chosen, or can still choose, a different one.
-          - "A proposer may ignore higher ballots: of any two ballots, the higher one is responsible for agreeing with the lower."
+        - at: second-proposer/0
+          title: How can a new proposer take over from one that has crashed?
+          text: R0 will run ballot 0 for green, on a network that loses messages.
+          notes: "The nodes take turns as the proposer: R0 owns ballot 0, R1 owns ballot 1, and so on. An acceptor may accept one value in each ballot, but acceptances in different ballots do not add up. Ask the class to watch what R0 knows when it crashes."
+        - at: second-proposer/crashed
+          title: Green is chosen, but R0 crashes before it learns that.
+          notes: R0, R2 and R4 have accepted green. R0 had received only two of their replies. Its client sees a timeout, although the write has taken effect. No node knows the outcome.
+        - at: second-proposer/two-promises
+          title: R1 wants blue, and two promises report no value. What will R1 propose?
+          choices: ["Blue, at once", "Blue, after a third promise", Green]
+          notes: The answer is green. Two replies are not a quorum, so R1 has to wait for a third. Any three acceptors include one of the three that chose green.
+        - at: second-proposer/adopted
+          title: Every quorum includes an acceptor of green, so R1 hears of green and adopts it.
+          text: R2 reported green from ballot 0, written @0. R1 cannot tell whether green is chosen, so it must assume that it is.
+        - at: no-phase-1/decided
+          title: "Now remove phase 1: R0 proposes green without asking, and green is chosen."
+          text: From here on there are three acceptors, so a quorum is two. Replies arrive at once.
+        - at: no-phase-1/two-winners
+          title: R1 proposes blue without asking, and two clients own the same name.
+        - title: "Rule: propose only a safe value"
+          points:
+            - A value is **safe** in a ballot if no lower ballot has chosen, or can still choose, a different one.
+            - To find one, ask a quorum, and adopt a value that it reports.
+            - "Higher ballots are not your concern: their proposers follow the same rule."
+          notes: A conflict takes two ballots, and one of them is the higher. Its proposer either proposes the lower ballot’s value, or makes sure that the lower ballot never chooses. The rest of Paxos is a method for finding a safe value.
     "Level 4: The late message":
-      opening:
-        - Proposers now ask a quorum first, and adopt what it reports.
-        - But a reply describes the past, and an accept message of an older ballot may still be on its way.
+      title: Why promises?
       slides:
-        late-accept/one-vote: R0 proposes green in ballot 0, but its accept messages to R1 and R2 are delayed.
-        late-accept/free: R1 and R2 truthfully report no value, so ballot 1 proposes blue.
-        late-accept/late: The delayed message arrives. R1 accepts green in ballot 0, which completes a quorum.
-        late-accept/two-winners: Ballot 1 chooses blue as well. Its proposer did ask first, but the answer stopped being true.
-        late-accept-rejected/late: "The fix: an acceptor rejects every ballot below the highest that it has promised or accepted."
-        kill-red/red-close: With five acceptors, red is one short of being chosen in ballot 0.
-        kill-red/red-dead: Any of R2, R3 and R4 could complete red’s quorum. Once all have promised, ballot 0 is blocked.
+        - at: late-accept/0
+          title: Is it enough to ask, if acceptors do not keep their promises?
+          text: A reply describes the past, and an accept message of an older ballot may still be on its way.
+        - at: late-accept/one-vote
+          title: R0 accepts green in ballot 0, while the other two accept messages are delayed.
+        - at: late-accept/free
+          title: R1 and R2 reported no value, so ballot 1 proposes blue. What can still be chosen?
+          choices: [Only blue, Only green, Both]
+          notes: The answer is both. Point at the two accept messages of ballot 0 that are still in the network. The reports were true when they were sent, but nothing keeps them true.
+        - at: late-accept/two-winners
+          title: The late message completes a quorum for green, and blue is chosen too.
+          notes: R1 accepts green in ballot 0, behind the wall of its promise, and then blue in ballot 1. The proposer of ballot 1 did ask first, but the answer stopped being true.
+        - at: late-accept-rejected/late
+          from: 10
+          title: With the promise kept, R1 rejects the same late message, so green can never be chosen.
+          text: "**Rule**: an acceptor rejects every ballot below the highest that it has promised or accepted. Ballot 0 is now **blocked**."
     "Level 5: Two reports":
-      opening:
-        - A blocked ballot can never choose its value, but some acceptors still hold that value.
-        - A later proposer may therefore hear of several values, and cannot see which one is chosen.
-        - Which value must it adopt?
+      title: Which report?
       slides:
-        any-vote/two-reports: "Blue is chosen. Proposer R2 sees only two reports: green from ballot 0, and blue from ballot 1."
-        any-vote/two-winners: If R2 adopts green, the leftover of a blocked ballot overturns the decision for blue.
-        three-columns/copied: "The fix: a proposer adopts the value of the highest ballot that its quorum reports, here blue."
-        skipped-ballot/quorum: In another run, the highest report is blue from ballot 1. The proposer has heard nothing of green in ballot 2.
-        skipped-ballot/adopted: "Blue is still safe: the quorum has accepted nothing in ballot 2, and has promised never to do so."
-        skipped-ballot/blue-proposed: The proposer of ballot 1 followed the same rule, so ballot 0 cannot choose a different value either.
-        three-rivals/proposed: Ballot 2 is the highest report, and it can still choose blue.
-      conclusion:
-        title: Why the highest report is safe
-        points:
-          - The ballot of that report had one proposal, so it can choose only the value that we adopt.
-          - The ballots between that one and ours are blocked by our quorum’s promises.
-          - The ballots below it were checked by its own proposer, which followed the same rule.
+        - at: any-vote/11
+          title: Blue is chosen, but R0 still holds the blocked ballot’s green.
+          text: A later proposer does not see the board. It sees only the reports of its quorum.
+          notes: As before, green reached only R0 in ballot 0, and ballot 1 asked the other two acceptors and chose blue. In this variant, a proposer may adopt any value that is reported to it.
+        - at: any-vote/two-reports
+          title: R2 hears green@0, and then blue@1. Which rule is safe?
+          choices: [Adopt either report, Adopt the first report, Adopt the highest ballot’s]
+          notes: The answer is the highest ballot’s report. R2 has to apply the rule without seeing the board, so it cannot tell which value is chosen. The next slide plays what the other two rules allow.
+        - at: any-vote/two-winners
+          title: R2 adopts the first report, green, and overturns the decision.
+          text: "**Rule**: adopt the value of the **highest ballot** that the quorum reports."
+          notes: Ballot 2 chooses green, although ballot 1 has already chosen blue. It does not matter how many acceptors report a value, or whose reply came first. Only the ballot counts.
+        - at: skipped-ballot/10
+          title: Why is the highest report safe, even if the quorum misses a later ballot?
+          text: R1 has accepted blue in ballot 1, and R2 green in ballot 2. Ballot 3 will ask only R0 and R1.
+          notes: This is the safety proof, on a correct run. We have to show that no ballot below 3 can choose a value other than the one that ballot 3 proposes. The next three slides take those ballots in three groups.
+        - at: skipped-ballot/quorum
+          title: "Step 1: the ballots between the highest report and ours are blocked, here ballot 2."
+          text: R0 and R1 have accepted nothing in ballot 2, and have promised never to do so. Every quorum includes one of them.
+          notes: If an acceptor of the quorum had accepted ballot 2, that would be the highest report. So their squares in column 2 are empty and behind walls, and no quorum can form without one of them.
+        - at: skipped-ballot/adopted
+          title: "Step 2: the ballot of the highest report had only one proposal, blue, which we adopt."
+          text: R0 cannot tell whether ballot 1 has chosen blue, but it cannot have chosen anything else.
+          notes: Point at column 1. Whether or not ballot 1 ever reaches a quorum, blue is its only proposal, so it cannot conflict with blue in ballot 3.
+        - at: skipped-ballot/16
+          title: "Step 3: the ballots below that report were checked by its own proposer, so blue is safe."
+          text: By induction, blue was safe in ballot 1, so ballot 0 cannot choose another value.
+          notes: "The argument is not circular: ballot 0 has nothing below it, ballot 1 relies on ballot 0, and so on. A lower report gives no such guarantee, since its proposer knew nothing about the later ballots. Every proposal is safe, so two chosen values are always equal."
     "Level 6: The restart":
-      opening:
-        - Disks are slow, so it is tempting to keep an acceptor’s state in memory.
-        - But two quorums may share only one acceptor. What if that acceptor crashes between them?
+      title: Why a disk?
       slides:
-        forgotten-value/decided: R0 and R1 accept green in ballot 0, so green is chosen.
-        forgotten-value/forgot: R1 crashes, and restarts without knowing that it accepted green.
-        forgotten-value/unreported: R1 is the only acceptor in both quorums. It reports no value, so ballot 1 seems free.
-        forgotten-value/two-winners: Blue is chosen as well. So an acceptor must write its state to disk before it replies.
+        - at: forgotten-value/decided
+          title: Green is chosen, but the acceptors have it only in memory.
+          text: Two quorums may share only one acceptor. What if that acceptor restarts between them?
+        - at: forgotten-value/unreported
+          title: R1 restarts empty, so no promise for ballot 1 reports green.
+        - at: forgotten-value/two-winners
+          title: Blue is chosen too, because the only shared acceptor has forgotten green.
+          text: "**Rule**: an acceptor writes each promise and accepted value to disk before it replies."
     "Level 7: All rules":
-      opening:
-        - A proposer takes a ballot number of its own that it has never used, and collects promises for it from a quorum.
-        - "It proposes one value: the reported value with the highest ballot, or else its own."
-        - An acceptor rejects every ballot below the highest that it has promised or accepted.
-        - A promise reports the last accepted value with its ballot.
-        - A node writes its state to disk before it sends.
+      title: The algorithm
       slides:
-        three-columns/blue-won: With all rules, ballot 1 may choose blue, because the promises of R1 and R2 have blocked green.
-        three-columns/end: Every later quorum includes an acceptor of blue, so every later ballot proposes blue again.
-        lost-accept/unheard: A value that only a minority has accepted can be lost, if the next quorum misses those acceptors.
-        lost-accept-heard/heard: If the quorum hears of the minority’s value, the proposer adopts it. Both outcomes are safe, since nothing was chosen.
+        - title: Lamport’s Paxos in full
+          table:
+            - [Step, Node, Rule]
+            - [1a, Proposer, "Pick an unused ballot b of your own, and send prepare(b)."]
+            - [1b, Acceptor, "If b is above your promise, promise b, and report your last accepted ballot and value."]
+            - [2a, Proposer, "With a quorum of promises, send accept(b, v). The value v is that of the highest report, or else your own."]
+            - [2b, Acceptor, "Unless you have promised a higher ballot, promise b and accept v."]
+          notes: Each node writes its state to disk before it sends. That includes the proposer’s ballot number, which it must not reuse after a restart. A value is chosen when a quorum accepts it in one ballot. With three acceptors, two values and three ballots, these rules have 185,369 states, and a model checker finds none with two chosen values.
+        - at: duel/2
+          show: algorithm
+          title: In the code, an acceptor compares the ballot with its promise, and then reports.
+          notes: The highlighted lines are those that R2 has just run for prepare(0). Ask the class which of today’s failures each line prevents.
+        - at: duel/5
+          show: algorithm
+          title: The proposer may use its own value only because no promise reported one.
+          notes: R0 has a quorum of promises for ballot 0, and sends its one accept message. R1 has meanwhile started ballot 1, which leads to the next section.
+        - at: duel/overtaken
+          show: algorithm
+          title: An acceptor stores the value with its ballot, unless it has promised a higher ballot.
+          notes: R0 accepts green in ballot 0. The first comparison is the rule that stopped the late message. Accepting also counts as a promise, because an acceptor may have missed the prepare message.
     "Level 8: The duel":
-      opening:
-        - The rules guarantee safety. Do they also guarantee that a value is ever chosen?
-        - R0 owns the even ballots, and R1 the odd ones. Each starts a higher ballot when its own has failed.
+      title: Liveness
       slides:
-        duel/blocked: R1 collects promises for ballot 1 before R0’s value reaches a quorum, which blocks ballot 0.
-        duel/blocked-again: R0 responds with ballot 2, whose promises block ballot 1.
-        duel/end: After eight ballots no value is chosen, although both proposers follow every rule. This is a livelock.
-        duel-backoff/decided: If a blocked proposer waits a random time, one ballot soon completes. Timing affects only liveness, never safety.
+        - at: duel/overtaken
+          title: R0 and R1 retry with higher ballots when blocked. Must one of them succeed?
+          choices: ["Yes, if no message is lost", "Yes, if no node crashes", No]
+          notes: The answer is no. R0 owns the even ballots, and R1 the odd ones. Green needs one more acceptor, but R1 is already collecting promises for ballot 1. Ask what happens if that timing repeats.
+        - at: duel/blocked-again
+          title: "No: ballot 1’s promises block ballot 0, and ballot 2’s promises block ballot 1."
+        - at: duel/end
+          title: After eight ballots no value is chosen, although both proposers follow every rule.
+          text: This is a **livelock**. Real systems end it with **random backoff**, or by electing one **leader**.
+          notes: "No better rule can remove the livelock: by the FLP theorem, no deterministic protocol guarantees both safety and liveness in this model. Real systems therefore add timing. The election of a leader needs no consensus of its own, because two leaders are just two proposers. A wrong timeout can delay Paxos, but cannot make it choose two values."
     "In practice: Multi-Paxos":
-      opening:
-        - A database agrees on a log of commands, with one instance of Paxos for each position, called a slot.
-        - One leader runs phase 1 once for all slots, so each command takes one round trip.
-        - Here the leader R0 has crashed, and R1 takes over.
+      title: Multi-Paxos
       slides:
-        multi-paxos/gap: The new leader must propose the values reported for slots 4 and 5 again. No promise reports a value for slot 3.
-        multi-paxos/no-op: No node may apply the commands after a gap, so the leader fills slot 3 with a no-op, which does nothing.
+        - at: multi-paxos/committed-first
+          title: To agree on a log, a leader runs phase 1 once, and then only phase 2 per command.
+          text: Each position in the log, or **slot**, is one instance of Paxos. Each row is one node’s copy of the log.
+        - at: multi-paxos/gap
+          title: R0 crashes, and its successor’s quorum reports values for slots 4 and 5, but not for 3.
+        - at: multi-paxos/gap-closed
+          title: R1 proposes the reported x=4 again, and fills the gap with a no-op.
+          text: No node may apply the commands after a gap. A **no-op** is a command that does nothing.
+          notes: Slot 5 follows in the same way. Only R0 had accepted z=3 for slot 3, so it was not chosen. Chubby uses Multi-Paxos. Raft says term for ballot, and index for slot.
   summary:
-    - A value is chosen when a quorum accepts it in one ballot, and any two quorums share an acceptor.
-    - Phase 1 closes the lower ballots, and reveals what they may have chosen.
-    - Phase 2 proposes the reported value with the highest ballot.
-    - Paxos never chooses two values, but it needs backoff or a leader to choose one.
+    - A value is **chosen** when a quorum accepts it in one ballot, and any two quorums share an acceptor.
+    - "**Phase 1** closes the lower ballots, and reveals what they may have chosen."
+    - "**Phase 2** proposes the reported value with the highest ballot."
+    - Safety always holds. Liveness needs backoff or a leader.
+  sources:
+    - The Part-Time Parliament
+    - Paxos Made Simple
+    - Paxos Made Live
+    - Paxos.tla and Voting.tla, in the TLA+ examples
+    - Consensus Board Game

@@ -4,8 +4,10 @@ import { articleTopics } from '#catalog/article-topics.ts';
 import { listPackages, parseNotices } from '#player/offline/licences.ts';
 import { packPage } from '#player/offline/pack-page.ts';
 import { packTalk } from '#player/offline/pack-talk.ts';
+import { getFigurePath, type SlideFigure } from '#player/talk/talk.ts';
 import { readTalkFile } from '#site/talk/editor/read-talk-file.ts';
 import { getBuiltFile } from '../support/built-site.ts';
+import { loadRunAt } from '../support/runs.ts';
 import { readLecture } from '../support/talks.ts';
 
 const SITE = new URL('http://localhost:4321');
@@ -47,6 +49,44 @@ for (const id of ['lsm', 'paxos', 'nat', 'crdt', 'flp']) {
     for (const pattern of [/font\/woff2;base64,.{200}/g, /style id=\\"svelte-\w+/g]) {
       const found = html.match(pattern)!;
       expect(found).toHaveLength(new Set(found).size);
+    }
+  });
+}
+
+/** Words that fit two lines above a figure. */
+const MAX_HEADLINE_WORDS = 20;
+
+async function findFrame(figure: SlideFigure): Promise<number> {
+  const name = figure.stops[0]!;
+  const { labels } = await loadRunAt(getFigurePath(figure));
+  return labels[name] ?? Number(name);
+}
+
+for (const id of ['lsm', 'paxos', 'nat', 'crdt', 'flp', 'raft', 'isolation']) {
+  const { article } = articleTopics.find((topic) => topic.id === id)!;
+
+  test(`the ${id} lecture has questions, short headlines, notes and sources`, () => {
+    const { slides } = readLecture(article!);
+    expect(slides.filter(({ choices }) => choices).length).toBeGreaterThanOrEqual(3);
+    const titles = slides.map(({ title }) => title);
+    expect(titles.filter((title) => title.split(' ').length > MAX_HEADLINE_WORDS)).toEqual([]);
+    const story = slides.filter(({ section }) => section !== 'Summary');
+    expect(story.filter(({ notes }) => !notes).map(({ title }) => title)).toEqual([]);
+    expect(slides.at(-1)!.notes!.match(/https:/g)!.length).toBeGreaterThanOrEqual(3);
+  });
+
+  test(`each run of the ${id} lecture only moves forward, and answers its questions`, async () => {
+    const { slides } = readLecture(article!);
+    const reached = new Map<string, number>();
+    for (const [i, { figure, title, choices }] of slides.entries()) {
+      if (!figure) continue;
+      const frame = await findFrame(figure);
+      expect(frame, title).toBeGreaterThanOrEqual(reached.get(figure.scenario) ?? 0);
+      reached.set(figure.scenario, frame);
+      if (!choices) continue;
+      const answer = slides[i + 1]!.figure;
+      expect(answer?.scenario, title).toBe(figure.scenario);
+      expect(await findFrame(answer!), title).toBeGreaterThan(frame);
     }
   });
 }
