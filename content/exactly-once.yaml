@@ -61,3 +61,31 @@ formerIds:
   the-holder-sleeps: why-a-lock-is-not-enough
   lock: why-a-lock-is-not-enough
   what-to-do-on-monday: in-practice-payments-webhooks-and-queues
+
+lecture:
+  sections:
+    Crashes and retries:
+      opening:
+        - Each execution of the handler is an **attempt**.
+        - An attempt can crash, pause, or lose its database connection.
+        - The client sees a timeout in all three cases.
+    At-least-once or at-most-once:
+      opening:
+        - One failure case is left.
+        - If the handler crashes between the charge and the commit, the database rolls the idempotency key back, so the retry charges again.
+        - Let’s try moving the charge after the commit.
+    "Reading the outbox: polling or change data capture":
+      opening:
+        - An outbox row can also be an event that the relay sends to another service, the **consumer**.
+        - How does the relay find the new rows?
+        - The obvious method is to remember the highest ID that it has sent, and to poll for higher IDs.
+      slides:
+        late-commit/marking: One fix is to mark each row as sent, and to poll for unmarked rows.
+        late-commit/xmin: Another is to store each row’s transaction ID, and to poll only below the oldest open transaction.
+        late-commit/log: A third fix is to read the database’s write-ahead log, which lists changes in commit order.
+    "In practice: payments, webhooks and queues":
+      opening:
+        - Store the idempotency key before the first call to a payment provider.
+        - Finish retrying before the provider forgets the key.
+      slides:
+        your-handler/tiles: false

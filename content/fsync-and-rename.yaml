@@ -74,3 +74,21 @@ formerIds:
   torn-pages-and-checkpoints: torn-pages
   bill: recovery
   what-to-do-on-monday: in-practice-saving-files-safely
+
+lecture:
+  sections:
+    "The write path: page cache and writeback":
+      opening:
+        - Most programs save a file by opening it, writing the data and closing it.
+        - These calls change only a copy in the kernel’s memory, the **page cache**.
+        - A changed block is **dirty** until the kernel writes it back to the disk.
+    Atomic writes with rename:
+      slides:
+        rename-then-fsync/disks: An fsync after the rename leaves the same six corrupt states, because the rename may reach the disk first.
+    "Durability: fsync the directory":
+      slides:
+        folder-only/cut: Syncing only the directory makes the rename durable without the data, which can leave an empty file.
+        backup-first/disks: If the old file is first renamed to a backup, a crash can leave no file under the original name.
+    "In practice: saving files safely":
+      slides:
+        your-save/disks: false

@@ -64,3 +64,12 @@ formerIds:
   race: piece-hedged-requests
   fleet: piece-hedged-requests
   term-coordinated-omission: piece-load-test
+
+lecture:
+  sections:
+    Queue, utilization and goodput:
+      slides:
+        retry-storm/storm: In a retry storm, throughput is at its maximum while goodput is zero.
+    "In practice: retry and queue settings":
+      slides:
+        your-service/end: false

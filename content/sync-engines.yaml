@@ -76,3 +76,9 @@ further:
     by: TanStack DB, pull request 651
     url: https://github.com/TanStack/db/pull/651
     note: Explains why a client can wait in vain for its transaction ID.
+
+lecture:
+  sections:
+    "Rebase: rerunning pending changes":
+      slides:
+        rebase/rebased: The phone undoes Ada’s pending change, applies Ben’s entry and reruns her booking, which now gets seat 2.

@@ -35,28 +35,57 @@ const segmenter = new Intl.Segmenter('en', { granularity: 'sentence' });
 
 const getText = (element: HTMLElement): string => element.text.replaceAll(/\s+/g, ' ').trim();
 
+/** The segmenter does not start a sentence at a name in lower case, such as “fsync”. */
+const LOWER_CASE_START = /(?<=\w{4}\. )[a-z]/g;
+
+/** Splits a text into sentences, each with the offset of its first character. */
+function locateSentences(text: string): { readonly sentence: string; readonly start: number }[] {
+  const capitalized = text.replaceAll(LOWER_CASE_START, (letter) => letter.toUpperCase());
+  return Array.from(segmenter.segment(capitalized), ({ segment, index }) => ({
+    sentence: text.slice(index, index + segment.length).trim(),
+    start: index,
+  }));
+}
+
 export const splitSentences = (text: string): string[] =>
-  Array.from(segmenter.segment(text), ({ segment }) => segment.trim());
+  locateSentences(text).map(({ sentence }) => sentence);
 
 /** Returns the sentence of a block in which an element starts. */
 function findSentence(block: HTMLElement, element: HTMLElement, html: string): string {
   const before = parse(html.slice(block.range[0], element.range[0])).text;
   const offset = before.replaceAll(/\s+/g, ' ').trimStart().length;
-  return segmenter.segment(getText(block)).containing(offset)?.segment.trim() ?? getText(element);
+  const found = locateSentences(getText(block)).findLast(({ start }) => start <= offset);
+  // A slide lacks the code or list that a colon introduces.
+  return found?.sentence.replace(/:$/, '.') ?? getText(element);
 }
 
 /** Words with which a sentence refers to something else on the article's page. */
 const REFERENCE =
   /\b(th(e|is|ese) (following|next figure|table|commands?|queries|query|code|list)|(figure|table|code|list) (below|above))\b|:$/i;
 
-/** Returns a paragraph's text without what announces a block, since no slide would show that. */
+/** Requests to use a figure's controls, which a slide does not have. */
+const INSTRUCTION =
+  /(^|^then |, |\band |\bor |you can (also )?)(press|paste|drag|tap|select (an?|any)|switch that) /i;
+
+const omitInstructions = (block: HTMLElement): string =>
+  splitSentences(getText(block))
+    .filter((sentence) => !INSTRUCTION.test(sentence))
+    .join(' ');
+
+/**
+ * Returns a paragraph's text for a slide without a picture. It omits what announces a block or a
+ * control, and refers to the figure as the next one.
+ */
 function omitAnnouncements(block: HTMLElement): string {
   const next = block.nextElementSibling;
   const isBeforeBlock = next?.matches('pre, table') || next?.querySelector('pre, table');
   const sentences = splitSentences(getText(block));
   // A figure may contain a table too, but has slides of its own.
   if (isBeforeBlock && !next!.classList.contains('dock')) sentences.pop();
-  return sentences.filter((sentence) => !REFERENCE.test(sentence)).join(' ');
+  return sentences
+    .filter((sentence) => !REFERENCE.test(sentence) && !INSTRUCTION.test(sentence))
+    .join(' ')
+    .replaceAll(/\b(the) figure\b/gi, '$1 next figure');
 }
 
 function readFigure(pointer: HTMLElement, findFigure: FindFigure): SlideFigure {
@@ -67,10 +96,10 @@ function readFigure(pointer: HTMLElement, findFigure: FindFigure): SlideFigure {
 
 function readParagraph(block: HTMLElement, html: string, findFigure: FindFigure): Paragraph {
   const pointer = block.querySelector('a[data-points]');
-  if (!pointer) return { text: getText(block), standalone: omitAnnouncements(block) };
+  if (!pointer) return { text: omitInstructions(block), standalone: omitAnnouncements(block) };
   const figure = readFigure(pointer, findFigure);
   if (!pointer.classList.contains('to-frame'))
-    return { text: getText(block), sentence: findSentence(block, pointer, html), figure };
+    return { text: omitInstructions(block), sentence: findSentence(block, pointer, html), figure };
   for (const label of block.querySelectorAll('.to-frame, .kicker')) label.remove();
   const text = getText(block);
   if (block.classList.contains('question')) {

@@ -113,6 +113,15 @@ test('no slide has a footnote, or announces code, a table or a list', () => {
   expect(points.slice(1, -1)).toEqual([['One.'], ['Two.'], ['Three.']]);
 });
 
+test('no slide refers to a control or a picture that it lacks, or ends with a colon', () => {
+  const html = `<h2 id="a">A</h2><p>The figure has two servers. To test yours, paste it there.</p>
+    <p>It returns. fsync ${point('vote/end', 'then waits')} for the disk:</p><pre>fsync(f)</pre>`;
+  expect(createSlides('', html).slice(1, -1)).toMatchObject([
+    { points: ['The next figure has two servers.'], notes: 'The figure has two servers.' },
+    { title: 'fsync then waits for the disk.' },
+  ]);
+});
+
 test.each([
   ['sections: { Votes: { slides: [{ at: vote, title: X }] } }', 'scenario/frame'],
   ['sections: { Votes: { slides: [{ at: vote/0, title: X, txt: Y }] } }', 'text'],
