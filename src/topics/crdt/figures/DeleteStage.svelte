@@ -47,6 +47,7 @@ provideFacts(() =>
   minRows={rowCount}
   maxRows={rowCount}
   text="line"
+  hasShortRuns
   onselect={pick}
   panelWidth={440}
   settings={controller && settings}

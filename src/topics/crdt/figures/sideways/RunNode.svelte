@@ -65,7 +65,7 @@ const hiddenCount = $derived(row.end - row.first - (cells?.length ?? 0));
   align-items: center;
   min-width: 0;
   height: 100%;
-  font-size: max(var(--node-font, 15px), var(--min-font, 0px));
+  font-size: max(var(--node-font, 15px), var(--min-font, 0px), var(--large-font, 0px));
   line-height: 1.2;
 }
 .stem {
@@ -79,7 +79,7 @@ b {
   padding: 0 1px;
   background: var(--ground, var(--card));
   color: var(--own-ink);
-  font: 700 12px / 1 var(--sans);
+  font: 700 max(12px, 0.85 * var(--large-font, 0px)) / 1 var(--sans);
 }
 b:empty {
   display: none;
@@ -88,8 +88,8 @@ b:empty {
   display: flex;
   align-items: center;
   justify-content: center;
-  min-width: min(26px, var(--row-height, 26px) - 2px);
-  height: min(26px, 100% - 2px);
+  min-width: min(var(--node-size, 26px), var(--row-height, 26px) - 2px);
+  height: min(var(--node-size, 26px), 100% - 2px);
   padding: 0 var(--node-padding, 7px);
   border: 1.5px solid var(--own);
   border-radius: var(--corner);
@@ -131,7 +131,7 @@ b:empty {
   flex: none;
   place-items: center;
   align-self: stretch;
-  min-width: calc(min(26px, var(--row-height, 26px) - 2px) - 2px);
+  min-width: calc(min(var(--node-size, 26px), var(--row-height, 26px) - 2px) - 2px);
   margin: -1px 1px -1px calc(-1px - var(--node-padding, 7px));
   border-radius: var(--corner);
   background: var(--own);
@@ -182,7 +182,7 @@ b:empty {
   position: relative;
   display: grid;
   flex: 0 1 54px;
-  grid-template: 50% 50% / min(26px, 100%);
+  grid-template: 50% 50% / min(var(--node-size, 26px), 100%);
   place-items: center;
   min-width: 0;
   width: 54px;

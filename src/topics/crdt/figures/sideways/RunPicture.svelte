@@ -34,6 +34,8 @@ interface Props extends StageParts {
   text: 'none' | 'line' | 'list' | 'page';
   /** Whether the part above has three columns. */
   isTrio?: boolean;
+  /** Whether the runs are short enough for a slide to draw them as large as their rows allow. */
+  hasShortRuns?: boolean;
   /** Part above the trees, as items of the picture's grid. */
   children?: Snippet;
 }
@@ -47,6 +49,7 @@ const {
   maxRows,
   text,
   isTrio = false,
+  hasShortRuns = text === 'list',
   children,
   ...parts
 }: Props = $props();
@@ -133,6 +136,7 @@ describePicture(() => describePanels(panels));
   class:grows={mayGrow}
   class:fits-wide={neededHeight <= height - top}
   class:trio={isTrio}
+  class:short-runs={hasShortRuns}
   style="--columns: span {6 /
     panels.length}; --wide-gap: {gap}px; --height: {height}px; --above: {top}px"
 >
@@ -268,6 +272,12 @@ describePicture(() => describePanels(panels));
 }
 :global([data-min-font]) :is(.hint, .cause) {
   display: none;
+}
+@container (width >= 560px) {
+  :global([data-min-font]) .short-runs .grid {
+    --large-font: calc(0.54 * var(--row-height));
+    --node-size: calc(var(--row-height) - 4px);
+  }
 }
 /* A long result makes the picture higher. Sizes that follow the content double the cost of a step. */
 .grows {

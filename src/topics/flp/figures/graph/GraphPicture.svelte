@@ -22,6 +22,10 @@ const marker = $derived(props.view.current);
 const { current } = $derived(view);
 const { preview } = $derived(props);
 const isDimmed = (id: string): boolean => preview !== null && !preview.reachable.has(id);
+/** Position up to which a bivalent run has explored the graph. A slide fades what lies beyond it. */
+const frontier = $derived(
+  current.valency === 'bivalent' ? Math.max(current.x, ...view.next.map(({ to }) => to.x)) : 1,
+);
 </script>
 
 {#each view.regions as { id, x, y, width, height, valency } (id)}
@@ -39,6 +43,7 @@ const isDimmed = (id: string): boolean => preview !== null && !preview.reachable
   <line
     class="edge-{kind}"
     class:dimmed={isDimmed(from.id) || isDimmed(to.id)}
+    class:ahead={to.x > frontier}
     x1={toPercent(from.x)}
     y1={toPercent(from.y)}
     x2={toPercent(to.x)}
@@ -62,7 +67,9 @@ const isDimmed = (id: string): boolean => preview !== null && !preview.reachable
   {#if id !== current.id || id !== marker.id}
     <svg x={toPercent(x)} y={toPercent(y)} overflow="visible">
       {#if id === preview?.id}<circle class="pointed" r="14" />{/if}
-      <g class:dimmed={isDimmed(id)}><Glyph {valency} x={0} y={0} r={8} /></g>
+      <g class:dimmed={isDimmed(id)} class:ahead={x > frontier}>
+        <Glyph {valency} x={0} y={0} r={8} />
+      </g>
     </svg>
   {/if}
 {/each}
@@ -99,7 +106,8 @@ line {
   stroke-opacity: 1;
   stroke-width: 4;
 }
-.dimmed {
+.dimmed,
+:global([data-min-font] .graph.small) .ahead {
   opacity: 0.15;
 }
 .pointed {

@@ -127,11 +127,8 @@ b {
     display: none;
   }
 }
-:global([data-min-font]) .goal {
-  display: none;
-}
+/* Nobody plays on a slide. */
 :global([data-min-font]) .status {
-  justify-content: end;
-  min-height: 0;
+  display: none;
 }
 </style>

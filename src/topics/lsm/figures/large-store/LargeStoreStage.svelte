@@ -188,7 +188,7 @@ describePicture(() => ({
           ['calm', 'written long ago'],
         ]}
       >
-        <LegendItem meaning="lookup (drag it)" width={8}>
+        <LegendItem meaning={controller ? 'lookup (drag it)' : 'lookup'} width={8}>
           <line class="lookup" y1="-8" y2="8" /><circle class="lookup" r="3.5" />
         </LegendItem>
       </Legend>

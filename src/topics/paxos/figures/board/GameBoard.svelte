@@ -29,10 +29,17 @@ const stage = getStage<typeof gameEngine>();
 const { frame, frames, scenario, controller } = $derived(stage);
 const { board } = $derived(frame.state.config);
 
+/** An audience cannot press cards, so those without an effect would only distract it. */
+let isSlide = $state(false);
+$effect(() => {
+  isSlide = document.documentElement.dataset.view === 'slide';
+});
+
 // A step changes few squares and cards, and only those are rendered again.
 let drawn: BoardView | undefined;
 const view = $derived.by(() => {
   const whole = createGameView(frames, frame.index, {
+    omitsIdleCards: isSlide,
     selected: controller?.selection.ballot,
     hinted: controller?.hintedAction,
     refused: controller?.refusedAction?.action,

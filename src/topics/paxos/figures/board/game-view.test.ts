@@ -49,6 +49,16 @@ describe('when R2 promises the second proposer', () => {
   });
 });
 
+test('a slide has a card without an effect only just before it is rejected', () => {
+  const listIdle = (frame: string | number, omitsIdleCards: boolean) =>
+    listCards(viewAt('late-accept-rejected', frame, { omitsIdleCards })).filter(
+      ({ tone }) => tone === 'idle',
+    );
+  expect(listIdle(9, false)).not.toEqual([]);
+  expect(listIdle(9, true)).toEqual([]);
+  expect(listIdle(10, true)).toMatchObject([{ kind: '2a', ballot: 0, member: 1 }]);
+});
+
 describe('when R3 has reports of green and of blue', () => {
   test('ballot 1 is blocked, and ballot 2 can still choose', () => {
     const { columns } = viewAt('three-rivals', 'quorum');

@@ -1,7 +1,7 @@
 import type { FrameOf } from '#core/engine.ts';
 import { findBlockedVote } from '../../engine/game/captions.ts';
 import type { gameEngine } from '../../engine/game/engine.ts';
-import { isCrashed, listVotedValues } from '../../engine/game/messages.ts';
+import { isCrashed, isSameMessage, listVotedValues } from '../../engine/game/messages.ts';
 import { nameBallot } from '../../engine/game/names.ts';
 import { rules } from '../../engine/game/rules.ts';
 import type { GameAction, GameState, MessageKey } from '../../engine/game/types.ts';
@@ -47,6 +47,8 @@ export interface GameViewOptions {
   readonly hidesAnswer?: boolean;
   /** Whether a card that would have no effect goes into the stack of a full track, or is left out. */
   readonly stacksIdleCards?: boolean;
+  /** Whether such a card is always left out, unless the next step delivers it. */
+  readonly omitsIdleCards?: boolean;
 }
 
 /** Rules that only decide which value is proposed. */
@@ -185,7 +187,10 @@ export function createGameView(
       affected,
       next,
       isOwnRun: Boolean(options.isOwnRun) && !options.hinted,
-    }),
+    }).filter(
+      (card) =>
+        !options.omitsIdleCards || card.tone !== 'idle' || (next && isSameMessage(card, next)),
+    ),
   ];
   const refusal = options.refused && rules.getRefusal(state, options.refused);
   const chosen = listChosenInOrder(history);
