@@ -6,6 +6,7 @@ import { devServerTest as test } from '../support/dev-server.ts';
 import { downloadFile } from '../support/downloads.ts';
 import { createBlogPage, readEmbedCode, serveHostPage } from '../support/host-page.ts';
 import { expect as expectSoon, FigureView, simulateReader } from '../support/site.ts';
+import { readHeadline } from '../support/talks.ts';
 
 /** The development server compiles each page and each topic on first use. */
 const expect = expectSoon.configure({ timeout: 180_000 });
@@ -117,9 +118,7 @@ async function checkFollowing(page: Page) {
   while (!(await page.getByTitle('The current figure').count()))
     await page.keyboard.press('PageDown');
   await expect(locateEmbedded(follower)).toBeVisible();
-  await expectSoon(follower.locator('.sentence')).toHaveText(
-    (await page.locator('h1').textContent())!,
-  );
+  await expectSoon(follower.locator('.sentence')).toHaveText(await readHeadline(page));
   await follower.close();
 }
 

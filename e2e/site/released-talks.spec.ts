@@ -3,7 +3,7 @@ import { parseLecture, type Slide } from '#player/talk/talk.ts';
 import type { RecordedStop, RecordedTalk } from '../../compat/recorders/talks.ts';
 import { listDistinctEntries } from '../../compat/releases.ts';
 import { expect, sharedPageTest, test } from '../support/site.ts';
-import { LOAD_TIMEOUT, locateFigure, readLecture } from '../support/talks.ts';
+import { LOAD_TIMEOUT, locateFigure, readHeadline, readLecture } from '../support/talks.ts';
 
 /** Presses the clicker once for each stop of the next slide. */
 async function expectSlide(
@@ -46,7 +46,7 @@ for (const [commit, name, talk] of listDistinctEntries<RecordedTalk>('2b10bb44',
     sharedPageTest(`${address} of ${commit} opens a slide of its lecture`, async ({ page }) => {
       await page.goto(address);
       const titles = readLecture(name).slides.map(({ title }) => title);
-      expect(titles).toContain(await page.locator('.slide h1').textContent());
+      expect(titles).toContain(await readHeadline(page));
     });
   }
 }

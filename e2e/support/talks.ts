@@ -21,6 +21,10 @@ export const readLecture = (slug: string): Talk =>
 export const locateFigure = (page: Page, iframe = '[title="The current figure"]'): Locator =>
   page.frameLocator(iframe).locator('section.figure[data-ready]');
 
+/** Reads the current slide's headline, without the name of a section that it starts. */
+export const readHeadline = (page: Page): Promise<string> =>
+  page.locator('.slide h1').evaluate((heading) => heading.lastChild!.textContent!.trim());
+
 /** Waits until a figure shows the frame of a lecture's slide, and returns the frame's index. */
 export async function expectFrameOf(shown: Locator, { figure }: Slide): Promise<number> {
   const { labels, captionAt } = await loadRunAt(getFigurePath(figure!));
