@@ -117,6 +117,7 @@ formerIds:
   liveness-duelling-proposers: level-8-the-duel
 
 lecture:
+  subtitle: How nodes that can crash agree on one value, and why each rule of the protocol is needed.
   broken:
     split-vote: no proposer
     two-claims: a plain vote

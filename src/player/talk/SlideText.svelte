@@ -19,7 +19,9 @@ const { runs, isNarrating }: Props = $props();
 <style>
 p {
   grid-area: 1 / 1;
-  margin: 0;
+  margin: 0 0 5px;
+  /* It scales with the figure, and has to stay smaller than the headline. */
+  font-size: min(1em, max(2.05cqw, 14px));
   text-wrap: pretty;
 }
 /* The text is part of the slide, and an empty band would draw the eye. */

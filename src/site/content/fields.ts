@@ -43,6 +43,7 @@ const lectureSection = createObject({
   conclusion: v.optional(createObject({ title: text, points })),
 });
 const lecture = createObject({
+  subtitle: optionalText,
   sections: v.optional(v.record(v.string(), lectureSection), {}),
   broken: textsByKey,
   summary: v.optional(points),

@@ -166,7 +166,8 @@ export function createLecture(
   const story = sections.flatMap((section) => createSectionSlides(section, article, findFigure));
   checkFlaws([...story, ...sections.flatMap(({ paragraphs }) => paragraphs)], article);
   const summary = lecture.summary ?? findSummary(sections, article);
-  const points = lecture.summary ? [standfirst] : [standfirst, GENERATED_NOTE];
+  const { subtitle = standfirst } = lecture;
+  const points = lecture.summary ? [subtitle] : [subtitle, GENERATED_NOTE];
   const slides: Slide[] = [
     { title, section: title, points, notes: description },
     ...story,
