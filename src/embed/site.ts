@@ -2,8 +2,8 @@
 const PAGES = [
   '404|about|follow|glossary|search|start|today|yours|slides(/talk)?',
   '(articles|figures|pieces|present)(/[^/]+)?',
-  '(play|proofs|simulators)(/[^/]+){0,2}',
-  '(cards|embed|oembed|stills)(/[^/]+){0,3}',
+  '(proofs|simulators)(/[^/]+){0,2}',
+  '(cards|embed|oembed|play|stills)(/[^/]+){0,3}',
 ];
 const PAGE_OR_FILE = new RegExp(`(/(${PAGES.join('|')}))?(/[^/]+\\.(html|ics|json|xml))?$`);
 /** Every site has this file, and lets other origins read it. */

@@ -2,6 +2,7 @@
 <script lang="ts">
 import { tick } from 'svelte';
 import type { Talk } from '#player/talk/talk.ts';
+import { keepLastStops, listPositions } from './positions.ts';
 import type { FileFormat } from './talk-files.ts';
 
 type TalkFormat = FileFormat | 'pdf';
@@ -24,6 +25,29 @@ let share = $state(0);
 let status = $state('');
 let cancelButton = $state<HTMLButtonElement>();
 
+/** Number of pages that further stops must add before the lecturer is asked whether to print them. */
+const MIN_SAVED_PAGES = 5;
+let versions = $state.raw<readonly { readonly label: string; readonly choose: () => void }[]>([]);
+
+/** Resolves with the talk to print, which the lecturer may have to choose. */
+async function choosePages(whole: Talk): Promise<Talk> {
+  const brief = { ...whole, slides: keepLastStops(whole.slides) };
+  const countPages = ({ slides }: Talk): number => listPositions(slides).length;
+  if (countPages(whole) - countPages(brief) < MIN_SAVED_PAGES) return whole;
+  const { promise, resolve } = Promise.withResolvers<Talk>();
+  const offer = (name: string, talk: Talk) => ({
+    label: `${name}: ${countPages(talk)} pages`,
+    choose: () => resolve(talk),
+  });
+  const drawing = status;
+  status = 'Some figures have several stops. Which do you want to print?';
+  versions = [offer('The last', brief), offer('All', whole)];
+  const chosen = await promise;
+  [versions, status] = [[], drawing];
+  cancelButton?.focus();
+  return chosen;
+}
+
 /** Returns the message for the reader. A downloaded file has only the script that prints. */
 async function create(format: TalkFormat, signal: AbortSignal): Promise<string> {
   const report = (done: number): void => {
@@ -32,7 +56,7 @@ async function create(format: TalkFormat, signal: AbortSignal): Promise<string> 
   };
   if (format === 'pdf') {
     const [{ printTalk }, talk] = await Promise.all([import('./talk-deck.ts'), getTalk()]);
-    await printTalk(talk, report);
+    await printTalk(await choosePages(talk), report);
     return 'In the print dialog, choose “Save as PDF” for a file, and 4 pages per sheet for a handout.';
   }
   const [{ downloadTalk }, talk] = await Promise.all([import('./talk-files.ts'), getTalk()]);
@@ -45,7 +69,7 @@ export async function download(format: TalkFormat): Promise<void> {
   const { signal } = job;
   const finish = (message: string): void => {
     if (document.activeElement === cancelButton) void tick().then(() => buttons[format]!.focus());
-    [job, status] = [null, message];
+    [job, status, versions] = [null, message, []];
   };
   signal.onabort = () => finish('Cancelled. Nothing was saved.');
   // A browser draws no pictures in a hidden tab.
@@ -75,7 +99,11 @@ export async function download(format: TalkFormat): Promise<void> {
 <div class:busy={job}>
   <span aria-live="polite">{status}</span>
   {#if job}
-    <progress value={share} aria-label="Progress of the download"></progress>
+    {#each versions as { label, choose } (label)}
+      <button type="button" class="button" onclick={choose}>{label}</button>
+    {:else}
+      <progress value={share} aria-label="Progress of the download"></progress>
+    {/each}
     <button type="button" class="button" bind:this={cancelButton} onclick={() => job?.abort()}>
       Cancel
     </button>
@@ -86,6 +114,7 @@ export async function download(format: TalkFormat): Promise<void> {
 div {
   display: flex;
   flex: 1 0 100%;
+  flex-wrap: wrap;
   align-items: center;
   gap: 10px;
 }
@@ -94,7 +123,7 @@ div {
 }
 progress {
   flex: 1;
-  min-width: 0;
+  min-width: 60px;
   accent-color: var(--accent);
 }
 </style>

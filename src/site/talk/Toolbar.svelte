@@ -21,6 +21,8 @@ const { slide, position, isTrying } = $derived(presentation);
 const { home, slides } = $derived(talk);
 const isMyTalk = document.getElementById(TALK_ID) === null;
 let list: HTMLElement;
+/** A pointer that only rests at the upper edge must not keep the bar over the headline. */
+let isPointing = $state(false);
 
 const press = (key: string) => (): void => void presentation.press({ key });
 
@@ -30,7 +32,8 @@ function revealCurrent({ newState }: ToggleEvent): void {
 }
 </script>
 
-<nav class="small-controls" aria-label="Talk">
+<svelte:window onpointermove={() => (isPointing = true)} onkeydown={() => (isPointing = false)} />
+<nav class="small-controls" class:pointing={isPointing} aria-label="Talk">
   <button type="button" class="button section" title="Key: O" popovertarget="slide-list">
     <b>Slides</b>
     {#if slide.section !== slide.title}{slide.section}{/if}
@@ -111,7 +114,7 @@ nav {
     inset: 0 0 auto;
     background: var(--board);
 
-    &:not(:hover, :has(:focus-visible, :popover-open)) {
+    &:not(.pointing:hover, :has(:focus-visible, :popover-open)) {
       inset: auto 0 100%;
     }
     &::after {

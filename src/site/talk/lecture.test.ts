@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseArticles } from '../content/parse-articles.ts';
 import { readSections } from './article-sections.ts';
 import { createLecture } from './lecture.ts';
-import { findPosition, findStart, listPositions, listScenes } from './positions.ts';
+import { findPosition, findStart, keepLastStops, listPositions, listScenes } from './positions.ts';
 
 const point = (path: string, text: string, name = 'points') =>
   `<a class="${name}" data-points="x" href="/base/embed/paxos/${path}/">${text}</a>`;
@@ -165,4 +165,6 @@ test('a press plays a new run from its start, and a known run from where it was 
     .map((position) => findStart(slides, position))
     .map(({ from, hasLeadIn }) => (hasLeadIn ? `show ${from}` : from));
   expect(starts).toEqual(['show 0', '5', '9', 'show 12', 'show 14', 'show 0', 'show 6', '3', '3']);
+  const printed = keepLastStops(slides).map(({ figure }) => figure?.stops);
+  expect([printed[0], printed.at(-1)]).toEqual([['9'], ['3', '4']]);
 });

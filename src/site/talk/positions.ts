@@ -12,6 +12,17 @@ export const listPositions = (slides: readonly Slide[]): readonly Position[] =>
     (figure?.stops ?? ['']).map((_, stop) => ({ slide, stop })),
   );
 
+const isQuestion = ({ query }: SlideFigure): boolean =>
+  new URLSearchParams(query).get('ask') === '1';
+
+/** Returns the slides with only the last stop of each figure. A question keeps its answer's. */
+export const keepLastStops = (slides: readonly Slide[]): readonly Slide[] =>
+  slides.map((slide) => {
+    const { figure } = slide;
+    if (!figure || isQuestion(figure)) return slide;
+    return { ...slide, figure: { ...figure, stops: figure.stops.slice(-1) } };
+  });
+
 /** Returns a position's address: `#7` for the seventh slide, and `#7.2` for its second stop. */
 export const formatHash = ({ slide, stop }: Position): string =>
   `#${slide + 1}${stop > 0 ? `.${stop + 1}` : ''}`;
@@ -58,9 +69,8 @@ export function findStart(
 ): { readonly from: string; readonly hasLeadIn: boolean } {
   const figure = slides[slide]!.figure!;
   if (stop > 0) return { from: figure.stops[stop - 1]!, hasLeadIn: false };
-  // A question covers the picture's caption from the start, and would announce the wrong moment.
-  if (new URLSearchParams(figure.query).get('ask') === '1')
-    return { from: figure.stops[0]!, hasLeadIn: false };
+  // A question is about its own frame, and would be shown over the earlier ones.
+  if (isQuestion(figure)) return { from: figure.stops[0]!, hasLeadIn: false };
   if (figure.from !== undefined) return { from: figure.from, hasLeadIn: true };
   const index = slides.slice(0, slide).findLastIndex((each) => each.figure);
   const previous = slides[index]?.figure;

@@ -22,8 +22,8 @@ const simulators = $derived(
 >
   <p>
     <b>The next figure goes here.</b>
-    Make your own example in a simulator, and press <b>Embed</b> and then <b>Add to my talk</b>. Or
-    take a prepared one from the gallery.
+    Play or type your own example in a simulator, and press <b>Embed</b> and then
+    <b>Add to my talk</b>. Or take a prepared one from the gallery.
   </p>
   {#each simulators as [topic, title] (topic)}
     <a class="button main" href={withBase(getSimulatorPath(topic))}>Simulator: {title}</a>
