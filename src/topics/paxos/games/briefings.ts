@@ -39,7 +39,7 @@ export const BRIEFINGS: readonly Briefing[] = [
     background:
       'A proposer can crash, so another must be able to take over with a higher ballot. From now on there are three acceptors, a quorum is two, and replies arrive at once.',
     goal: TWO_VALUES,
-    flaw: 'A proposer does not ask the acceptors what they have already accepted.',
+    flaw: 'A proposer skips phase 1, in which it asks the acceptors what they have accepted.',
     moves: 'Propose a value, deliver its cards, or start the next ballot.',
     prompt: 'Press a piece on R0’s mat to propose that value.',
   },
@@ -65,7 +65,7 @@ export const BRIEFINGS: readonly Briefing[] = [
   {
     teaser: 'Make a node forget',
     background:
-      'Every rule so far relies on what the acceptors remember. But disks are slow, so these acceptors keep their state only in memory.',
+      'Every rule so far relies on what the acceptors remember. But disks are slow, so these acceptors keep their state only in memory. As always, a proposer may use any two of its promises.',
     goal: TWO_VALUES,
     flaw: 'A restart erases what an acceptor has promised and accepted.',
     moves: 'As before. You can also press an acceptor to crash it, and it restarts at once.',

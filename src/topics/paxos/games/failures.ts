@@ -144,7 +144,7 @@ export function explainStoppedAttack(state: GameState, action: GameAction): stri
     ({ votedValue }) => votedValue !== report.votedValue,
   );
   const proposer = memberName(getLeader(state, action.ballot));
-  return `The new rule stops your attack: ${proposer} may not propose ${valueName(action.value)}, because ${memberName(report.acceptor)} has reported ${valueName(report.votedValue)}${isContested ? ' from the highest ballot' : ''}.`;
+  return `The new rule stops your attack: proposer ${proposer} may not propose ${valueName(action.value)}, because acceptor ${memberName(report.acceptor)} has reported ${valueName(report.votedValue)}${isContested ? ' from the highest ballot' : ''}.`;
 }
 
 export function explainMajority(state: PollState): string | null {

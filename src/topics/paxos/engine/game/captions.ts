@@ -162,6 +162,9 @@ function describePhase1(state: GameState, ballot: number, role = ''): string {
     return `${leader} has a quorum, but the reported values differ.`;
   if (allowed.length > 1 && reports.length > 0 && board.broken === null)
     return 'Any value is safe, because a quorum reported none.';
+  const adopts = isRuleOff(board, 'amnesia') || isRuleOff(board, 'break-promise');
+  if (allowed.length > 1 && reports.length > 0 && adopts)
+    return 'One quorum reported none, so any value is allowed.';
   return allowed.length === board.values
     ? `${leader} has a quorum and may propose any value.`
     : `${leader} has a quorum and must propose ${nameValue(state, allowed[0]!)}.`;
@@ -225,7 +228,7 @@ function describeVote(state: GameState, event: GameEvent, events: readonly GameE
     return `${accepts}. That is ${voters.length} of the ${needed} acceptors needed to choose it.`;
   }
   return listChosen(state.spec).some((c) => c.ballot === ballot && c.value === value)
-    ? `${accepts}. ${nameValueFirst(state, value)} is already chosen, so this changes nothing.`
+    ? `${accepts}. ${nameValueFirst(state, value)} was already chosen.`
     : `${accepts}, but no complete quorum has accepted it yet.`;
 }
 

@@ -17,10 +17,10 @@ import {
 import GoalBar from './GoalBar.svelte';
 import LevelBar from './LevelBar.svelte';
 import LevelPath from './LevelPath.svelte';
+import { leaveWinOnScroll } from './leave-win.ts';
 import { LevelGame } from './level-game.svelte.ts';
 import { getLevelHost, hasLevelHost } from './level-host.ts';
 import { loadLevelResult, storeSearch } from './level-results.ts';
-import { leaveWinOnScroll } from './leave-win.ts';
 import RuleHand from './RuleHand.svelte';
 import { revealNote } from './reveal-note.ts';
 import WinCard from './WinCard.svelte';
@@ -54,6 +54,10 @@ let done = $state.raw<readonly Level[]>([]);
 /** Whether a win has been shown, by the reader or by the text, which deals the level's rule. */
 let hasSeenWin = $state(false);
 
+function giveUp(): void {
+  game!.dismissRefusal();
+  givenUpAt = stage.frame;
+}
 function showResults(): void {
   done = LEVELS.filter((level) => loadLevelResult(level.game.id));
   host?.onresult();
@@ -73,7 +77,8 @@ $effect(() => {
 $effect(() => {
   void stage.frame;
   if (!game?.isPlaying || game.isWon || !isWinnable(game.level)) return;
-  const timer = setTimeout(() => stage.controller?.isPlaying || game.findWinnable(), 2 * STEP_MS);
+  const delayMs = matchMedia('(prefers-reduced-motion: reduce)').matches ? 0 : STEP_MS;
+  const timer = setTimeout(() => stage.controller?.isPlaying || game.findWinnable(), delayMs);
   return () => clearTimeout(timer);
 });
 </script>
@@ -83,7 +88,7 @@ $effect(() => {
   {@const hasWinCard = game.isPlaying && game.isWon}
   {@const isAtStart = game.isInGame && stage.frame.index === level.start}
 
-  {#snippet bar()}<LevelBar {game} ongiveup={() => (givenUpAt = stage.frame)} />{/snippet}
+  {#snippet bar()}<LevelBar {game} ongiveup={giveUp} />{/snippet}
   {#snippet action()}
     <Button onclick={game.restart}>Play this level</Button>
   {/snippet}

@@ -3,8 +3,8 @@ import type { Snippet } from 'svelte';
 import { withBase } from '#core/base-path.ts';
 import Button from '#drawing/controls/Button.svelte';
 import { ENDING_PATH } from '../../games/campaign-paths.ts';
-import { getLevelHost, hasLevelHost } from './level-host.ts';
 import { getLevelAnchor, getLevelNumber, LEVELS, type Level } from '../../games/levels.ts';
+import { getLevelHost, hasLevelHost } from './level-host.ts';
 
 /** The end of a level, which covers the tracks and leads to the next level. */
 interface Props {

@@ -158,7 +158,13 @@ export class LevelGame {
     if (isReplying(game, state)) this.#controller.act(game.reply!(state));
   }
 
+  /** Removes the reason for a refused move, which would hide any other text. */
+  dismissRefusal(): void {
+    if (this.#controller.refusedAction) this.#controller.goToFrame(this.#stage.frame.index);
+  }
+
   #say(text: string, action?: unknown): void {
+    this.dismissRefusal();
     this.#remark = { at: this.#stage.frame, text, action };
   }
 
