@@ -116,7 +116,9 @@ test('levels are linked, and can be lost, won with hints or given up', async ({ 
     await expect(figure.caption).toContainText(mentions('R2', 'blue'));
     await figure.press('Back to move 2');
     await expect(locateControl(figure, 'goal')).toContainText('2 moves, par 5');
+    await pressControl(figure, '2a-0-1-0');
     await figure.press('Hint');
+    await expect(figure.root.getByRole('alert')).toHaveCount(0);
     await expect(figure.caption).toContainText(LEVELS[4]!.game.idea!);
     await figure.press('Hint');
     await expect(figure.drawing.locator('.hinted')).toHaveAttribute('data-name', '1a-2-0');

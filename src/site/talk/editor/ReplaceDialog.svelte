@@ -70,7 +70,7 @@ dialog {
   overflow-wrap: anywhere;
 
   &::backdrop {
-    background: rgb(0 0 0 / 0.45);
+    background: color-mix(in oklab, var(--band), transparent 45%);
   }
 }
 #replace-title {
