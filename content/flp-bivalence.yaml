@@ -271,8 +271,16 @@ lecture:
         - title: To terminate, change an assumption
           table:
             - [Assumption, What terminates, Source]
-            - [Delays are eventually bounded, "Paxos and Raft, with timeouts", "Dwork, Lynch and Stockmeyer, 1988"]
-            - [All eventually trust one live leader, Paxos with a failure detector, "Chandra, Hadzilacos and Toueg, 1996"]
+            - [
+                Delays are eventually bounded,
+                "Paxos and Raft, with timeouts",
+                "Dwork, Lynch and Stockmeyer, 1988",
+              ]
+            - [
+                All eventually trust one live leader,
+                Paxos with a failure detector,
+                "Chandra, Hadzilacos and Toueg, 1996",
+              ]
             - [Processes toss coins, "Majority rounds, with probability 1", "Ben-Or, 1983"]
           points:
             - A wrong timeout should only delay progress, and never allow two decisions.

@@ -357,9 +357,21 @@ lecture:
         - title: The three puzzles, solved
           table:
             - [Symptom, Cause, Remedy]
-            - [Six times the writes, Compaction rewrites overlapping data, "Write keys in order, or use tiered compaction"]
-            - [Writes stall, Compaction has fallen behind, "Give it more threads, if the disk has capacity"]
-            - [Deletes free no space, Tombstones have not reached the values, Compact that key range manually]
+            - [
+                Six times the writes,
+                Compaction rewrites overlapping data,
+                "Write keys in order, or use tiered compaction",
+              ]
+            - [
+                Writes stall,
+                Compaction has fallen behind,
+                "Give it more threads, if the disk has capacity",
+              ]
+            - [
+                Deletes free no space,
+                Tombstones have not reached the values,
+                Compact that key range manually,
+              ]
           notes: Six is a low value for leveled compaction, so nothing is wrong if the disk can sustain it. Tiered and manual compactions need free space for their output, so do not wait until the disk is full. If space still does not return, look for an iterator or a snapshot that was never released.
   summary:
     - An **LSM tree** makes writes cheap by saving them in sorted files that it never modifies.

@@ -263,8 +263,16 @@ lecture:
           table:
             - [Step, Node, Rule]
             - [1a, Proposer, "Pick an unused ballot b of your own, and send prepare(b)."]
-            - [1b, Acceptor, "If b is above your promise, promise b, and report your last accepted ballot and value."]
-            - [2a, Proposer, "With a quorum of promises, send accept(b, v). The value v is that of the highest report, or else your own."]
+            - [
+                1b,
+                Acceptor,
+                "If b is above your promise, promise b, and report your last accepted ballot and value.",
+              ]
+            - [
+                2a,
+                Proposer,
+                "With a quorum of promises, send accept(b, v). The value v is that of the highest report, or else your own.",
+              ]
             - [2b, Acceptor, "Unless you have promised a higher ballot, promise b and accept v."]
           notes: Each node writes its state to disk before it sends. That includes the proposer’s ballot number, which it must not reuse after a restart. A value is chosen when a quorum accepts it in one ballot. With three acceptors, two values and three ballots, these rules have 185,369 states, and a model checker finds none with two chosen values.
         - at: duel/2
