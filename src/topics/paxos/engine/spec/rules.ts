@@ -51,7 +51,7 @@ function getResetActionType(state: SpecState): 'crash' | 'prune' | null {
   return isRuleOff(state.board, 'prune') && listChosen(state).length > 0 ? 'prune' : null;
 }
 
-/** Phase2b(a) of Paxos.tla: b >= maxBal[a]. */
+/** An acceptor keeps its promise: it accepts no lower ballot. This is b >= maxBal[a] in Phase2b(a). */
 export function mayVote({ board, maxBal }: SpecState, acceptor: number, ballot: number): boolean {
   return isRuleOff(board, 'break-promise') || ballot >= maxBal[acceptor]!;
 }
