@@ -223,9 +223,9 @@ test('runs in a browser, but for the command and its server', async () => {
   );
   expect(forNode.map((name) => name.replace(/-.{8}\.js$/, ''))).toEqual([
     'bin.js',
+    'context',
     'export-files',
     'find-site',
-    'open',
     'site-files',
     'static-server',
   ]);
