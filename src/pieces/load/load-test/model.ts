@@ -1,3 +1,4 @@
+import { ascending } from 'd3-array';
 import { formatInteger } from '#core/format.ts';
 
 /** Response times under one kind of load, in milliseconds. */
@@ -14,7 +15,7 @@ export const WORK_MS = 10;
 export const CALLER_GAP_MS = 2;
 
 /** Returns the lowest of the sorted values that `percent` of them do not exceed. */
-export const getPercentile = (sorted: Float64Array, percent: number): number =>
+export const getPercentile = (sorted: readonly number[], percent: number): number =>
   sorted[Math.ceil((percent * sorted.length) / 100) - 1]!;
 
 /**
@@ -35,12 +36,11 @@ function measure(
     const startedAt = readyAt < STOP_AT ? readyAt : Math.max(readyAt, STOP_AT + stopMs);
     calls.push({ sentAt, latency: startedAt + WORK_MS - sentAt });
   }
-  const sorted = new Float64Array(calls.map(({ latency }) => latency)).sort();
-  return {
-    calls,
-    p99: getPercentile(sorted, 99),
-    slowCount: sorted.filter((latency) => latency > WORK_MS).length,
-  };
+  // With a Float64Array here, Node 24 sometimes gave a wrong p99 in a long-running process.
+  const sorted = calls.map(({ latency }) => latency).sort(ascending);
+  const p99 = getPercentile(sorted, 99);
+  const slowCount = sorted.filter((latency) => latency > WORK_MS).length;
+  return { calls, p99, slowCount };
 }
 
 export const measureOpenLoop = (stopMs: number): Measurement =>

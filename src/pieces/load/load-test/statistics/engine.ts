@@ -1,4 +1,4 @@
-import { range } from 'd3-array';
+import { ascending, range } from 'd3-array';
 import { createPieceTables } from '../../../kit/tables.ts';
 import { formatMs, getPercentile, measureOpenLoop } from '../model.ts';
 
@@ -26,7 +26,7 @@ export const formatLatency = (ms: number): string =>
 
 function init({ stopMs }: { readonly stopMs: number }): StatisticsState {
   const latencies = measureOpenLoop(stopMs).calls.map(({ latency }) => latency);
-  const sorted = new Float64Array(latencies).sort();
+  const sorted = latencies.toSorted(ascending);
   const size = latencies.length / BAR_COUNT;
   return {
     requestCount: latencies.length,
