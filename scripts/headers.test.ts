@@ -83,7 +83,7 @@ test('embed pages and workers have one embedder policy, since a joined value is 
 });
 
 test('it stays within what Cloudflare Pages reads', () => {
-  const many = Array.from({ length: 12 }, (_, i) => `'sha256-${String(i).repeat(44)}'`);
+  const many = Array.from({ length: 24 }, (_, i) => `'sha256-${String(i).padStart(44, 'A')}'`);
   const text = renderHeaders(template, files, many, SITE);
   expect(parseHeaders(text).length).toBeLessThan(100);
   for (const line of text.split('\n')) expect(line.length).toBeLessThan(2000);
