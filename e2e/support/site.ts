@@ -198,7 +198,11 @@ export class FigureView {
   /** Opens a page, and waits for its figure to hydrate. */
   static async open(page: Page, path: string, id?: string): Promise<FigureView> {
     // Without parameters an embed page opens at its invitation's frame.
-    await page.goto(/^\/embed\/[^/?]+\/[^/?]+\/$/.test(path) ? `${path}?f=0` : path);
+    const address = /^\/embed\/[^/?]+\/[^/?]+\/$/.test(path) ? `${path}?f=0` : path;
+    // Opening the present address again is a reload, which restores the frame that was saved last.
+    if (!address.includes('#') && page.url().replace(/^\w+:\/\/[^/]+/, '') === address)
+      await page.goto('about:blank');
+    await page.goto(address);
     const figure = new FigureView(page, id);
     await figure.waitUntilReady();
     return figure;
