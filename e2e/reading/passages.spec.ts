@@ -47,6 +47,16 @@ test('the frames between two passages play forwards, and are skipped backwards',
   expect(shown.map(({ frame }) => frame)).toEqual([...forwards, first]);
   // A frame is recorded once it is drawn, so only its time since the start has a lower bound.
   for (const i of forwards.keys()) expect(shown[i]!.time - start).toBeGreaterThanOrEqual(350 * i);
+
+  // A figure that the reader has left may still change its frame, but nobody would see its motion.
+  await read(page.locator('.passage[data-figure=symmetric]').first());
+  const animationCount = await figure.root.evaluate(async (root: HTMLElement) => {
+    const frame = root.dataset.frame;
+    root.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+    while (root.dataset.frame === frame) await new Promise(requestAnimationFrame);
+    return root.querySelector('.stage')!.getAnimations({ subtree: true }).length;
+  });
+  expect(animationCount).toBe(0);
 });
 
 test('a figure without passages plays to its key frame when it appears', async ({ page }) => {

@@ -4,13 +4,11 @@ import { runInSlices, yieldToEventLoop } from '#core/slices.ts';
 import { resolveFrame, type Timeline } from '#core/timeline.ts';
 import { planCatchUp } from './catch-up.ts';
 import type { FrameRequest } from './figure-events.ts';
+import { isMotionOff } from './motion/preference.ts';
 import type { Player } from './player.svelte.ts';
 import { prepareTimeline } from './prepare-timeline.ts';
 import type { Position } from './replaced-runs.svelte.ts';
 import { retryLoad } from './retry-load.ts';
-
-const prefersReducedMotion = (): boolean =>
-  globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false;
 
 /** A reader who leaves a passage sooner than this is scrolling past it. */
 const SKIM_MS = 250;
@@ -97,8 +95,7 @@ export class TextFollower {
   async #waitWhileSkimming(): Promise<void> {
     const isSkimming = performance.now() - this.#lastScrollTime < SKIM_MS;
     this.#lastScrollTime = performance.now();
-    if (isSkimming && !prefersReducedMotion())
-      await new Promise((resolve) => setTimeout(resolve, SKIM_MS));
+    if (isSkimming && !isMotionOff()) await new Promise((resolve) => setTimeout(resolve, SKIM_MS));
   }
 
   /** Leaves the reader's own run for the frame that the text has last asked for. */
@@ -136,7 +133,7 @@ export class TextFollower {
     const index = isOpening ? (opening ?? named) : isLeadIn ? before : named;
     this.#target = { timeline, index };
     const remarks = { notice, isUntouched: Boolean(isOpening), isUnannounced: cause === 'scroll' };
-    if (isSameRun && index > player.index && !isOpening && !prefersReducedMotion()) {
+    if (isSameRun && index > player.index && !isOpening && !isMotionOff()) {
       const { isContinuous = false } = timeline.scenario.engine;
       const plan = planCatchUp(player.stops, player.index, index, isContinuous);
       player.send({ type: 'PLAY_VIA', ...plan }, remarks);

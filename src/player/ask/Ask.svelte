@@ -1,5 +1,6 @@
 <script lang="ts">
 import { tick, untrack } from 'svelte';
+import { isMotionOff } from '../motion/preference.ts';
 import type { Player } from '../player.svelte.ts';
 import { getChoiceLetter, type PosedQuestion } from './question.ts';
 
@@ -38,10 +39,7 @@ function submit(choice: number | null) {
   chosen = choice;
   guess = choice === null ? draft.trim() : choices[choice]!;
   onguess(guess, answer === null ? null : choice === answer);
-  const isMotionOff =
-    matchMedia('(prefers-reduced-motion: reduce)').matches ||
-    document.documentElement.dataset.motion === 'off';
-  isPlaying = reveal > player.index && !isMotionOff;
+  isPlaying = reveal > player.index && !isMotionOff();
   if (isPlaying) player.send({ type: 'PLAY_TO', frame: reveal });
   else player.goto(reveal);
   // The field of an open question is about to be removed.

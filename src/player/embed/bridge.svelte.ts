@@ -1,5 +1,6 @@
 import { mount, tick } from 'svelte';
 import { resolveFrame } from '#core/timeline.ts';
+import { isMotionOff } from '../motion/preference.ts';
 import { isOfflinePage } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
 import { retryLoad } from '../retry-load.ts';
@@ -168,10 +169,7 @@ function step(player: Player, by: number): void {
 
 /** Tests whether autoplay is requested and permitted. */
 function mayAutoplay(searchParams: URLSearchParams): boolean {
-  const isMotionOff =
-    matchMedia('(prefers-reduced-motion: reduce)').matches ||
-    document.documentElement.dataset.motion === 'off';
-  return searchParams.get('autoplay') === '1' && !isMotionOff && !document.hidden;
+  return searchParams.get('autoplay') === '1' && !isMotionOff() && !document.hidden;
 }
 
 /** Starts autoplay when the figure first becomes visible. */

@@ -4,6 +4,7 @@ import { STEP_MS } from '../story.ts';
 import { createExitLayer, readStyles, reattach } from './exit-layer.ts';
 import type { Holds } from './hold.svelte.ts';
 import type { Interpolation } from './interpolation.svelte.ts';
+import { isMotionOff } from './preference.ts';
 import type { Phase, Schedule } from './schedule.ts';
 import { type ElementSnapshots, isDrawn, measureSharedElements } from './shared-elements.ts';
 import { StepPlan } from './step-plan.ts';
@@ -20,14 +21,10 @@ export interface StepPlayback {
 
 /** Tests whether a figure is visible and motion is enabled. */
 export function shouldAnimate(figure: Element): boolean {
-  const { top, bottom } = figure.getBoundingClientRect();
-  return (
-    bottom > 0 &&
-    top < innerHeight &&
-    !document.hidden &&
-    document.documentElement.dataset.motion !== 'off' &&
-    !matchMedia('(prefers-reduced-motion: reduce)').matches
-  );
+  // Beside the text, a figure that the reader has left is moved out to the left of the window.
+  const { top, right, bottom } = figure.getBoundingClientRect();
+  const isInView = right > 0 && bottom > 0 && top < innerHeight;
+  return isInView && !document.hidden && !isMotionOff();
 }
 
 /** Schedules by the animation that is their step's clock. */

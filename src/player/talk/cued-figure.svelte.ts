@@ -3,6 +3,7 @@ import { resolveFrame } from '#core/timeline.ts';
 import { goToAdjacentStop } from '../embed/clicker.ts';
 import { type EmbedContext, postToHost } from '../embed/context.ts';
 import { handlesKeyItself } from '../keys.ts';
+import { isMotionOff } from '../motion/preference.ts';
 import type { Player } from '../player.svelte.ts';
 import type { Cue, PlaybackReport, TalkCommand } from './cue.ts';
 import { layOutForHall } from './hall-layout.ts';
@@ -15,10 +16,6 @@ import SlideText from './SlideText.svelte';
 const LEAD_IN_MS = 1800;
 /** The captions of shorter beats would only flicker. */
 const MIN_NARRATED_BEAT_MS = 1500;
-
-const isMotionOff = (): boolean =>
-  matchMedia('(prefers-reduced-motion: reduce)').matches ||
-  document.documentElement.dataset.motion === 'off';
 
 function report(durationMs: number): void {
   window.parent.postMessage({ type: 'talk:playing', durationMs } satisfies PlaybackReport, '*');

@@ -3,6 +3,7 @@ import { type Component, type Snippet, untrack } from 'svelte';
 import Button from '#drawing/controls/Button.svelte';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import FailureNote from '#player/game/FailureNote.svelte';
+import { isMotionOff } from '#player/motion/preference.ts';
 import { retryLoad } from '#player/retry-load.ts';
 import type { AnyStageController } from '#player/stage.ts';
 import { getStage, provideStage } from '#player/stage-context.ts';
@@ -77,7 +78,7 @@ $effect(() => {
 $effect(() => {
   void stage.frame;
   if (!game?.isPlaying || game.isWon || !isWinnable(game.level)) return;
-  const delayMs = matchMedia('(prefers-reduced-motion: reduce)').matches ? 0 : STEP_MS;
+  const delayMs = isMotionOff() ? 0 : STEP_MS;
   const timer = setTimeout(() => stage.controller?.isPlaying || game.findWinnable(), delayMs);
   return () => clearTimeout(timer);
 });
