@@ -74,13 +74,15 @@ describeScreens([PHONE, LAPTOP], (viewport) => {
     const wins: Record<string, unknown> = {};
     for (const [index, [id, solution]] of Object.entries(SOLUTIONS).entries()) {
       if (!shouldCheck(FURTHER_OUTCOMES, SAMPLED_LEVELS.includes(id))) continue;
-      const { game, rule } = LEVELS[index]!;
+      const { game, rule, start, finding } = LEVELS[index]!;
       const figure = await openLevel(page, id);
+      await figure.expectFrame(start);
       const { height } = (await figure.root.boundingBox())!;
       await play(figure, solution);
       const result = locateControl(figure, 'result');
       await expect(result, id).toContainText('at par');
       await expect(result).toContainText(rule!.name);
+      await expect(result.getByText(finding!)).toBeVisible();
       expect((await figure.root.boundingBox())!.height, id).toBeCloseTo(height, 0);
       await expect(page.locator((await result.locator('a').getAttribute('href'))!)).toContainText(
         `Level ${index + 2}`,
@@ -147,7 +149,12 @@ test('levels are linked, and can be lost, won with hints or given up', async ({ 
       'data-mark',
       'done',
     );
+    const viewport = page.viewportSize()!;
+    await page.setViewportSize({ width: 390, height: 664 });
     await page.getByRole('link', { name: 'Continue with level 1' }).click();
+    // Level 1 has the longest briefing.
+    await expect(page.locator('[data-name="start-ballot"]')).toBeInViewport({ ratio: 1 });
+    await page.setViewportSize(viewport);
     const figure = new FigureView(page, 'level');
     await figure.waitUntilReady();
     await figure.press('Hint');

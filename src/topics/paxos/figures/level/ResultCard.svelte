@@ -94,20 +94,25 @@ a {
   text-decoration: none;
 }
 @container (width < 560px) {
+  /* A card that needs more room grows upwards, over the acceptors. */
   .result {
+    position: absolute;
+    inset: auto 0 -4px;
     align-items: stretch;
+    height: auto;
+    min-height: calc(100% + 4px);
     padding: 2px 0 4px;
   }
   .face {
     align-content: space-between;
-    gap: 4px;
-    padding: 6px 10px 10px;
+    gap: 3px;
+    padding: 4px 8px 7px;
     box-shadow: 0 3px 0 var(--tile-side);
-    font-size: 14px;
-    line-height: 1.2;
+    font-size: 13.5px;
+    line-height: 1.15;
   }
   .title {
-    font-size: 18px;
+    font-size: 16px;
   }
   .buttons {
     gap: 5px;

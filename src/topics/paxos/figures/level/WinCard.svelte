@@ -21,7 +21,7 @@ const score = $derived(
   title="You win {score}{game.isHelped ? ', with help' : ''}"
   button={level.rule?.removes && replay}
 >
-  <p class:secondary={level.rule}>{level.finding}</p>
+  <p>{level.finding}</p>
   {#if level.rule}
     <p class="rule">
       <b><small>New rule</small> {level.rule.name}</b>
@@ -51,15 +51,12 @@ small {
   letter-spacing: 0;
 }
 @container (width < 560px) {
-  .secondary {
-    display: none;
-  }
   .rule {
-    padding: 4px 8px;
+    padding: 2px 6px;
     box-shadow: 0 2px 0 var(--on-active);
   }
   b {
-    font-size: 15px;
+    font-size: 14px;
   }
   small {
     display: inline;
