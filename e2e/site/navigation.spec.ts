@@ -159,10 +159,10 @@ test('a won exercise completes its unit, leads to the next, and travels in the l
   await expect(card).toContainText('solved in 3');
   await page.getByRole('button', { name: /^Copy a link/ }).click();
   const link = await page.evaluate(() => navigator.clipboard.readText());
-  expect(link).toContain('&exercises=pieces-numbers-that-lie');
+  expect(link).toContain('&helped=pieces-numbers-that-lie');
   await page.evaluate(() => localStorage.clear());
   await page.goto(link);
-  await expect(card).toContainText('solved, par 3');
+  await expect(card).toContainText('solved with help, par 3');
   await expect(complete).toHaveId('unit-2');
 });
 

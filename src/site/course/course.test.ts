@@ -6,7 +6,7 @@ import { pageTable } from '../navigation/testing/load-pages.ts';
 import { listExercises } from './exercises.ts';
 import { LECTURES, listFigureLinks } from './lectures.ts';
 import { findLinkAfterExercise, findStepAfterPage } from './next-step.ts';
-import { addWins, isWon, rateUnit } from './wins.ts';
+import { addWins, formatWin, isWon, rateUnit } from './wins.ts';
 
 const units = listSyllabusUnits(pageTable);
 
@@ -52,6 +52,14 @@ test('a link has the imported wins and the won exercises, but no other game', ()
   ]);
 });
 
+test('a link tells the wins with help from the others', () => {
+  const results = { 'a/one': { moves: 3, helped: true }, 'a/two': { moves: 5, helped: false } };
+  const linked = parseProgress(formatProgress(addWins({}, Object.keys(results), results)));
+  expect(isWon(linked, 'a/one')).toBe(true);
+  expect(formatWin(linked, 'a/one', undefined)).toContain('help');
+  expect(formatWin(linked, 'a/two', undefined)).not.toContain('help');
+});
+
 test('an exercise continues the course only if no unread page lies before it', () => {
   const steps = listSteps(units);
   const read = (count: number) =>
@@ -69,6 +77,9 @@ test.each([
   ['solved', { 'a/one': { moves: 3, helped: true }, 'a/two': { moves: 6, helped: false } }, ''],
   ['at par', { 'a/one': { moves: 3, helped: true }, 'a/two': { moves: 5, helped: false } }, ''],
   ['solved', { 'a/one': { moves: 3, helped: true } }, 'exercises=a-two'],
+  ['with help', {}, 'helped=a-two'],
+  ['solved', {}, 'helped=a-two&exercises=a-two'],
+  ['solved', { 'a/two': { moves: 6, helped: false } }, 'helped=a-two'],
 ])('a unit is rated %s with the results %j and the link “%s”', (rating, results, link) => {
   const exercises = [
     { key: 'a/one', par: 3 },

@@ -24,7 +24,9 @@ function showExercises(progress: Progress): void {
     const key = card.dataset.exercise!;
     const won = card.toggleAttribute('data-won', isWon(progress, key));
     const mark = isAtPar(results[key], Number(card.dataset.par)) ? '★' : '✓';
-    card.querySelector('.win')!.textContent = won ? `${mark} ${formatWin(results[key])}, ` : '';
+    card.querySelector('.win')!.textContent = won
+      ? `${mark} ${formatWin(progress, key, results[key])}, `
+      : '';
   }
 }
 
