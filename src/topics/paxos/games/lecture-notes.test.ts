@@ -49,9 +49,49 @@ describe('a rejection', () => {
     expect(play(`${RIVALS}\n${lines}`).refused).toBeNull();
   });
 
+  test('that is valid has no frame, and the answer says so', () => {
+    const { visualization, advice } = read(`${RIVALS}\nN2, N3: reject(1)`);
+    expect(visualization!.frame).toBe(read(RIVALS).visualization!.frame);
+    expect(advice.join(' ')).toMatch(/Line 8 .*valid.*no frame/);
+    expect(read(`${RIVALS}\nN1: reject(2)`).advice.join(' ')).not.toMatch(/no frame/);
+  });
+
   test('is answered with the reply that the rules call for', () => {
     expect(getExample(read(`${RIVALS}\nN1: Rejects(2)`).advice[0]!)).toBe('N1: accepted(2)');
   });
+});
+
+describe('a line that says what a proposer wants', () => {
+  const PHASE_1 = 'S5: prepare(4.5)\nS3, S4, S5: promise(4.5)';
+  const ACCEPTED_X = 'S1: prepare(3.1)\nS1, S2, S3: promise(3.1)\nS1: accept(3.1, X)\nS3 accepts X';
+  const getProposal = (text: string): string => play(text).moves.at(-1)!.move;
+
+  test.each([
+    ['Y', `S5 wants Y\n${PHASE_1}\nS5: accept(4.5)`],
+    ['Y', `${PHASE_1}\nS5 wants to propose the value Y.\npropose 4.5`],
+    ['Y', `Proposer S5 wants "Y"\nS1 wants X\n${PHASE_1}\nS5 proposes`],
+    ['42', `S5 wants 42\n${PHASE_1}\nS5: accept(4.5)`],
+    ['hot tea', `S5 wants "hot tea"\n${PHASE_1}\nS5: accept(4.5)`],
+    ['Z', `S5 wants Y\n${PHASE_1}\nS5 wants Z\nS5: accept(4.5)`],
+    ['Z', `S5 wants Y\n${PHASE_1}\nS5: accept(4.5, Z)`],
+    ['X', `${ACCEPTED_X}\nS5 wants Y\n${PHASE_1}\nS5: accept(4.5)`],
+  ])('leads to the proposal %s: %j', (value, text) => {
+    expect(play(text).refused).toBeNull();
+    expect(getProposal(text)).toContain(` ${value} `);
+  });
+
+  test('gives no value to another proposer', () => {
+    expect(() => play(`S1 wants X\n${PHASE_1}\nS5: accept(4.5)`)).toThrow(/Line 4 .*value/);
+  });
+
+  test.each(['S5 wants Y', `S5 wants\n${PHASE_1}`, `S5, S4 want Y\n${PHASE_1}`])(
+    'has an example that works in its place, if it is refused: %j',
+    (text) => {
+      const example = getExample(listErrors(text)[0]!);
+      expect(example).toContain('S5 wants');
+      expect(play(text.replace(/.*/, example)).refused).toBeNull();
+    },
+  );
 });
 
 test.each([

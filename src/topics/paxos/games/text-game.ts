@@ -21,8 +21,8 @@ import { COLOURS, getOwnValue, type Move, parseMove } from './notation/moves.ts'
 import { judge, listNotes, listReadings } from './notation/outcome.ts';
 import { type PlayedMove, type PlayedRun, playMoves } from './notation/play.ts';
 import { listRepairs } from './notation/repairs.ts';
-import { findSpelling } from './notation/spelling.ts';
-import { assertNoRows, suggestStep } from './notation/suggestions.ts';
+import { findSpelling, quoteValue } from './notation/spelling.ts';
+import { assertNoRows, suggestStep, writeMessage } from './notation/suggestions.ts';
 import { VERBS } from './notation/verbs.ts';
 
 export interface PaxosGame extends Game {
@@ -99,11 +99,24 @@ function assertQuorumsFit(
   );
 }
 
+/** Leaves out the lines such as “A wants x”. Throws `NotationError` if no other line remains. */
+function listSteps(moves: readonly Move[]): readonly Move[] {
+  const steps = moves.filter(({ verb }) => verb !== 'wish');
+  if (steps.length > 0) return steps;
+  const { line, actors, wish } = moves.at(-1)!;
+  throw new NotationError(
+    line.number,
+    `gives ${actors[0]} a value, but no line starts a ballot. Continue with a prepare.`,
+    `${actors[0]} wants ${quoteValue(wish!)}\n${writeMessage('ask', actors, '1')}`,
+  );
+}
+
 function play(lines: readonly Line[]): PaxosGame {
   assertNoRows(lines);
   const setup = parseSetup(lines, BROKEN_RULES, SETUP_LIMITS, { hasProposers: true });
   const spelling = findSpelling(lines);
-  const script = completeMoves(parseMoves(lines, VERBS, parseMove, spelling.rewrite), spelling);
+  const parsed = completeMoves(parseMoves(lines, VERBS, parseMove, spelling.rewrite), spelling);
+  const script = listSteps(parsed);
   const { own, board, unclaimed } = bindNames(script, setup, spelling);
   assertQuorumsFit(lines, setup, own.acceptors);
   const boardBallots = countBoardBallots(board, setup);
@@ -123,7 +136,7 @@ function play(lines: readonly Line[]): PaxosGame {
     repairs: refusedMove ? listRepairs(refusedMove, lines.find(isRefused)!.text, own, state) : [],
     isClaimRefused: refusedMove?.verb === 'claim',
     outcome: judge(run),
-    notes: [...listReadings(script, run, spelling), ...listNotes(run, unclaimed)],
+    notes: [...listReadings(parsed, run, spelling), ...listNotes(run, unclaimed)],
     facts: { won: [...new Set(listChosen(state.spec).map(({ value }) => valueName(value)))] },
     report: () => ({
       ...playMoves(script, board, createConfig(script, setup, board, boardBallots)),

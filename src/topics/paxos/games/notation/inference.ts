@@ -106,13 +106,20 @@ function resolveAccept(move: Move, earlier: readonly Move[]): Move {
   return { ...move, verb: !second && (!actor || isProposal) ? 'propose' : 'vote' };
 }
 
-/** Gives a request the value of the latest prepare of its ballot or its proposer that has one. */
+/**
+ * Gives a request the value of the latest prepare of its ballot that has one, or else its proposer's
+ * latest. A line such as “A wants x” replaces the values of that proposer's earlier prepares.
+ */
 function inheritWish(move: Move, earlier: readonly Move[]): Move {
   if (!isRequest(move) || move.wish || move.value) return move;
-  const prepares = earlier.filter(({ verb, wish }) => verb === 'ask' && wish);
+  const prepare = earlier.find(({ verb, ballot }) => verb === 'ask' && ballot === move.ballot);
+  const proposers = move.actors.length > 0 ? move.actors : (prepare?.actors ?? []);
+  const isOwn = ({ actors }: Move): boolean => includesAny(actors, proposers);
+  const sources = earlier.filter(({ verb, wish }) => wish && (verb === 'ask' || verb === 'wish'));
   const source =
-    prepares.findLast(({ ballot }) => ballot === move.ballot) ??
-    prepares.findLast(({ actors }) => includesAny(actors, move.actors));
+    sources.findLast((each) =>
+      each.verb === 'wish' ? isOwn(each) : each.ballot === move.ballot,
+    ) ?? sources.findLast(isOwn);
   return source ? { ...move, wish: source.wish } : move;
 }
 

@@ -65,9 +65,15 @@ function parsePrepare(move: Move, [word, excess]: readonly string[]): Move | nul
   return { ...move, wish: unquote(wish) };
 }
 
+function parseWish(move: Move, [word, excess]: readonly string[]): Move | null {
+  if (!word || excess || move.actors.length !== 1 || !isValue(word)) return null;
+  return { ...move, wish: unquote(word) };
+}
+
 function parseOperands(move: Move, words: readonly string[]): Move | null {
   const { verb, actors } = move;
   if (verb === 'claim') return parseClaim(move, words);
+  if (verb === 'wish') return parseWish(move, words);
   if (verb === 'crash' || verb === 'restart' || verb === 'prune') {
     const memory =
       verb === 'restart' ? /^(?:lost|kept)$/i.exec(words.at(-1) ?? '')?.[0] : undefined;

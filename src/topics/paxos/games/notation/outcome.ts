@@ -41,7 +41,23 @@ function explainForcedValue({ line, before: state, events: [event] }: PlayedMove
   return `Line ${line}: ${nameMember(state, member)} ${verb} ${nameValue(state, value)}, because ${nameMember(state, acceptor)} reported it from ballot ${nameBallot(state, votedBallot)}, the highest ballot reported.`;
 }
 
-/** Lists the ballots that were filled in, as one note, and the claims that hold. */
+/** Says that the valid rejections have no frames, which a reader would look for. */
+function explainRejections(moves: readonly Move[]): readonly string[] {
+  const lines = moves.filter(({ verb }) => verb === 'reject').map(({ line }) => `${line.number}`);
+  if (lines.length === 0) return [];
+  const subject =
+    lines.length > 1
+      ? `Lines ${formatList(lines)} are valid rejections`
+      : `Line ${lines[0]} is a valid rejection`;
+  return [
+    `${subject}. A rejection changes no acceptor’s state, so the figure has no frame for it.`,
+  ];
+}
+
+const explainWish = ({ line, actors: [proposer], wish }: Move): string =>
+  `Line ${line.number} is no step. A later proposal by ${proposer} that names no value gets ${wish}, unless Paxos forces another.`;
+
+/** Explains the valid lines that have no frame, and lists the filled-in ballots as one note. */
 export function listReadings(
   script: readonly Move[],
   { refused }: PlayedRun,
@@ -54,8 +70,11 @@ export function listReadings(
       ({ line, ballot, ballotLine }) =>
         `Line ${line.number} is read as ballot ${nameBallot(ballot!)}, from line ${ballotLine}.`,
     );
-  const claims = script.filter(({ line, claim }) => claim && line.number < end);
+  const valid = script.filter(({ line }) => line.number < end);
+  const claims = valid.filter(({ claim }) => claim);
   return [
+    ...valid.filter(({ verb }) => verb === 'wish').map(explainWish),
+    ...explainRejections(valid),
     ...claims.map(({ line }) => `Line ${line.number} is true at that point of the run.`),
     ...(readings.length > 0 ? [readings.join(' ')] : []),
   ];

@@ -94,6 +94,7 @@ function toActions(
       return members.map((member) => ({ type: 'vote', ballot, member, value: value ?? 0 }));
     case 'reject':
     case 'claim':
+    case 'wish':
       return [];
     case 'crash':
     case 'prune':

@@ -16,6 +16,7 @@ const REWRITES: readonly (readonly [pattern: string, replacement: string])[] = [
   [`^${VALUE} ${IS} not(?: yet)? ${CHOSEN}${IN_BALLOT}(?: yet)?$`, '_unchosen $1 $2'],
   [`^(?:(?:so|thus|result),?:? )?${VALUE} (?:${IS} )?${CHOSEN}${IN_BALLOT}!?$`, '_chosen $1 $2'],
   [`^(?:${CHOSEN}(?: value)?(?: ?[:=]| is)|consensus (?:is )?reached on) ${VALUE}$`, '_chosen $1'],
+  [`^(.+) (?:wants|wishes|would like)(?: to (?:propose|choose|write))? ${VALUE}$`, '$1 _wish $2'],
   [`\\b(?:all (?:the |\\d |three |five )?${NODES}s|(?:every|each) ${NODES})\\b`, 'all'],
   [`\\bto (?:the )?${NODES}s$`, 'to all'],
   [

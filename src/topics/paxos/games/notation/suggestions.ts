@@ -45,6 +45,11 @@ function listSubjects(text: string, declared: readonly string[]): readonly strin
   return listDistinctNames(end < 0 ? rest : rest.slice(0, end));
 }
 
+function guessVerb(text: string): Verb {
+  if (/\b(?:wants?|wish(?:es)?)\b/i.test(text)) return 'wish';
+  return /chosen|decided/i.test(text) ? 'claim' : findSimilarVerb(text, VERBS);
+}
+
 export function suggestStep(line: Line, lines: readonly Line[]): string {
   const { rewrite, nameBallot } = findSpelling(lines);
   const earlier = lines
@@ -57,7 +62,7 @@ export function suggestStep(line: Line, lines: readonly Line[]): string {
     .filter((each) => isSetupLine(each) && each.text.includes(':'))
     .flatMap(({ text }) => splitWords(stripDecoration(text)).slice(1).filter(isName));
   const subjects = listSubjects(line.text, declared);
-  const verb = /chosen|decided/i.test(line.text) ? 'claim' : findSimilarVerb(line.text, VERBS);
+  const verb = guessVerb(line.text);
   const prepare = earlier.findLast((move) => move.verb === 'ask');
   const value = earlier.findLast((move) => move.value)?.value ?? SAMPLE_VALUE;
   const [, typed] = /[([] ?(?:n ?= ?)?(\d{1,15}(?:\.\w{1,24})?)/.exec(rewrite(line.text)) ?? [];
@@ -90,6 +95,8 @@ export function suggestStep(line: Line, lines: readonly Line[]): string {
       return writeMessage(verb, acceptors, ballot);
     case 'claim':
       return `${quoteValue(value)} is chosen`;
+    case 'wish':
+      return `${proposer} wants ${quoteValue(value)}`;
     default:
       return VERBS[verb][1].replace(/[BC]$/, acceptors[0]!).replace(' 1:', ` ${ballot}:`);
   }

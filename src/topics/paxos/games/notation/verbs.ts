@@ -15,5 +15,7 @@ export const VERBS = {
   duplicate: ['duplicate', 'duplicate 1b 1: B'],
   // `prose.ts` turns a statement on what is chosen into one of these words.
   claim: ['_chosen _unchosen', 'x is chosen'],
+  // It turns “A wants x” into this one.
+  wish: ['_wish', 'A wants x\nA: prepare(1)'],
 } as const;
 export type Verb = keyof typeof VERBS;
