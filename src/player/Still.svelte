@@ -44,6 +44,7 @@ export function show(index: number, isAnimated: boolean): void {
     {display}
     speed={shown.speed}
     isStill
+    isSlideStill={hasStateLine}
   >
     {#if hasStateLine}<StateLine {outlet} caption={player.getCaption(frames[shown.index]!)} />{/if}
   </StageFrame>

@@ -31,6 +31,7 @@ export function provideStage(source: StageSource): void {
       return source.scenario;
     },
     display: source.display,
+    isSlideStill: source.isSlideStill,
     get controller() {
       return source.controller;
     },

@@ -29,6 +29,8 @@ export interface StageContext<E extends AnyEngine> {
   readonly display?: DisplayChoices | undefined;
   /** Interaction with the player; absent in print and without JavaScript. */
   readonly controller?: StageController<E> | undefined;
+  /** Whether the frame is the still picture of a slide, as in a PDF. */
+  readonly isSlideStill?: boolean | undefined;
 }
 
 /** Illegal action that the reader tried, with the engine's refusal reason. */
@@ -146,8 +148,8 @@ export interface RunFieldProps {
   readonly open: OpenScenario;
   /** Configuration of the run that is shown. */
   readonly config: unknown;
-  /** The reader's text, which the figure keeps while the field is closed. */
-  readonly draft: { text: string };
+  /** The reader's text, which the figure keeps while the field is closed, and whether it has no run. */
+  readonly draft: { text: string; isFaulty?: boolean };
 }
 
 export interface FigureControlsProps<E extends AnyEngine> {

@@ -274,6 +274,11 @@ test('a game in text form is played as far as it is legal', async ({ page }) => 
   await board.press('Type a run');
   await expect(field).toHaveValue(named);
   await expect(board.caption).toContainText(mentions('S3', 'prepare(4.3)'));
+
+  await field.fill(`${named}\nS2 dances`);
+  await expect(board.root).toContainText(mentions('Line 5', 'S2 dances'));
+  await board.press('Embed');
+  await expect(board.root.locator('.share .warning')).toContainText('Type a run');
 });
 
 describeFurtherOutcomes(() => {

@@ -98,6 +98,9 @@ $effect(() => {
   if (input.text !== '' && !isEdited && input.text === untrack(() => shownText)) return;
   if (input.text !== '' || isEdited) draft.text = input.text;
 });
+$effect(() => {
+  draft.isFaulty = !input.isEmpty && analysis?.answer.visualization === null;
+});
 </script>
 
 <div class="buttons small-controls">

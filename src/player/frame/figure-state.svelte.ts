@@ -6,7 +6,7 @@ import type { FrameRequest } from '../figure-events.ts';
 import { createInvitation, type Invitation } from '../invitation.ts';
 import { Navigation } from '../navigation.ts';
 import type { Player } from '../player.svelte.ts';
-import type { AnyStageController, FigureSpec, OpenScenario } from '../stage.ts';
+import type { AnyStageController, FigureSpec, OpenScenario, RunFieldProps } from '../stage.ts';
 import { createStageController } from '../stage-controller.ts';
 import { TextFollower } from '../text-follower.svelte.ts';
 import type { ViewName } from '../views/view.ts';
@@ -75,7 +75,7 @@ export class FigureState {
   #followsText = $state(false);
   drawer = $state<Drawer | null>(null);
   /** Text of the field that “Type a run” opens. */
-  readonly draft = { text: '' };
+  readonly draft: RunFieldProps['draft'] = { text: '' };
   showsFormalView = $state(false);
   /** Caption of the compared branch's frame, which a wide figure shows beside its own. */
   comparedCaption = $state<string>();

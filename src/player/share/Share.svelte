@@ -78,6 +78,12 @@ let linkField = $state<HTMLInputElement>();
   <button type="button" class="close" aria-label="Close the panel" onclick={figure.escape}>
     <Icon name="close" />
   </button>
+  {#if figure.draft.isFaulty}
+    <p class="warning">
+      Your text under “Type a run” cannot be shown yet. This panel offers the figure’s current run,
+      “{player.scenario.title}”.
+    </p>
+  {/if}
   {#if !run.fitsInLink}
     <p>
       {#if run.isLocal}
@@ -169,6 +175,9 @@ let linkField = $state<HTMLInputElement>();
 }
 .panel > p:first-of-type {
   padding-right: 30px;
+}
+.warning {
+  color: var(--danger-ink);
 }
 /* The panel scrolls by itself, beside the picture or above it, so that the picture stays in view. */
 @container (--wide) {

@@ -39,7 +39,7 @@ $effect(() => {
 let drawn: BoardView | undefined;
 const view = $derived.by(() => {
   const whole = createGameView(frames, frame.index, {
-    omitsIdleCards: isSlide,
+    omitsIdleCards: isSlide || Boolean(stage.isSlideStill),
     selected: controller?.selection.ballot,
     hinted: controller?.hintedAction,
     refused: controller?.refusedAction?.action,
