@@ -1,4 +1,4 @@
-import { fillStops, selectStops } from '../talk/default-stops.ts';
+import { fillStops, listSeriesEnds, selectStops } from '../talk/default-stops.ts';
 import { MAX_TITLE_LENGTH, type NewItem } from '../talk/talk-edits.ts';
 import type { SharedRun } from './shared-run.svelte.ts';
 
@@ -8,7 +8,10 @@ export function listTalkStops(run: SharedRun): readonly number[] {
   const { index, last, player, ownFrames } = run;
   const start = (ownFrames[0] ?? 1) - 1;
   const labelled = Object.values(player.labels).filter((frame) => frame > start);
-  const stops = selectStops([index, start], ownFrames, [...labelled, last]).filter(
+  // The labels of a scenario rarely mark the steps of a run that the reader has typed.
+  const isTyped = player.scenario.hasCustomConfig && ownFrames.length === 0;
+  const steps = isTyped ? listSeriesEnds(player.frames) : [];
+  const stops = selectStops([index, start], ownFrames, [...labelled, last], steps).filter(
     (frame) => frame <= last,
   );
   return fillStops(stops, ownFrames.at(-1) ?? last);

@@ -1,3 +1,5 @@
+import type { AnyFrame } from '#core/timeline.ts';
+
 /** Number of stops that a slide has at most, unless the reader has ticked its frames. */
 const MAX_DEFAULT_STOPS = 12;
 
@@ -23,6 +25,12 @@ export function selectStops(...groups: readonly (readonly number[])[]): readonly
     stops.push(...spread(added, MAX_DEFAULT_STOPS - stops.length));
   }
   return sort(stops);
+}
+
+/** Lists the last frame of each series with the same kind of event, such as a ballot's promises. */
+export function listSeriesEnds(frames: readonly AnyFrame[]): readonly number[] {
+  const getKind = (index: number): unknown => frames[index]?.events[0]?.kind;
+  return frames.map(({ index }) => index).filter((index) => getKind(index) !== getKind(index + 1));
 }
 
 /** Adds a stop at every frame from `first` to the last stop, if the slide has room for all of them. */
