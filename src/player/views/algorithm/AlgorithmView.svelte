@@ -29,8 +29,8 @@ const parties = $derived(wholeSource.listParties?.(frames[0]!.state) ?? []);
 let partyName = $state<string>();
 const party = $derived(parties.find(({ name }) => name === partyName));
 const source = $derived(party?.source ?? wholeSource);
-/** The rules of a scenario without settings are locked. */
-const canConfigure = $derived(Boolean(controller?.configure && scenario.configSchema));
+/** The rules of a scenario without settings are locked. A static view has no controls. */
+const canConfigure = $derived(!isStatic && Boolean(controller?.configure && scenario.configSchema));
 const canSwitch = $derived(canConfigure && Boolean(source.rules?.withRule));
 
 const blocks = $derived(listBlocks(source, frames, frame.index));
@@ -124,7 +124,7 @@ function revealStep(listing: HTMLElement): void {
   {@attach revealStep}
 >
   <div class="parties tiny-controls" bind:offsetHeight={headerHeight}>
-    {#if canConfigure && !isStatic && parties.length > 1}
+    {#if canConfigure && parties.length > 1}
       <Switch
         label="Rules of"
         options={[[undefined, 'this step'], ...parties.map(({ name }) => [name, name] as const)]}
@@ -158,7 +158,7 @@ function revealStep(listing: HTMLElement): void {
         {#each block.lines.filter((line) => isUnfolded || !isFoldedAway(line)) as line (line.id)}
           <CodeLine
             {line}
-            ruleName={line.rule && source.rules?.getName(line.rule)}
+            ruleName={isStatic ? undefined : line.rule && source.rules?.getName(line.rule)}
             ontoggle={canSwitch ? () => toggleRule(line) : undefined}
             onselect={canConfigure ? (value) => changeSetting(line, value) : undefined}
           />

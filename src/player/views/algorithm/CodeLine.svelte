@@ -4,7 +4,7 @@ import type { LineView } from './blocks.ts';
 /** A line of pseudocode, with its rule's switch or its setting's menu, and its values. */
 interface Props {
   line: LineView;
-  /** Name of the line's rule. */
+  /** Name of the line's rule; absent if the line shows no switch. */
   ruleName: string | undefined;
   /** Switches the rule; absent if the rules are locked. */
   ontoggle: (() => void) | undefined;
