@@ -23,6 +23,8 @@ const isMyTalk = document.getElementById(TALK_ID) === null;
 let list: HTMLElement;
 /** A pointer that only rests at the upper edge must not keep the bar over the headline. */
 let isPointing = $state(false);
+/** Whether a phone shows all buttons, which take several rows. */
+let isUnfolded = $state(false);
 
 const press = (key: string) => (): void => void presentation.press({ key });
 
@@ -33,14 +35,27 @@ function revealCurrent({ newState }: ToggleEvent): void {
 </script>
 
 <svelte:window onpointermove={() => (isPointing = true)} onkeydown={() => (isPointing = false)} />
-<nav class="small-controls" class:pointing={isPointing} aria-label="Talk">
+<nav
+  class="small-controls"
+  class:pointing={isPointing}
+  class:folded={!isUnfolded}
+  aria-label="Talk"
+>
   <button type="button" class="button section" title="Key: O" popovertarget="slide-list">
     <b>Slides</b>
-    {#if slide.section !== slide.title}{slide.section}{/if}
+    {#if slide.section !== slide.title}<span>{slide.section}</span>{/if}
   </button>
   <div id="slide-list" popover bind:this={list} ontoggle={revealCurrent}>
     <SlideList {slides} current={position.slide} onchoose={() => list.hidePopover()} />
   </div>
+  <button
+    type="button"
+    class="button more"
+    aria-expanded={isUnfolded}
+    onclick={() => (isUnfolded = !isUnfolded)}
+  >
+    {isUnfolded ? 'Less' : 'More'}
+  </button>
   <button
     type="button"
     class="button"
@@ -153,6 +168,9 @@ b::after {
   content: ' ▾' / '';
   margin-right: 0.5em;
 }
+.more {
+  display: none;
+}
 .steps {
   display: flex;
   align-items: center;
@@ -163,6 +181,26 @@ b::after {
   min-width: 4.5em;
   font-variant-numeric: tabular-nums;
   text-align: center;
+}
+/* A phone keeps one row: the list, the steps, and the way to the other buttons or back to the slide. */
+@media (max-width: 599px) {
+  .more {
+    display: block;
+  }
+  .section {
+    flex: none;
+  }
+  .section span,
+  .folded > :global(.button:not(.section, .more, .main)),
+  .folded:has(> .main) > .more {
+    display: none;
+  }
+  .steps {
+    padding-left: 0;
+  }
+  nav:not(.folded) > :global(.button:not(.section, .more)) {
+    order: 1;
+  }
 }
 [popover] {
   max-width: min(28em, 100vw - 24px);
