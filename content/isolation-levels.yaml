@@ -199,6 +199,10 @@ lecture:
         - at: innodb-repeatable-read/reread
           title: T1 reads 70, because MySQL’s UPDATE ignores the snapshot and uses the newest version.
           text: Had the application computed 50 + 10 itself, it would have overwritten T2’s increment without an error.
+          notes: >-
+            A transaction sees its own writes, so T1’s second read returns 70. InnoDB never checked whether the row had changed since T1’s snapshot; PostgreSQL makes that check, and would have aborted T1. So MySQL’s repeatable read is not snapshot isolation.
+            MariaDB makes the check with the setting innodb_snapshot_isolation, which is on by default since 11.6.2, and aborts the transaction with error 1020.
+            At serializable, InnoDB uses two-phase locking instead of SSI: each doctor’s UPDATE waits for the other’s shared lock, and InnoDB breaks this deadlock by aborting one transaction.
     In practice:
       slides:
         - title: Fix each read that decides a write

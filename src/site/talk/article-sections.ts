@@ -67,10 +67,31 @@ const REFERENCE =
 const INSTRUCTION =
   /(^|^then |, |\band |\bor |you can (also )?)(press|paste|drag|tap|select (an?|any)|switch that) /i;
 
-const omitInstructions = (block: HTMLElement): string =>
-  splitSentences(getText(block))
+/** Words with which the rest of a paragraph turns to the article's own page. */
+const PAGE = /\b(this article|follow the text|skip to|the buttons under|until you paste)\b/i;
+
+/** Words with which a sentence invites the reader to follow its link. */
+const INVITATION = /\b(you can|if you)\b|^try /i;
+
+/** Returns a paragraph's text for the notes: without what only a reader can do, and with its code. */
+function writeNotes(block: HTMLElement, html: string): string {
+  const linking = block
+    .querySelectorAll('a[href]:not([data-points])')
+    .filter((link) => !/^https?:/.test(link.getAttribute('href')!))
+    .map((link) => findSentence(block, link, html));
+  const sentences = splitSentences(getText(block));
+  const end = sentences.findIndex((sentence) => PAGE.test(sentence));
+  const text = (end < 0 ? sentences : sentences.slice(0, end))
     .filter((sentence) => !INSTRUCTION.test(sentence))
+    .filter((sentence) => !(linking.includes(sentence) && INVITATION.test(sentence)))
     .join(' ');
+  const next = block.nextElementSibling;
+  // The items of a list with pointers go to other slides.
+  if (next?.matches('ul, ol') && !next.querySelector('a[data-points]')) return text;
+  // The parser leaves the content of `pre` as markup.
+  if (next?.matches('pre')) return `${text}\n${parse(next.innerHTML).text.trim()}`;
+  return text.replace(/:$/, '.');
+}
 
 /**
  * Returns a paragraph's text for a slide without a picture. It omits what announces a block or a
@@ -96,10 +117,10 @@ function readFigure(pointer: HTMLElement, findFigure: FindFigure): SlideFigure {
 
 function readParagraph(block: HTMLElement, html: string, findFigure: FindFigure): Paragraph {
   const pointer = block.querySelector('a[data-points]');
-  if (!pointer) return { text: omitInstructions(block), standalone: omitAnnouncements(block) };
+  if (!pointer) return { text: writeNotes(block, html), standalone: omitAnnouncements(block) };
   const figure = readFigure(pointer, findFigure);
   if (!pointer.classList.contains('to-frame'))
-    return { text: omitInstructions(block), sentence: findSentence(block, pointer, html), figure };
+    return { text: writeNotes(block, html), sentence: findSentence(block, pointer, html), figure };
   for (const label of block.querySelectorAll('.to-frame, .kicker')) label.remove();
   const text = getText(block);
   if (block.classList.contains('question')) {

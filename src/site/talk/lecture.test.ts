@@ -117,7 +117,7 @@ test('no slide refers to a control or a picture that it lacks, or ends with a co
   const html = `<h2 id="a">A</h2><p>The figure has two servers. To test yours, paste it there.</p>
     <p>It returns. fsync ${point('vote/end', 'then waits')} for the disk:</p><pre>fsync(f)</pre>`;
   expect(createSlides('', html).slice(1, -1)).toMatchObject([
-    { points: ['The next figure has two servers.'], notes: 'The figure has two servers.' },
+    { points: ['The next figure has two servers.'], notes: 'The next figure has two servers.' },
     { title: 'fsync then waits for the disk.' },
   ]);
 });
@@ -167,4 +167,18 @@ test('a press plays a new run from its start, and a known run from where it was 
   expect(starts).toEqual(['show 0', '5', '9', 'show 12', 'show 14', 'show 0', 'show 6', '3', '3']);
   const printed = keepLastStops(slides).map(({ figure }) => figure?.stops);
   expect([printed[0], printed.at(-1)]).toEqual([['9'], ['3', '4']]);
+});
+
+test('notes have the code that they announce, and nothing that only the article’s page offers', () => {
+  const html = `<h2 id="a">A</h2><p>Locks wait. This article is a game. It has levels.</p>
+    <p>You can <a href="/play/x/">play it</a>. A host may try <a href="/pieces/y/">guessing</a>.</p>
+    <p>Run this:</p><pre><code><span>a &lt; b</span></code></pre>
+    <p>Reads repeat. The figure has tiles. Each is a run.</p>`;
+  expect(createSlides('', html)[1]!.notes!.split(/\n+/)).toEqual([
+    'Locks wait.',
+    'A host may try guessing.',
+    'Run this:',
+    'a < b',
+    'Reads repeat.',
+  ]);
 });

@@ -75,6 +75,18 @@ function generateSlides(
 const selectOpening = ([first]: readonly Paragraph[]): readonly string[] =>
   fitSentences(splitSentences(first?.standalone ?? first?.text ?? ''));
 
+const FIGURE = /\b(the) figure\b/gi;
+
+/** Writes the notes of a slide without a figure, which can refer only to a later slide's. */
+function joinTextNotes(paragraphs: readonly Paragraph[], hasLaterFigure: boolean): string {
+  if (hasLaterFigure) return joinTexts(paragraphs).replaceAll(FIGURE, '$1 next figure');
+  const omitFigure = ({ text }: Paragraph): Paragraph => {
+    const first = splitSentences(text).find((sentence) => sentence.search(FIGURE) >= 0);
+    return { text: first ? text.slice(0, text.indexOf(first)).trim() : text };
+  };
+  return joinTexts(paragraphs.map(omitFigure));
+}
+
 function createSectionSlides(
   source: Section,
   { data, locate }: LectureSource,
@@ -97,13 +109,16 @@ function createSectionSlides(
     if (points.length > 0 || source.anchor !== undefined) contents.push({ title, points });
     contents.push(...generateSlides(groups, slides));
   }
-  if (conclusion) contents.push({ ...conclusion, notes: joinTexts(groups.at(-1) ?? lead) });
+  if (conclusion)
+    contents.push({ ...conclusion, notes: joinTextNotes(groups.at(-1) ?? lead, false) });
+  const hasFigure = contents.some(({ figure }) => figure);
+  const leadNotes = contents[0]?.figure ? joinTexts(lead) : joinTextNotes(lead, hasFigure);
   return contents.map((content, i) => ({
     ...extractTerms(content),
     section: title,
     anchor: source.anchor,
     ...(content.figure && { flaw: data.lecture.broken[content.figure.scenario] }),
-    ...(i === 0 && { notes: [joinTexts(lead), content.notes].filter(Boolean).join('\n\n') }),
+    ...(i === 0 && { notes: [leadNotes, content.notes].filter(Boolean).join('\n\n') }),
   }));
 }
 

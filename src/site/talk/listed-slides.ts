@@ -23,7 +23,7 @@ export function extractTerms<Content extends SlideContent>(slide: Content): Cont
 }
 
 export const joinTexts = (paragraphs: readonly Paragraph[]): string =>
-  paragraphs.map(({ text }) => text).join('\n\n');
+  paragraphs.flatMap(({ text }) => text || []).join('\n\n');
 
 /** Names the frame of a paragraph that has one, as `scenario/frame`. */
 export const nameFrame = ({ figure }: Paragraph): string =>
