@@ -181,11 +181,39 @@ test('a claim is false before a quorum has accepted', () => {
   expect(play(`${RIVALS}\nN2: accepted(2)\nmilk is chosen`).refused?.line).toBe(9);
 });
 
-test('rows of messages are refused, with first steps that run', () => {
-  const errors = listErrors('S1: p5 a5X p7\nS2: p5 p6 a6Y\nS3: p6 a6Y p7');
+test.each([
+  ['S1: p5 a5X p7\nS2: p5 p6 a6Y\nS3: p6 a6Y p7', 'S1 accepts X in ballot 5'],
+  ['S1: P 3.1, A 3.1 X\nS2: P 3.1, P 4.5\nS3: P 4.5 A 4.5 Y', 'S1 accepts X in ballot 3.1'],
+  ['S1: P3.1 A3.1 42 P4.5\nS2: P3.1', 'S1 accepts 42 in ballot 3.1'],
+])('rows of messages are refused, with first steps that run: %j', (rows, lastMove) => {
+  const errors = listErrors(rows);
   expect(errors).toEqual([expect.stringMatching(/^Line 1 .*order/)]);
   const { moves, refused } = play(getExample(errors[0]!));
-  expect([moves.at(-1)!.move, refused]).toEqual(['S1 accepts X in ballot 5', null]);
+  expect([moves.at(-1)!.move, refused]).toEqual([lastMove, null]);
+});
+
+describe('an accept request to named acceptors', () => {
+  const SENT = `S1 sends prepare(3.1) to S1, S2, S3
+S1, S2, S3: promise(3.1)
+S1 sends accept(3.1, X) to S1, S2, S3`;
+  const RIVAL = `S5 sends prepare(4.5) to S3, S4, S5
+S3, S4, S5: promise(4.5)
+S5 sends accept(4.5, Y) to S3, S4, S5
+S3, S4, S5 accept`;
+  const listUnanswered = (text: string) =>
+    play(text).notes.filter((note) => note.includes('in flight'));
+
+  test('is noted if none answers, with the line that would get its value chosen', () => {
+    const notes = listUnanswered(`${SENT}\n${RIVAL}`);
+    expect(notes).toEqual([expect.stringMatching(/^Line 3 /)]);
+    const [, reply] = /“(.+)”/.exec(notes[0]!)!;
+    // S3 then reports X, so S5 may not propose Y.
+    expect(play(`${SENT}\n${reply}\n${RIVAL}`).refused?.line).toBe(7);
+  });
+
+  test.each(['S1: accepted(3.1)', 'drop 2a 3.1: S2'])('needs no note before %j', (line) => {
+    expect(listUnanswered(`${SENT}\n${line}\n${RIVAL}`)).toEqual([]);
+  });
 });
 
 describe('errors', () => {

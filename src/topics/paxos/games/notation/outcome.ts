@@ -8,6 +8,7 @@ import { listChosen } from '../../engine/spec/chosen.ts';
 import type { Move } from './moves.ts';
 import type { PlayedMove, PlayedRun } from './play.ts';
 import type { Spelling } from './spelling.ts';
+import { writeMessage } from './suggestions.ts';
 
 export function judge({ moves, state }: PlayedRun): Game['outcome'] {
   const checkAgreement = gameEngine.invariants.agreement!;
@@ -57,7 +58,22 @@ function explainRejections(moves: readonly Move[]): readonly string[] {
 const explainWish = ({ line, actors: [proposer], wish }: Move): string =>
   `Line ${line.number} is no step. A later proposal by ${proposer} that names no value gets ${wish}, unless Paxos forces another.`;
 
-/** Explains the valid lines that have no frame, and lists the filled-in ballots as one note. */
+/** Lecture notes often mean by “sends to S1, S2” that these accept the request too. */
+function explainUnanswered(
+  script: readonly Move[],
+  { line, ballot, value, recipients }: Move,
+  nameBallot: Spelling['nameBallot'],
+): string | [] {
+  const isAnswered = script.some(
+    ({ verb, kind, ...other }) =>
+      other.ballot === ballot && (verb === 'vote' || verb === 'reject' || kind === '2a'),
+  );
+  if (isAnswered || recipients.length === 0) return [];
+  const reply = writeMessage('vote', recipients, nameBallot(ballot!), value);
+  return `Line ${line.number} only sends the request, which stays in flight. If the acceptors accept it, add “${reply}” after that line.`;
+}
+
+/** Explains the valid lines that have no frame or no reply, and lists the filled-in ballots as one note. */
 export function listReadings(
   script: readonly Move[],
   { refused }: PlayedRun,
@@ -72,7 +88,9 @@ export function listReadings(
     );
   const valid = script.filter(({ line }) => line.number < end);
   const claims = valid.filter(({ claim }) => claim);
+  const proposals = valid.filter(({ verb }) => verb === 'propose');
   return [
+    ...proposals.flatMap((move) => explainUnanswered(script, move, nameBallot)),
     ...valid.filter(({ verb }) => verb === 'wish').map(explainWish),
     ...explainRejections(valid),
     ...claims.map(({ line }) => `Line ${line.number} is true at that point of the run.`),

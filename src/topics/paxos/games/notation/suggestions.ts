@@ -3,6 +3,7 @@ import { getSeries, indexOfName, isName, listDistinctNames } from '#paste/games/
 import { isSetupLine } from '#paste/games/setup.ts';
 import {
   findSimilarVerb,
+  MAX_LINE_LENGTH,
   NotationError,
   parseStatement,
   splitWords,
@@ -102,12 +103,18 @@ export function suggestStep(line: Line, lines: readonly Line[]): string {
   }
 }
 
-const ROW_CELL = /^([pa])(\d{1,15})(?:v(?=\w))?(\w{0,24})$/;
+const ROW_CELL = /^([pa])(\d{1,15}(?:\.\d{1,15})?)(?:v(?=\w))?(\w{0,24})$/;
+/** A cell in capitals, such as `A 3.1 X`. Its space or point tells it from a name such as `A3`. */
+const CAPITAL_CELL = /\b([PA])(?: |(?=\d+\.\d))([\d.]*\d)(?: (?![PA] ?\d)(\w+))?/g;
+
+const toShortCell = (_: string, kind: string, ballot: string, value?: string): string =>
+  `${kind.toLowerCase()}${ballot}${value ? `v${value}` : ''}`;
 
 /** Throws `NotationError` for rows such as `S1: p10 a10A p12`, with their first ballot as steps. */
 export function assertNoRows(lines: readonly Line[]): void {
   const rows = lines.flatMap(({ number, text }) => {
-    const [name = '', ...words] = splitWords(stripDecoration(text));
+    const row = stripDecoration(text).slice(0, MAX_LINE_LENGTH).replace(CAPITAL_CELL, toShortCell);
+    const [name = '', ...words] = splitWords(row);
     const cells = words.flatMap((word) => {
       const [, kind, ballot, value] = ROW_CELL.exec(word) ?? [];
       return kind ? { name, kind, ballot: ballot!, value } : [];
