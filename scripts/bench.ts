@@ -124,12 +124,13 @@ function selectPages(): typeof STEPPED_PAGES {
 }
 
 async function printSteps(browser: Browser, ...origins: string[]): Promise<void> {
-  const compared = origins.length > 1 ? ['before', 'ratio'] : [];
+  const compared = origins.length > 1 ? ['before', 'its p95', 'ratio'] : [];
   print(['One step of a figure, ms', 'median', 'p95', ...compared]);
   for (const page of selectPages()) {
     const [now, before] = await measureSteps(browser, origins, page);
     const { median, p95 } = now!;
-    printRow([page.path, median, p95, ...(before ? [before.median, median / before.median] : [])]);
+    const comparison = before ? [before.median, before.p95, median / before.median] : [];
+    printRow([page.path, median, p95, ...comparison]);
   }
 }
 
