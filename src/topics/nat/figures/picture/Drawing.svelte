@@ -132,7 +132,7 @@ const share = (id: string | undefined): string | undefined => id && `${orientati
     </g>
   </svg>
 {/each}
-{#each cards as card (card.id)}<HeaderCard {card} {orientation} />{/each}
+{#each cards as card (card.id)}<HeaderCard {card} {orientation} pictureHeight={height} />{/each}
 
 <style>
 .a {

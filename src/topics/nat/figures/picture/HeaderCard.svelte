@@ -4,13 +4,18 @@ import { CARD, measureAddress } from './card.ts';
 import { type Card, type Orientation, WIDTHS } from './scene.ts';
 
 /** Header of the current packet. A field is rewritten or marked once the packet has arrived. */
-const { card, orientation }: { card: Card; orientation: Orientation } = $props();
+interface Props {
+  card: Card;
+  orientation: Orientation;
+  pictureHeight: number;
+}
+const { card, orientation, pictureHeight }: Props = $props();
 
 /** A card with other content is a new element, which takes the old one's place on arrival. */
 const content = $derived(JSON.stringify([card.title, card.fields, card.payload]));
 const share = $derived(card.x / WIDTHS[orientation]);
 const left = $derived(-share * card.width);
-const top = $derived(card.isAbove ? -card.height : 0);
+const top = $derived((-card.y / pictureHeight) * card.height);
 /** Each field with its line. A rewritten field has its new value on the next. */
 const rows = $derived(
   card.fields.map((field, i) => ({

@@ -1,6 +1,15 @@
 import { measureText } from '#drawing/text-width.ts';
-import { type Box, boxAround, boxBetween, getDistance, getOverlap, mix } from './geometry.ts';
 import {
+  type Box,
+  boxAround,
+  boxBetween,
+  getDistance,
+  getOverlap,
+  mix,
+  type Point,
+} from './geometry.ts';
+import {
+  type Both,
   type Card,
   type Header,
   type Label,
@@ -14,8 +23,13 @@ import {
 
 /** Measures of a card's text, in `em`. */
 export const CARD = { padding: 0.5, line: 1.28, name: 2.15 } as const;
-/** CSS pixels of one `em` when a card is placed. It leaves some room for a slide's larger text. */
-const EM_PX: Readonly<Record<Orientation, number>> = { wide: 13.2, narrow: 12.4 };
+/**
+ * Size of one `em` in a scene when a card is placed. A slide enlarges the text and stretches the
+ * picture's width, but not its height. A smaller card lies within the one that is placed.
+ */
+const EM: Both<Point> = { wide: { x: 14, y: 15.5 }, narrow: { x: 12, y: 12 } };
+/** Least size of one `em` in a scene: text of 12 px, in a picture of three times the scene's width. */
+const MIN_EM: Point = { x: 4, y: 12 };
 
 /** `letter-spacing` of an address in `HeaderCard.svelte`, in `em`. */
 const ADDRESS_SPACING = -0.035;
@@ -44,14 +58,19 @@ function measure({ title, fields, payload }: Header, isWrapped: boolean) {
   };
 }
 
-function getLabelBox({ x, y, dx = 0, text, suffix = '', anchor }: Label, em: number): Box {
-  const width = (text.length + suffix.length) * em * 0.6;
+function getLabelBox({ x, y, dx = 0, text, suffix = '', kind, anchor }: Label, em: Point): Box {
+  const width = measureText(`${text} ${suffix}`, em.x, {
+    isMono: kind === 'address',
+    isBold: true,
+  });
   const shift = { start: 0, middle: 0.5, end: 1 }[anchor];
-  return { x: x + dx - width * shift, y: y - em, width, height: em + 3 };
+  return { x: x + dx - width * shift, y: y - 13, width, height: 17 };
 }
 
+type Obstacle = readonly [box: Box, cost: number];
+
 /** Lists what a card should not cover, each with the cost of covering one pixel of it. */
-function listObstacles(scene: Scene, em: number): readonly (readonly [Box, number])[] {
+function listObstacles(scene: Scene, em: Point): readonly Obstacle[] {
   const weigh = (cost: number, boxes: readonly Box[]) => boxes.map((box) => [box, cost] as const);
   const pipeParts = scene.pipes.flatMap(({ from, to }) =>
     [0.2, 0.45, 0.7, 0.9].map((share) => boxAround(mix(from, to, share), 30, 30)),
@@ -70,8 +89,8 @@ function listObstacles(scene: Scene, em: number): readonly (readonly [Box, numbe
       [...scene.tokens, ...scene.crosses].map((each) => boxAround(each, 32, 28)),
     ),
     ...weigh(
-      8,
-      scene.nodes.map((node) => boxAround(node, 38, node.host ? 64 : 30)),
+      20,
+      scene.nodes.map((node) => boxAround(node, 34, node.host ? 64 : 28)),
     ),
     ...weigh(2, pipeParts),
     ...weigh(
@@ -87,10 +106,32 @@ function listObstacles(scene: Scene, em: number): readonly (readonly [Box, numbe
   ];
 }
 
-/** Gaps between a packet and the nearer edge of its card that are tried, in CSS pixels. */
-const GAPS = [20, 34, 52, 76, 104];
-/** Cost of one pixel between a packet and its card. */
-const DISTANCE_COST = 9;
+/** Distance between the places that are tried for a card. */
+const GRID = 14;
+/** Cost of one pixel of the line between a packet and its card. */
+const DISTANCE_COST = 22;
+/** A card is larger still in a small window or a crowded slide. What it covers there counts in part. */
+const MARGIN = { scale: 1.1, share: 0.15 } as const;
+/** Number of points at which that line is tested, and the width with which it covers obstacles. */
+const STEM = { points: 12, width: 5 } as const;
+
+/** Lists positions along an edge, the nearest first, so that most others need no closer look. */
+function listPlaces(length: number, near: number): readonly number[] {
+  const count = Math.round(length / GRID);
+  const places = Array.from({ length: count + 1 }, (_, i) => Math.round((length * i) / count));
+  return places.sort((a, b) => Math.abs(a - near) - Math.abs(b - near));
+}
+
+const clamp = (value: number, start: number, length: number): number =>
+  Math.max(start, Math.min(start + length, value));
+
+const findNearest = (box: Box, { x, y }: Point): Point => ({
+  x: clamp(x, box.x, box.width),
+  y: clamp(y, box.y, box.height),
+});
+
+const sumCosts = (box: Box, obstacles: readonly Obstacle[]): number =>
+  obstacles.reduce((sum, [obstacle, cost]) => sum + cost * getOverlap(box, obstacle), 0);
 
 /** Places a header beside its packet. `reserved` are the boxes of buttons over the picture. */
 export function placeCard(
@@ -100,38 +141,42 @@ export function placeCard(
   header: Header,
   reserved: readonly Box[],
 ): Card {
-  const [em, pictureWidth] = [EM_PX[orientation], WIDTHS[orientation]];
+  const [em, pictureWidth] = [EM[orientation], WIDTHS[orientation]];
   const isWrapped = orientation === 'narrow' || header.fields.length < 2;
   const size = measure(header, isWrapped);
-  const [width, height] = [size.width * em, size.height * em];
-  const obstacles = [...listObstacles(scene, em), ...reserved.map((box) => [box, 8] as const)];
-  const room = pictureWidth - width;
-  const lefts = [
-    (packet.x / pictureWidth) * room,
-    ...[-1, 1].flatMap((sign) =>
-      [-width / 4, -16, 22, 48, 84].map((gap) => packet.x - width / 2 + sign * (width / 2 + gap)),
-    ),
+  const obstacles: readonly Obstacle[] = [
+    ...listObstacles(scene, em),
+    ...reserved.map((box) => [box, 8] as const),
+    [boxAround(packet, 44, 40), 30],
   ];
-  const tops = [...GAPS.flatMap((gap) => [gap, -gap - height]), -height / 2, -12, 12 - height];
-  let best = { cost: Number.POSITIVE_INFINITY, x: 0, y: 0 };
-  for (const x of new Set(lefts.map((left) => Math.max(0, Math.min(room, left))))) {
-    for (const top of tops) {
-      const y = Math.max(0, Math.min(scene.height - height, packet.y + top));
-      const box = { x, y, width, height };
-      const centre = { x: x + width / 2, y: y + height / 2 };
-      const cost = obstacles.reduce(
-        (sum, [obstacle, weight]) => sum + weight * getOverlap(box, obstacle),
-        DISTANCE_COST * getDistance(packet, centre),
-      );
-      if (cost < best.cost) best = { cost, x, y };
-    }
-  }
-  const isAbove = best.y + height / 2 < packet.y;
-  const x = Math.round((best.x / room) * pictureWidth);
-  const y = Math.round(best.y + (isAbove ? height : 0));
-  const stemEnd = {
-    x: Math.max(best.x + width / 4, Math.min(best.x + (3 * width) / 4, packet.x)),
-    y: Math.max(best.y + 12, Math.min(best.y + height - 12, packet.y)),
+  const texts = [
+    ...scene.labels.map((label) => getLabelBox(label, em)),
+    ...scene.holes.map((hole) => boxAround(hole, 56, 30)),
+  ].map((box): Obstacle => [box, 30]);
+  const getBox = (x: number, y: number, unit: Point): Box => {
+    const [width, height] = [size.width * unit.x, size.height * unit.y];
+    return { x: x - (width * x) / pictureWidth, y: y - (height * y) / scene.height, width, height };
   };
-  return { ...header, ...size, stemEnd, id: `card ${packet.id}`, x, y, packet, isAbove, isWrapped };
+  let best = { cost: Number.POSITIVE_INFINITY, x: 0, y: 0, stemEnd: packet as Point };
+  const largeEm = { x: em.x * MARGIN.scale, y: em.y * MARGIN.scale };
+  const rows = listPlaces(scene.height, packet.y);
+  for (const x of listPlaces(pictureWidth, packet.x))
+    for (const y of rows) {
+      const box = getBox(x, y, em);
+      let cost = DISTANCE_COST * getDistance(packet, findNearest(box, packet));
+      if (cost < best.cost) cost += sumCosts(box, obstacles);
+      if (cost >= best.cost) continue;
+      cost += MARGIN.share * sumCosts(getBox(x, y, largeEm), obstacles);
+      const least = getBox(x, y, MIN_EM);
+      const stemEnd = findNearest({ ...least, y: least.y + 12, height: least.height - 24 }, packet);
+      const step = getDistance(packet, stemEnd) / STEM.points;
+      for (let i = 1; i < STEM.points; i += 1)
+        cost +=
+          step *
+          STEM.width *
+          sumCosts(boxAround(mix(packet, stemEnd, i / STEM.points), 1, 1), texts);
+      if (cost < best.cost) best = { cost, x, y, stemEnd };
+    }
+  const { x, y, stemEnd } = best;
+  return { ...header, ...size, stemEnd, id: `card ${packet.id}`, x, y, packet, isWrapped };
 }

@@ -113,8 +113,8 @@ export interface Header {
 }
 
 /**
- * Header beside its packet. Its size is in `em`, because a slide enlarges the text. The point `x`
- * divides the card as it divides the picture, so the card stays inside at any width.
+ * Header beside its packet. Its size is in `em`, because a slide enlarges the text. Its point
+ * divides the card as it divides the picture, so the card stays inside at any width and text size.
  */
 export interface Card extends Part, Point, Header {
   readonly packet: Token;
@@ -122,8 +122,6 @@ export interface Card extends Part, Point, Header {
   readonly stemEnd: Point;
   readonly width: number;
   readonly height: number;
-  /** Whether `y` is the bottom edge, instead of the top. */
-  readonly isAbove: boolean;
   /** Whether the payload takes two lines. */
   readonly isWrapped: boolean;
 }
