@@ -100,6 +100,14 @@ test('a reader deletes a character, adds a line, and shares the text', async ({ 
     await expect(tree.locator('.cell')).toHaveCount(0);
   });
 
+  await test.step('cleared editors offer a new document, which has no tombstones', async () => {
+    await figure.press('Clear Ada’s editor');
+    await figure.press('Start a new document');
+    await expect(locateEditor(figure, 'Ada')).toBeFocused();
+    await page.keyboard.type('new');
+    await expect(locateTree(figure, 'causal-tree').first().locator('.node')).toHaveText(['new']);
+  });
+
   await test.step('a new first line is kept when its field is left, and dropped with Escape', async () => {
     await figure.press('Reset');
     await figure.press('Add a line at the top for Ada');

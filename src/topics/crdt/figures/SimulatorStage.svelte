@@ -6,6 +6,7 @@ import { getStage } from '#player/stage-context.ts';
 import type { sessionEngine } from '../engine/session/engine.ts';
 import { formatAlgorithm } from '../engine/session/step-captions.ts';
 import { THIRD_AUTHOR } from '../engine/session/types.ts';
+import { emptyEditors } from '../scenarios/writing.ts';
 import AlgorithmSwitch from './session/AlgorithmSwitch.svelte';
 import { AlgorithmChoice } from './session/algorithm-choice.svelte.ts';
 import { deriveUnlessHeld } from './session/hold.svelte.ts';
@@ -34,6 +35,8 @@ const hasEditors = $derived(config.authors.length === 2 || isTrio);
 const canJoin = $derived(controller && config.authors.length === 2 && sharing?.author == null);
 /** Whether the run is about lines of text. One about single words leaves more room to the trees. */
 const isRoomy = $derived(hasEditors && config.detail === 'edits');
+/** Clearing the editors leaves tombstones in the trees, which only a new document lacks. */
+const canRestart = $derived(canJoin && isRoomy && frame.state.undoStack.length > 0);
 const hasSwitch = $derived(controller && hasEditors && choice.options.length > 1);
 const maxRows = $derived(isRoomy ? 6 : 10);
 /** Number of rows up to which the picture grows, instead of folding text away. */
@@ -87,6 +90,13 @@ async function addEditor(): Promise<void> {
   await editing.join();
   await tick();
   desk.querySelector<HTMLElement>(`[data-editor='${THIRD_AUTHOR}']`)?.focus();
+}
+
+async function openEmptyEditors(): Promise<void> {
+  const figure = desk.closest('.figure')!;
+  await controller!.open(emptyEditors);
+  await tick();
+  figure.querySelector('textarea')?.focus();
 }
 
 // The caption and the bar stay in view, and may cover the results of the reader's merge.
@@ -151,11 +161,16 @@ onMount(() => {
     {editing}
     {controller}
     join={canJoin ? join : undefined}
+    restart={canRestart ? restart : undefined}
   />
 {/snippet}
 
 {#snippet join()}
   <Button title="Add a third editor" onclick={addEditor}>Add {THIRD_AUTHOR}</Button>
+{/snippet}
+
+{#snippet restart()}
+  <Button onclick={openEmptyEditors}>Start a new document</Button>
 {/snippet}
 
 {#snippet action()}

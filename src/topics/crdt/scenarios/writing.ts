@@ -177,7 +177,7 @@ const recipes = defineScenario(sessionEngine, {
   },
 });
 
-const sentences = defineScenario(sessionEngine, {
+export const emptyEditors = defineScenario(sessionEngine, {
   ...createPlayedMerge(
     [
       insertAction(0, 'Meet me at noon by the old clock tower.\n', top),
@@ -213,7 +213,7 @@ export const writingScenarios: readonly AnyScenario[] = [
   recipes,
   weekend,
   tunnelFugue,
-  sentences,
+  emptyEditors,
   blank,
   lists,
   listsFugue,

@@ -63,7 +63,7 @@ function describeFrame(
       if (state.online.length > 2)
         return `${getAuthorName(state, event.author)} goes offline, and no longer exchanges operations with the others.`;
       if (state.config.playsMerge)
-        return 'The replicas are apart. To cause interleaving, add two lines at the top of each editor, and then reconnect.';
+        return 'The replicas are apart. Edit both texts, for example by adding two lines at the top, and then reconnect.';
       return `${getAuthorName(state, event.author)} goes offline, so operations are no longer exchanged.`;
     case 'send':
       return `${getAuthorName(state, event.from)} starts to send operations to ${getAuthorName(state, event.to)}.`;

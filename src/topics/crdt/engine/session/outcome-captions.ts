@@ -20,7 +20,7 @@ export function describeOutcome(state: SessionState, from: number): string {
   return isLong(state) ? received : `${received} ${describeTexts(state)}`;
 }
 
-/** Describes the end of a played merge. If nothing is interleaved, it says how to change that. */
+/** Describes the end of a played merge. If nothing is interleaved, it says which edits can be. */
 export function describeComparison(state: SessionState): string {
   const replicas = [0, 1].map((i) => getReplica(state, i, state.focusedAuthor));
   if (replicas.some(findIntrusion)) return describeTexts(state);
@@ -28,7 +28,7 @@ export function describeComparison(state: SessionState): string {
     getText(replicas[0]!.doc) === getText(replicas[1]!.doc)
       ? 'Neither algorithm interleaves the edits.'
       : 'Neither interleaves, and either order is fine.';
-  return `${verdict} Now go offline, and add two lines at the top of each editor.`;
+  return `${verdict} A causal tree can interleave lines that are added above earlier ones.`;
 }
 
 /**

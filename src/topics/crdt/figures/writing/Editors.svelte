@@ -44,8 +44,10 @@ interface Props {
   controller: StageController<typeof sessionEngine> | undefined;
   /** Button that adds a third editor. */
   join: Snippet | undefined;
+  /** Button in the first editor while all editors are empty. */
+  restart: Snippet | undefined;
 }
-const { state: current, algorithm, editing, controller, join }: Props = $props();
+const { state: current, algorithm, editing, controller, join, restart }: Props = $props();
 const authors = $derived(current.config.authors.map((name, place) => createAuthor(place, name)));
 const isTrio = $derived(authors.length === 3);
 const connected = $derived(current.online.every(Boolean));
@@ -207,6 +209,9 @@ function scrollToTop(paper: HTMLElement): void {
         onselect={(start, end) => select(i, start, end)}
         onrevert={(direction) => revert(i, direction)}
       />
+      {#if restart && i === 0 && drafting === null && fields.every(({ text }) => !text)}
+        <div class="restart by-hand small-controls">{@render restart()}</div>
+      {/if}
     </div>
     {#if isTrio && controller}
       {#await retryLoad(() => import('./AuthorConnection.svelte')) then { default: AuthorConnection }}
@@ -255,6 +260,11 @@ function scrollToTop(paper: HTMLElement): void {
 .paper:focus-within {
   outline: 2px solid var(--accent);
   outline-offset: -1px;
+}
+.restart {
+  position: absolute;
+  right: 6px;
+  bottom: 6px;
 }
 .progress {
   position: absolute;
