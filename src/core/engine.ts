@@ -169,6 +169,8 @@ export interface Scenario<Config, State, Action, Event extends LabEvent> {
   describeSettings?(config: Config): readonly string[];
   /** Names a run whose configuration holds what the reader has typed, for the title of its slide. */
   nameTypedRun?(config: Config): string | undefined;
+  /** Returns the configuration under which Compare offers to repeat such a run. */
+  getContrast?(config: Config): Config;
   /** Tells the reader how a changed setting alters the scenario's own steps; `null` if it does not. */
   explainConfig?(config: Config): string | null;
   /** Configurations that the what-if menu offers instead of the given one. */

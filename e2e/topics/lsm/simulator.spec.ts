@@ -85,6 +85,18 @@ test('writes are compacted, also by another strategy', async ({ page }) => {
     await answers.first().click();
     await expect(figure.caption).toContainText('Get(owl)');
   });
+
+  await test.step('Compare offers to repeat the list under the other strategy', async () => {
+    await figure.press('Reset');
+    const list = figure.root.getByLabel('List of operations');
+    if (!(await list.isVisible())) await figure.press('List…');
+    await list.fill('owl=1 elk=2');
+    await figure.press('Run list');
+    await figure.press('Compare');
+    await figure.press('Run yours with tiered compaction');
+    await expect(figure.root.locator('.headings .title')).toContainText(['Tiered', 'Leveled']);
+    await expect(figure.root.locator('.opposite .whole text.key')).toHaveText(['elk', 'owl']);
+  });
 });
 
 test('on a phone, the axis moves to a key that is out of view, and a press selects it', async ({

@@ -1,8 +1,9 @@
 <script lang="ts">
 import type { Component } from 'svelte';
 import { alignRuns } from '#core/align-runs.ts';
-import { getBranchConfig, getConfiguredScenario } from '#core/configure.ts';
+import { describeConfigChange, getBranchConfig, getConfiguredScenario } from '#core/configure.ts';
 import type { Branch } from '#core/timeline.ts';
+import Button from '#drawing/controls/Button.svelte';
 import { PanelOutlet, setPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
 import StageFrame from '../StageFrame.svelte';
 import BranchMenu from './BranchMenu.svelte';
@@ -36,6 +37,15 @@ const place = $derived.by(() => {
   if (frame.index === player.index) return '';
   return frame === branch.frames.at(-1) ? 'at its last frame' : `at frame ${frame.index}`;
 });
+/** Setting under which to repeat a typed run, while the compared run has other input. */
+const contrast = $derived.by(() => {
+  const { scenario: preset } = player.timeline;
+  const own = getBranchConfig(player.timeline, shownBranch);
+  if (!preset.getContrast || !preset.nameTypedRun?.(own) || preset.nameTypedRun(config))
+    return null;
+  const other = preset.getContrast(own);
+  return { config: other, name: describeConfigChange(preset, other, own)?.toLowerCase() };
+});
 const caption = $derived(player.describe(frame));
 $effect(() => {
   figure.comparedCaption = caption;
@@ -45,6 +55,12 @@ $effect(() => {
 });
 const getTitle = (one: Branch, other: Branch = player.branch): string =>
   describeDifference(player.timeline, one, other, player.describeSettings);
+
+/** The pressed button disappears, so the figure takes the focus. */
+function repeatRun(): void {
+  figure.root.focus({ preventScroll: true });
+  player.configure(contrast!.config);
+}
 
 /** Two runs can differ from the shown one in the same setting, so an option names its run too. */
 function getOptionTitle(option: Branch): string {
@@ -74,7 +90,14 @@ function findCounterpart(): number {
   {:else}
     <b>{getTitle(branch)}</b>
   {/if}
-  <span>{place}</span>
+  {#if contrast}
+    <span>has other input</span>
+    <div class="repeat by-hand small-controls">
+      <Button onclick={repeatRun}>Run yours with {contrast.name}</Button>
+    </div>
+  {:else}
+    <span>{place}</span>
+  {/if}
 {/snippet}
 
 <div class="headings">
@@ -110,6 +133,13 @@ function findCounterpart(): number {
   flex: none;
   color: var(--soft);
   font-weight: 400;
+}
+.repeat {
+  flex: none;
+  margin-left: auto;
+}
+.title:has(.repeat) {
+  flex-wrap: wrap;
 }
 .wide {
   display: none;

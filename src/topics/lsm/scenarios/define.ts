@@ -7,7 +7,12 @@ import {
 } from '#core/engine.ts';
 import { simEngine } from '../engine/sim/engine.ts';
 import { getPendingAction } from '../engine/sim/manual.ts';
-import { createConfigSchema, describeSettings, nameTypedRun } from '../engine/sim/settings.ts';
+import {
+  createConfigSchema,
+  describeSettings,
+  nameTypedRun,
+  switchStrategy,
+} from '../engine/sim/settings.ts';
 import { translateAction } from '../engine/sim/translate.ts';
 import type { SimAction, SimEvent, SimState } from '../engine/sim/types.ts';
 
@@ -36,6 +41,7 @@ export function defineSimScenario({ hasSettings, ...definition }: Definition): A
       configSchema: createConfigSchema(config),
       describeSettings: (own) => describeSettings(config, own),
       nameTypedRun: (own) => nameTypedRun(config, own),
+      getContrast: (own) => switchStrategy(config, own),
       translateAction,
     }),
     course(state, context) {

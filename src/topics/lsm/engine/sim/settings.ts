@@ -130,6 +130,12 @@ export function createConfigSchema(base: SimConfig): v.GenericSchema<unknown, Si
   );
 }
 
+export function switchStrategy(base: SimConfig, config: SimConfig): SimConfig {
+  const settings = readSettings(config);
+  const strategy = settings.strategy === 'tiered' ? 'leveled' : 'tiered';
+  return applySettings(base, { ...settings, strategy });
+}
+
 /** Names the run of a configuration that has other keys or values than its scenario's. */
 export function nameTypedRun(base: SimConfig, config: SimConfig): string | undefined {
   const countNames = ({ keyNames = [], valueNames = [] }: SimConfig): number =>
