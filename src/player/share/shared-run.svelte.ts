@@ -8,6 +8,7 @@ import { getPageUrl, getSiteUrl } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
 import type { ViewName } from '../views/view.ts';
 import type { StillLayout, Theme } from './off-screen.ts';
+import { getRunTitle } from './run-title.ts';
 import { loadQuestions, saveQuestions } from './saved-questions.ts';
 import { createSlideTitle } from './slide-title.ts';
 import { renderStill, type Still } from './stills.ts';
@@ -63,7 +64,7 @@ export class SharedRun {
     this.last = scenario.isSearchResult ? 0 : player.last;
     // A run with deviations may no longer be what its scenario's title describes.
     const isChanged = branch.run.deviations.length > 0;
-    this.defaultTitle = isChanged ? subject : createSlideTitle(subject, scenario.title);
+    this.defaultTitle = isChanged ? subject : createSlideTitle(subject, getRunTitle(player));
     const obstacle = findLinkObstacle(branch.run, figure.scenarios);
     this.isLocal = obstacle === 'local';
     this.fitsInLink = obstacle === null;

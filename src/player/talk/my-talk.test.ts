@@ -106,6 +106,12 @@ test('the next figure goes to the marked place, and any other to the end', () =>
   expect(outline(loadMyTalk())).toBe('Xa2bYc13');
 });
 
+test('without a mark, figures go before the closing section of a lecture', () => {
+  text = VERSION_2.replace('"title":"Y"', '"title":"Summary"');
+  for (const title of ['1', '2']) addToMyTalk([{ ...FIGURE, title }]);
+  expect(outline(loadMyTalk())).toBe('Xab12Summaryc');
+});
+
 test('a lecture that is added to collected figures gives them its title slide', () => {
   text = null;
   expect(isEmpty(loadMyTalk())).toBe(true);

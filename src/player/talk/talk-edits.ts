@@ -134,13 +134,19 @@ export interface AddResult {
   readonly path: string;
 }
 
-/** Adds all of the figures or none, where the list has marked their place or else at its end. */
+/** Returns the place before the closing section of a lecture, which has its summary and sources. */
+function findClosingPlace(talk: MyTalk): string | undefined {
+  const last = talk.sections.at(-1);
+  return last?.title === 'Summary' ? findPlace(talk, last.id) : undefined;
+}
+
+/** Adds all of the figures or none: at the marked place, before the closing section, or at the end. */
 export function addToMyTalk(figures: readonly NewItem[]): AddResult {
   const added = figures.map(({ title, ...figure }) => ({ id: createId(), title, figure }));
   try {
     const items = listItems(
       editMyTalk((talk) => ({
-        ...insertItems(added, talk.addsAfter)(talk),
+        ...insertItems(added, talk.addsAfter ?? findClosingPlace(talk))(talk),
         addsAfter: undefined,
       })),
     );
