@@ -123,7 +123,7 @@ describeFurtherOutcomes(() => {
     page,
   }) => {
     const figure = await FigureView.open(page, '/embed/flp/fair-loop/?f=thrice');
-    const estimates = figure.picture.locator('.across [data-note=state]');
+    const estimates = figure.picture.locator('.is-wide-only [data-note=state]');
     await expect(estimates).toContainText([...'001001']);
   });
 

@@ -5,6 +5,7 @@ import Legend from '#drawing/Legend.svelte';
 import LegendItem from '#drawing/LegendItem.svelte';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
+import TwoLayouts from '#drawing/TwoLayouts.svelte';
 import { hold } from '#player/motion/hold.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import type { flpEngine } from '../../engine/run/engine.ts';
@@ -129,11 +130,14 @@ describePicture(() => {
   >
     {#snippet picture()}
       <rect class="past" width="100%" height={WIDE_HEIGHT} />
-      <g class="across">
-        <LanesPicture view={past.view} axes={past.wide} />
-        {#if showsValency}<ValencyStrip view={past.view} axes={past.wide} readValency={read} />{/if}
-      </g>
-      <g class="down"><LanesPicture view={past.view} axes={past.narrow} /></g>
+      <TwoLayouts>
+        {#snippet children(layout)}
+          <LanesPicture view={past.view} axes={past[layout]} />
+          {#if showsValency && layout === 'wide'}
+            <ValencyStrip view={past.view} axes={past.wide} readValency={read} />
+          {/if}
+        {/snippet}
+      </TwoLayouts>
     {/snippet}
     {#snippet overlay()}
       {@const received = state.visit?.received}
@@ -288,9 +292,6 @@ path {
   stroke: var(--accent);
   stroke-width: 2.5;
 }
-.down {
-  display: none;
-}
 /* Beside an article's text, the closed cycle takes the room of one column of messages. */
 @container (660px <= width < 900px) {
   @media not (pointer: coarse) {
@@ -344,7 +345,8 @@ path {
   .now {
     inset: var(--narrow);
   }
-  .across,
+  /* The lanes turn at a greater width than other pictures. */
+  .lanes :global(.picture .is-wide-only),
   p {
     display: none;
   }
@@ -367,7 +369,7 @@ path {
     font-size: 12px;
     font-weight: 400;
   }
-  .down {
+  .lanes :global(.picture .is-wide-only + .narrow) {
     display: inline;
   }
   :global(.figure):has(.lanes) :global(.side ul) {

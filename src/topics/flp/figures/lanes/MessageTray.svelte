@@ -34,10 +34,13 @@ const dueText = $derived.by(() => {
 const describeResult = ({ action, valency, hiddenName }: Chip): string =>
   `${hiddenName ? `: ${hiddenName}` : ''} to p${action.p}${valency ? `, then ${formatValency(valency)}` : ''} `;
 
+/** Setting `scrollTop` forces a layout, which only a lane that the reader has scrolled is worth. */
+const scrolledLanes = new WeakSet<HTMLElement>();
+
 /** Scrolls a full lane back to its oldest message after each step. */
 function showOldest(lane: HTMLElement): void {
   void state;
-  lane.scrollTop = 0;
+  if (scrolledLanes.delete(lane)) lane.scrollTop = 0;
 }
 </script>
 
@@ -46,6 +49,7 @@ function showOldest(lane: HTMLElement): void {
   {@const chips = selectPage(all, hintedIndex, turns[p]!)}
   <div
     class="lane"
+    onscroll={({ currentTarget }) => scrolledLanes.add(currentTarget)}
     class:full={chips.length > ALWAYS_FITTING}
     class:full-column={chips.length > ALWAYS_FITTING / 2}
     {@attach chips.length > ALWAYS_FITTING && showOldest}
