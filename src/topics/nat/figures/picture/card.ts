@@ -67,11 +67,16 @@ function getLabelBox({ x, y, dx = 0, text, suffix = '', kind, anchor }: Label, e
   return { x: x + dx - width * shift, y: y - 13, width, height: 17 };
 }
 
-type Obstacle = readonly [box: Box, cost: number];
+interface Obstacle {
+  readonly box: Box;
+  readonly cost: number;
+}
+
+const weigh = (cost: number, boxes: readonly Box[]): readonly Obstacle[] =>
+  boxes.map((box) => ({ box, cost }));
 
 /** Lists what a card should not cover, each with the cost of covering one pixel of it. */
 function listObstacles(scene: Scene, em: Point): readonly Obstacle[] {
-  const weigh = (cost: number, boxes: readonly Box[]) => boxes.map((box) => [box, cost] as const);
   const pipeParts = scene.pipes.flatMap(({ from, to }) =>
     [0.2, 0.45, 0.7, 0.9].map((share) => boxAround(mix(from, to, share), 30, 30)),
   );
@@ -130,8 +135,15 @@ const findNearest = (box: Box, { x, y }: Point): Point => ({
   y: clamp(y, box.y, box.height),
 });
 
-const sumCosts = (box: Box, obstacles: readonly Obstacle[]): number =>
-  obstacles.reduce((sum, [obstacle, cost]) => sum + cost * getOverlap(box, obstacle), 0);
+/** Sums the costs of what a box covers. It stops at `limit`, beyond which the place has lost anyway. */
+function sumCosts(box: Box, obstacles: readonly Obstacle[], limit = Infinity): number {
+  let sum = 0;
+  for (const obstacle of obstacles) {
+    sum += obstacle.cost * getOverlap(box, obstacle.box);
+    if (sum > limit) break;
+  }
+  return sum;
+}
 
 /** Places a header beside its packet. `reserved` are the boxes of buttons over the picture. */
 export function placeCard(
@@ -145,14 +157,14 @@ export function placeCard(
   const isWrapped = orientation === 'narrow' || header.fields.length < 2;
   const size = measure(header, isWrapped);
   const obstacles: readonly Obstacle[] = [
+    ...weigh(30, [boxAround(packet, 44, 40)]),
     ...listObstacles(scene, em),
-    ...reserved.map((box) => [box, 8] as const),
-    [boxAround(packet, 44, 40), 30],
+    ...weigh(8, reserved),
   ];
-  const texts = [
+  const texts = weigh(30, [
     ...scene.labels.map((label) => getLabelBox(label, em)),
     ...scene.holes.map((hole) => boxAround(hole, 56, 30)),
-  ].map((box): Obstacle => [box, 30]);
+  ]);
   const getBox = (x: number, y: number, unit: Point): Box => {
     const [width, height] = [size.width * unit.x, size.height * unit.y];
     return { x: x - (width * x) / pictureWidth, y: y - (height * y) / scene.height, width, height };
@@ -160,23 +172,29 @@ export function placeCard(
   let best = { cost: Number.POSITIVE_INFINITY, x: 0, y: 0, stemEnd: packet as Point };
   const largeEm = { x: em.x * MARGIN.scale, y: em.y * MARGIN.scale };
   const rows = listPlaces(scene.height, packet.y);
-  for (const x of listPlaces(pictureWidth, packet.x))
+  for (const x of listPlaces(pictureWidth, packet.x)) {
+    // All places in a column share their distance across, and the obstacles that they can cover.
+    const column = { ...getBox(x, 0, largeEm), y: -scene.height, height: 3 * scene.height };
+    if (DISTANCE_COST * getDistance(packet, findNearest(column, packet)) >= best.cost) continue;
+    const nearby = obstacles.filter(({ box }) => getOverlap(column, box) > 0);
     for (const y of rows) {
       const box = getBox(x, y, em);
       let cost = DISTANCE_COST * getDistance(packet, findNearest(box, packet));
-      if (cost < best.cost) cost += sumCosts(box, obstacles);
+      if (cost < best.cost) cost += sumCosts(box, nearby, best.cost - cost);
       if (cost >= best.cost) continue;
-      cost += MARGIN.share * sumCosts(getBox(x, y, largeEm), obstacles);
+      cost += MARGIN.share * sumCosts(getBox(x, y, largeEm), nearby);
+      if (cost >= best.cost) continue;
       const least = getBox(x, y, MIN_EM);
       const stemEnd = findNearest({ ...least, y: least.y + 12, height: least.height - 24 }, packet);
       const step = getDistance(packet, stemEnd) / STEM.points;
-      for (let i = 1; i < STEM.points; i += 1)
+      for (let i = 1; i < STEM.points && cost < best.cost; i += 1)
         cost +=
           step *
           STEM.width *
           sumCosts(boxAround(mix(packet, stemEnd, i / STEM.points), 1, 1), texts);
       if (cost < best.cost) best = { cost, x, y, stemEnd };
     }
+  }
   const { x, y, stemEnd } = best;
   return { ...header, ...size, stemEnd, id: `card ${packet.id}`, x, y, packet, isWrapped };
 }
