@@ -1,7 +1,7 @@
 import { prefetchAllowed } from './reader-presence.ts';
 
 /** Parts of an article for which `narrative.css` defers the layout. */
-const PARTS = '.dock, .figure-mount > .figure, .narrative ~ :is(.ending, .table, .sources)';
+const PARTS = '.figure-mount > .figure, .narrative ~ :is(.ending, .table, .sources)';
 
 const { dataset } = document.documentElement;
 const finish = (): boolean => delete dataset.deferred;
@@ -10,7 +10,7 @@ async function layOutEach(): Promise<void> {
   for (const part of document.querySelectorAll(PARTS)) {
     if (dataset.deferred === undefined) return;
     part.setAttribute('data-laid-out', '');
-    // Measuring lays the part out in this task, and leaves only the painting to a later one.
+    // Measuring lays out the part and its dock in this task, and leaves only the painting for later.
     part.getBoundingClientRect();
     await new Promise((resume) => setTimeout(resume));
   }
