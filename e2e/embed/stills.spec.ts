@@ -146,6 +146,9 @@ test('a page does not show its prerendered frame in the place of another', async
   await page.goto(`${PATH}?f=dies`, { waitUntil: 'commit' });
   await expect(page.getByText('Loading the selected frame')).toBeVisible();
   await expect(page.locator('.stage')).toHaveCSS('opacity', '0');
+  // The caption loses its words, but keeps its part of the bar's background.
+  await expect(page.locator('.caption .text')).toHaveCSS('opacity', '0');
+  await expect(page.locator('.caption')).toHaveCSS('opacity', '1');
   await page.goto(`${PATH}dies/?f=dies`, { waitUntil: 'commit' });
   await expect(page.locator('.stage')).toHaveCSS('opacity', '1');
   await expect(page.getByText('Loading the selected frame')).toBeHidden();
