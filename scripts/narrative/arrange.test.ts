@@ -22,6 +22,7 @@ const arrange = (...blocks: TreeNode[]) =>
 
 /** Writes a dock as a list, and the figure that a block introduces after a `>`. */
 function outline(node: TreeNode): unknown {
+  if (String(node.properties?.className) === 'dock-parent') return outline(node.children![0]!);
   if (String(node.properties?.className) === 'dock') return node.children!.map(outline);
   const name = getAttribute(node, 'id') ?? node.name ?? getText(node);
   const introduced = node.properties?.['data-introduces'];
@@ -42,6 +43,17 @@ test('a figure stays to the end of the section that has its last passage', () =>
     'Three>second',
     'introduction',
     ['second', 'passage', 'FigureProof'],
+  ]);
+});
+
+test('each dock but the first has a parent of its own', () => {
+  const [, ...blocks] = arrange(passage('opening'), figure('second'), figure('third'));
+  const getClass = (node: TreeNode) => String(node.properties?.className);
+  const docks = blocks.filter((block) => getClass(block).startsWith('dock'));
+  expect(docks.map(getClass)).toEqual(['dock', 'dock-parent', 'dock-parent']);
+  expect(docks.slice(1).map(({ children }) => children!.map(getClass))).toEqual([
+    ['dock'],
+    ['dock'],
   ]);
 });
 

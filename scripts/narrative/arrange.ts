@@ -86,7 +86,9 @@ export function arrangeNarrative(nodes: readonly TreeNode[]): TreeNode[] {
     if (starts[i] === figure) arranged.push(createDiv({ 'data-introduces': id }));
     else if (i > 0) setProperties(blocks[starts[i]!]!, { 'data-introduces': id });
     const children = [...blocks.slice(figure, end), ...createBadges(blocks[figure]!)];
-    arranged.push(createDiv({ className: ['dock'] }, children));
+    const dock = createDiv({ className: ['dock'] }, children);
+    // `narrative.css` says why a dock whose layout is deferred has a parent of its own.
+    arranged.push(i === 0 ? dock : createDiv({ className: ['dock-parent'] }, [dock]));
     done = end;
   }
   return [...arranged, ...blocks.slice(done)];

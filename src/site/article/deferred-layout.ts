@@ -1,15 +1,19 @@
 import { prefetchAllowed } from './reader-presence.ts';
 
-/** Parts of an article for which `narrative.css` defers the layout. */
-const PARTS = '.figure-mount > .figure, .narrative ~ :is(.ending, .table, .sources)';
+/**
+ * Parts of an article for which `narrative.css` defers the layout. Those after the text come first:
+ * their parent is the whole article, which is cheap to check for repainting while its docks are empty.
+ */
+const PARTS = ['.narrative ~ :is(.ending, .table, .sources)', '.figure-mount > .figure'];
 
 const { dataset } = document.documentElement;
 const finish = (): boolean => delete dataset.deferred;
 
 async function layOutEach(): Promise<void> {
-  for (const part of document.querySelectorAll(PARTS)) {
+  for (const part of PARTS.flatMap((selector) => [...document.querySelectorAll(selector)])) {
     if (dataset.deferred === undefined) return;
     part.setAttribute('data-laid-out', '');
+    part.closest('.dock')?.setAttribute('data-laid-out', '');
     // Measuring lays out the part and its dock in this task, and leaves only the painting for later.
     part.getBoundingClientRect();
     await new Promise((resume) => setTimeout(resume));

@@ -102,7 +102,7 @@ function omitAnnouncements(block: HTMLElement): string {
   const isBeforeBlock = next?.matches('pre, table') || next?.querySelector('pre, table');
   const sentences = splitSentences(getText(block));
   // A figure may contain a table too, but has slides of its own.
-  if (isBeforeBlock && !next!.classList.contains('dock')) sentences.pop();
+  if (isBeforeBlock && !next!.matches('.dock, .dock-parent')) sentences.pop();
   return sentences
     .filter((sentence) => !REFERENCE.test(sentence) && !INSTRUCTION.test(sentence))
     .join(' ')

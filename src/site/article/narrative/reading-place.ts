@@ -3,7 +3,7 @@ import { getReadingLine, type Mark, measureCover, scrollToLine } from './marks.t
 /** Ways to keep the reader's place while the text moves. WebKit has no scroll anchoring. */
 
 const BLOCKS =
-  ':is(.article, .narrative, .dock) > :not(.narrative, .dock, .contents, .guest, .folded-figure[open])';
+  ':is(.article, .narrative, .dock) > :not(.narrative, .dock, .dock-parent, .contents, .guest, .folded-figure[open])';
 const STORAGE_KEY = 'lockstep:scroll';
 
 const blocks = [...document.querySelectorAll(BLOCKS)];
