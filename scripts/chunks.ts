@@ -17,6 +17,10 @@ export const MODULES = {
     'player/page-url.ts',
     'player/retry-load.ts',
     'site/article/reader-presence.ts',
+    'site/article/reading-line.ts',
+    'site/article/running-figures.ts',
+    'site/navigation/place.ts',
+    'site/navigation/progress.ts',
     'site/oldest-browsers.ts',
   ],
   /** A group takes its imports along, so this module would end up in one topic's script. */

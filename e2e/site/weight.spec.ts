@@ -14,6 +14,8 @@ const MAX_HTML_BYTES = 150_000;
 const MAX_EARLY_SCRIPT_BYTES = 140_000;
 /** Limit on the scripts that load before the first paint. */
 const MAX_FIRST_SCRIPT_BYTES = 12_000;
+/** Each is a request, which competes with the fonts for HTTP/1.1's six connections. */
+const MAX_FIRST_SCRIPTS_OF_ARTICLE = 6;
 const FIRST_SCRIPT_URL = /(?:rel="modulepreload" href|type="module" src)="([^"]+)"/g;
 
 const simulators = topics.flatMap(({ id, simulator }) => (simulator ? getSimulatorPath(id) : []));
@@ -67,6 +69,8 @@ test('a page is light, and brings the scripts of its first figure alone before a
     if (![...articles, '/', embed].includes(path)) continue;
     const first = [...html.matchAll(FIRST_SCRIPT_URL)].map(([, file]) => file!);
     expect(first.length, path).toBeGreaterThan(0);
+    if (articles.includes(path))
+      expect(first.length, path).toBeLessThanOrEqual(MAX_FIRST_SCRIPTS_OF_ARTICLE);
     expectSmaller(readScripts(first), MAX_FIRST_SCRIPT_BYTES, path);
   }
 });
