@@ -102,12 +102,18 @@ test('an article has at most one badge of each proof', () => {
   }
 });
 
-/** Reads a page without the copies of its figures that replace them in print. */
+/** Copy of a figure that replaces it in print. */
+const STILL = /<noscript class="key-frame".*?<\/noscript>/gs;
 const readWithoutStills = (path: string): string =>
-  readFileSync(getBuiltFile(path), 'utf8').replaceAll(
-    /<noscript class="key-frame".*?<\/noscript>/gs,
-    '',
+  readFileSync(getBuiltFile(path), 'utf8').replaceAll(STILL, '');
+
+test('the copies of figures for print have no hydration markers', () => {
+  const stills = articles.flatMap(
+    (path) => readFileSync(getBuiltFile(path), 'utf8').match(STILL) ?? [],
   );
+  expect(stills.length).toBeGreaterThan(0);
+  expect(stills.filter((still) => still.includes('<!--')).length).toBe(0);
+});
 
 test('the numbered figures of an article have different titles', () => {
   for (const path of articles) {
