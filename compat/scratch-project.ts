@@ -1,6 +1,7 @@
 import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { importFile } from '#core/testing/import-file.ts';
 import { buildSite } from './built-site.ts';
 
 export type RunCommand = typeof import('../src/cli/testing/run-captured.ts').runCaptured;
@@ -13,7 +14,7 @@ export async function inScratchProject<Result>(
   checkout: string,
   use: (run: RunCommand) => Promise<Result>,
 ): Promise<Result> {
-  const { runCaptured } = await import(join(checkout, 'src/cli/testing/run-captured.ts'));
+  const { runCaptured } = await importFile(checkout, 'src/cli/testing/run-captured.ts');
   const previous = process.cwd();
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-'));
   try {

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
+import { importFile } from '#core/testing/import-file.ts';
 import { BROWSER_ARGS, findBrowser } from '#scripts/browser.mjs';
 import { buildSite } from './built-site.ts';
 
@@ -17,8 +17,9 @@ export async function visitSite<Result>(
   checkout: string,
   visit: (page: Page, origin: string) => Promise<Result>,
 ): Promise<Result> {
-  const { serveBuilt }: typeof import('../src/cli/server/static-server.ts') = await import(
-    join(checkout, 'src/cli/server/static-server.ts')
+  const { serveBuilt }: typeof import('../src/cli/server/static-server.ts') = await importFile(
+    checkout,
+    'src/cli/server/static-server.ts',
   );
   const site = serveBuilt(buildSite(checkout));
   const executablePath = findBrowser()?.path;

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { importFile } from '#core/testing/import-file.ts';
 import type { Topic } from '#core/topic.ts';
 import { groupAddresses } from '../addresses.ts';
 import { buildSite, type Mount, parseMounts } from '../built-site.ts';
@@ -40,8 +40,9 @@ export async function record(checkout: string): Promise<unknown> {
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name).slice(root.length))
     .filter((path) => !INTERNAL.test(path));
-  const { topics }: { topics: readonly Topic[] } = await import(
-    pathToFileURL(join(checkout, 'src/catalog/topics.ts')).href
+  const { topics }: { topics: readonly Topic[] } = await importFile(
+    checkout,
+    'src/catalog/topics.ts',
   );
   const addresses = new Set(files.map((path) => path.replace(/\/index\.html$/, '/')));
   const hashes: Record<string, string> = {};

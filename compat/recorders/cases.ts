@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { importFile } from '#core/testing/import-file.ts';
 import { type BrowserState, runInBrowser } from '../browser.ts';
 import { formatJsonLines } from './json-lines.ts';
 
@@ -17,7 +17,7 @@ export interface RecordedCase {
 export const FIELD_NAME = 'your case';
 
 async function loadModules(checkout: string) {
-  const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
+  const load = <Module>(path: string): Promise<Module> => importFile(checkout, path);
   return {
     ...(await load<typeof import('#catalog/grammars.ts')>('src/catalog/grammars.ts')),
     ...(await load<typeof import('#catalog/text-kinds.ts')>('src/catalog/text-kinds.ts')),

@@ -1,6 +1,7 @@
 import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { importFile } from '#core/testing/import-file.ts';
 import type { Topic } from '#core/topic.ts';
 import { collectFieldTypes, collectResults } from '../document.ts';
 import { parseSignature, TOP_LEVEL_COMMANDS } from '../help.ts';
@@ -23,8 +24,9 @@ export interface RecordedInvocation {
 }
 
 async function listCommands(checkout: string): Promise<Readonly<Record<string, string>>> {
-  const { topics }: { topics: readonly Topic[] } = await import(
-    join(checkout, 'src/catalog/topics.ts')
+  const { topics }: { topics: readonly Topic[] } = await importFile(
+    checkout,
+    'src/catalog/topics.ts',
   );
   const signatures: Record<string, string> = {};
   for (const { id, commands } of topics) {

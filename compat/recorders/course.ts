@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { importFile } from '#core/testing/import-file.ts';
 import { type BrowserState, runInBrowser } from '../browser.ts';
 import { formatJsonLines } from './json-lines.ts';
 
@@ -15,7 +15,7 @@ export interface RecordedCourse {
 }
 
 async function loadModules(checkout: string) {
-  const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
+  const load = <Module>(path: string): Promise<Module> => importFile(checkout, path);
   return {
     ...(await load<typeof import('#player/game/best.ts')>('src/player/game/best.ts')),
     ...(await load<typeof import('#site/course/wins.ts')>('src/site/course/wins.ts')),

@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { importFile } from '#core/testing/import-file.ts';
 import { formatJsonLines } from './json-lines.ts';
 
 /** Puzzle of `/today/?day=…`: its kind, its game as `topic/challenge`, and its set-up action. */
@@ -9,7 +9,7 @@ const FIRST_DATE = '2026-01-01';
 const LAST_DATE = '2027-02-02';
 
 export async function record(checkout: string): Promise<string> {
-  const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
+  const load = <Module>(path: string): Promise<Module> => importFile(checkout, path);
   const { formatIsoDay, getWeekday, getWeekdayIndex, parseIsoDay } = await load<
     typeof import('#site/today/schedule.ts')
   >('src/site/today/schedule.ts');

@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { importFile } from '#core/testing/import-file.ts';
 import type { Draft } from '#topics/flp/figures/write/drafts.ts';
 import { type BrowserState, runInBrowser } from '../browser.ts';
 import { formatJsonLines } from './json-lines.ts';
@@ -18,7 +18,7 @@ const REPLACED_AT = Date.UTC(2026, 11, 30);
 
 async function loadModules(checkout: string) {
   const load = <Module>(path: string): Promise<Module> =>
-    import(join(checkout, 'src/topics/flp', path));
+    importFile(checkout, 'src/topics/flp', path);
   return {
     ...(await load<typeof import('#topics/flp/listing.ts')>('listing.ts')),
     ...(await load<typeof import('#topics/flp/figures/write/drafts.ts')>(

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { importFile } from '#core/testing/import-file.ts';
 import type { FigureState, FormId } from '#player/share/snippets.ts';
 import { buildSite } from '../built-site.ts';
 import { projectFrame } from '../facts/index.ts';
@@ -57,7 +58,7 @@ interface Example {
 const OEMBED_FILES = ['pieces/token-bucket', 'nat/two-cones/dies', 'articles/nat-traversal'];
 
 async function loadModules(checkout: string) {
-  const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
+  const load = <Module>(path: string): Promise<Module> => importFile(checkout, path);
   return {
     ...(await load<typeof import('#catalog/topics.ts')>('src/catalog/topics.ts')),
     ...(await load<typeof import('#core/link.ts')>('src/core/link.ts')),

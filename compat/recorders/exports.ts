@@ -32,9 +32,11 @@ const OPTIONS: ts.CompilerOptions = {
 /** Creates a program of the entry points and what they re-export. Imports would take seconds. */
 function createProgram(paths: readonly string[]): ts.Program {
   const host = ts.createCompilerHost(OPTIONS);
+  // TypeScript's file names have `/` on every system.
+  const entries = paths.map((path) => path.replaceAll('\\', '/'));
   host.resolveModuleNameLiterals = (literals, file) =>
     literals.map(({ text, parent }) =>
-      paths.includes(file) || ts.isExportDeclaration(parent)
+      entries.includes(file) || ts.isExportDeclaration(parent)
         ? ts.resolveModuleName(text, file, OPTIONS, host)
         : { resolvedModule: undefined },
     );
@@ -51,20 +53,25 @@ function getKind(checker: ts.TypeChecker, exported: ts.Symbol): string {
   return checker.getTypeOfSymbol(symbol).getCallSignatures().length > 0 ? 'function' : 'value';
 }
 
+/** Lists the exports of every entry point. `locate` returns the absolute path of a source file. */
+export function listExports(locate: (path: string) => string): RecordedExports['entries'] {
+  const program = createProgram(Object.values(ENTRY_SOURCES).map(locate));
+  const checker = program.getTypeChecker();
+  const entries = Object.entries(ENTRY_SOURCES).map(([entry, path]) => {
+    const module = checker.getSymbolAtLocation(program.getSourceFile(locate(path))!)!;
+    const kinds = checker
+      .getExportsOfModule(module)
+      .map((symbol) => [symbol.name, getKind(checker, symbol)]);
+    return [entry, Object.fromEntries(kinds)];
+  });
+  return Object.fromEntries(entries);
+}
+
 export async function record(checkout: string): Promise<RecordedExports> {
   const { bin, exports } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
   const unknown = Object.keys(exports).filter(
     (entry) => !entry.endsWith('.json') && !(entry in ENTRY_SOURCES),
   );
   if (unknown.length > 0) throw new Error(`ENTRY_SOURCES lacks ${unknown.join(', ')}.`);
-  const program = createProgram(Object.values(ENTRY_SOURCES).map((path) => join(checkout, path)));
-  const checker = program.getTypeChecker();
-  const entries = Object.entries(ENTRY_SOURCES).map(([entry, path]) => {
-    const module = checker.getSymbolAtLocation(program.getSourceFile(join(checkout, path))!)!;
-    const kinds = checker
-      .getExportsOfModule(module)
-      .map((symbol) => [symbol.name, getKind(checker, symbol)]);
-    return [entry, Object.fromEntries(kinds)];
-  });
-  return { manifest: { bin, exports }, entries: Object.fromEntries(entries) };
+  return { manifest: { bin, exports }, entries: listExports((path) => join(checkout, path)) };
 }

@@ -1,7 +1,7 @@
-import { join } from 'node:path';
 import type * as Challenges from '#core/challenge.ts';
 import type * as Link from '#core/link.ts';
 import type * as Slices from '#core/slices.ts';
+import { importFile } from '#core/testing/import-file.ts';
 import type * as Timelines from '#core/timeline.ts';
 import type { Topic } from '#core/topic.ts';
 
@@ -19,7 +19,7 @@ export type RecordedGames = Readonly<Record<string, readonly RecordedGame[]>>;
 const DAYS = 3;
 
 export async function record(checkout: string): Promise<RecordedGames> {
-  const load = (path: string) => import(join(checkout, path));
+  const load = (path: string) => importFile(checkout, path);
   const { topics }: { topics: readonly Topic[] } = await load('src/catalog/topics.ts');
   const games: Record<string, readonly RecordedGame[]> = {};
   if (topics.every(({ challenges = [] }) => challenges.length === 0)) return games;

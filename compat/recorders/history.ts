@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { importFile } from '#core/testing/import-file.ts';
 import type { HistoryEntry } from '#player/frame/page-history.ts';
 import { FigureView } from '../../e2e/support/site.ts';
 import { DISPLAY_CONTROLS } from '../display-controls.ts';
@@ -64,7 +64,7 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
 };
 
 export async function record(checkout: string): Promise<string> {
-  const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
+  const load = <Module>(path: string): Promise<Module> => importFile(checkout, path);
   const { topics } = await load<typeof import('#catalog/topics.ts')>('src/catalog/topics.ts');
   const { loadPosition } = await load<typeof import('#player/saved-position.ts')>(
     'src/player/saved-position.ts',

@@ -1,7 +1,7 @@
-import { join } from 'node:path';
 import * as v from 'valibot';
 import type * as Engine from '#core/engine.ts';
 import type * as Link from '#core/link.ts';
+import { importFile } from '#core/testing/import-file.ts';
 import type * as Timelines from '#core/timeline.ts';
 import type { Topic } from '#core/topic.ts';
 import { projectFrame } from '../facts/index.ts';
@@ -52,7 +52,7 @@ const getActionType = (action: unknown): string =>
   (action as { readonly type?: string } | null)?.type ?? (action ? 'press' : 'none');
 
 export async function record(checkout: string): Promise<string> {
-  const load = (path: string) => import(join(checkout, path));
+  const load = (path: string) => importFile(checkout, path);
   const { topics }: { topics: readonly Topic[] } = await load('src/catalog/topics.ts');
   const code: ReleaseModules = {
     engine: await load('src/core/engine.ts'),

@@ -1,5 +1,6 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { importFile } from '#core/testing/import-file.ts';
 import { withGlobals } from '../browser.ts';
 import { buildSite, type Mount, parseGame, parseMounts } from '../built-site.ts';
 import { createQuestionPlayer } from '../question-player.ts';
@@ -25,7 +26,7 @@ export interface RecordedPage {
 export type RecordedPages = Readonly<Record<string, RecordedPage>>;
 
 async function loadModules(checkout: string) {
-  const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
+  const load = <Module>(path: string): Promise<Module> => importFile(checkout, path);
   return {
     ...(await load<typeof import('#catalog/topics.ts')>('src/catalog/topics.ts')),
     ...(await load<typeof import('#core/engine.ts')>('src/core/engine.ts')),

@@ -1,5 +1,5 @@
-import { join } from 'node:path';
 import type { AnyScenario } from '#core/engine.ts';
+import { importFile } from '#core/testing/import-file.ts';
 import type { Player } from '#player/player.svelte.ts';
 import { projectFrame } from '../facts/index.ts';
 import type { Facts } from '../facts/projection.ts';
@@ -53,7 +53,7 @@ async function loadModules(checkout: string) {
       getContext = () => ({});
     },
   });
-  const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
+  const load = <Module>(path: string): Promise<Module> => importFile(checkout, path);
   return {
     ...(await load<typeof import('#catalog/topics.ts')>('src/catalog/topics.ts')),
     ...(await load<typeof import('#catalog/pieces.ts')>('src/catalog/pieces.ts')),

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { importFile } from '#core/testing/import-file.ts';
 import { buildSite, parseMounts } from '../built-site.ts';
 import { projectFrame } from '../facts/index.ts';
 import type { Facts } from '../facts/projection.ts';
@@ -29,7 +30,7 @@ export interface RecordedScenario {
 export type RecordedScenarios = Readonly<Record<string, RecordedScenario>>;
 
 async function loadModules(checkout: string) {
-  const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
+  const load = <Module>(path: string): Promise<Module> => importFile(checkout, path);
   return {
     ...(await load<typeof import('#catalog/topics.ts')>('src/catalog/topics.ts')),
     ...(await load<typeof import('#core/engine.ts')>('src/core/engine.ts')),

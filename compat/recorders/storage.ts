@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { importFile } from '#core/testing/import-file.ts';
 import type { PosedQuestion } from '#player/ask/question.ts';
 import type { Result } from '#player/game/best.ts';
 import type { Progress } from '#site/navigation/progress.ts';
@@ -34,7 +34,7 @@ export interface RecordedStorage {
 type ReleaseModules = Awaited<ReturnType<typeof loadModules>>;
 
 async function loadModules(checkout: string) {
-  const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
+  const load = <Module>(path: string): Promise<Module> => importFile(checkout, path);
   return {
     ...(await load<typeof import('#catalog/topics.ts')>('src/catalog/topics.ts')),
     ...(await load<typeof import('#core/timeline.ts')>('src/core/timeline.ts')),

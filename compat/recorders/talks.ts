@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
+import { importFile } from '#core/testing/import-file.ts';
 import type { Slide } from '#player/talk/talk.ts';
 import type { BrowserState } from '../browser.ts';
 import { projectFrame } from '../facts/index.ts';
@@ -32,7 +32,7 @@ const LECTURES = ['paxos-board-game', 'replication'];
 const DOWNLOAD_TIMEOUT = { timeout: 120_000 };
 
 async function loadModules(checkout: string) {
-  const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
+  const load = <Module>(path: string): Promise<Module> => importFile(checkout, path);
   return {
     ...(await load<typeof import('#catalog/topics.ts')>('src/catalog/topics.ts')),
     ...(await load<typeof import('#core/link.ts')>('src/core/link.ts')),
