@@ -1,5 +1,8 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 
+/** Deflate needs at least two bits for a repetition, which has at most 258 bytes. */
+const MAX_EXPANSION = 258 * 4;
+
 /** Encodes a text for a URL: deflated, in base64url. */
 export function packText(text: string): string {
   const bytes = deflateSync(strToU8(text), { level: 9 });
@@ -11,5 +14,6 @@ export function packText(text: string): string {
 export function unpackText(packed: string, maxBytes: number): string {
   const binary = atob(packed.replaceAll('-', '+').replaceAll('_', '/'));
   const bytes = Uint8Array.from(binary, (c) => c.charCodeAt(0));
-  return strFromU8(inflateSync(bytes, { out: new Uint8Array(maxBytes) }));
+  const out = new Uint8Array(Math.min(maxBytes, MAX_EXPANSION * bytes.length));
+  return strFromU8(inflateSync(bytes, { out }));
 }
