@@ -48,13 +48,15 @@ function sampleLinks(scenarios: readonly Scenario[]): readonly Scenario[] {
 /** Links that have opened to their recorded facts, which a later release need not repeat. */
 const matched = new Set<string>();
 
-/** Declares the tests that each recorded link opens its run at its frame. */
-export function describeLinks(): void {
+/** Declares the tests that each recorded link opens its run at its frame, in the selected scenarios. */
+export function describeLinks(isSelected: (key: string) => boolean = () => true): void {
   describe('links', () => {
     const samples = RECORDED_RELEASES.flatMap((commit) =>
-      sampleLinks(Object.entries(readRecord<RecordedLinks>(commit, 'links'))).map(
-        ([key, links]) => [commit, key, links] as const,
-      ),
+      sampleLinks(
+        Object.entries(readRecord<RecordedLinks>(commit, 'links')).filter(([key]) =>
+          isSelected(key),
+        ),
+      ).map(([key, links]) => [commit, key, links] as const),
     );
     const entries = keepDistinct(samples, ([commit, key, links]) => [
       key,

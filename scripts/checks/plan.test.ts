@@ -48,7 +48,7 @@ test('npm test passes its arguments to Vitest', () => {
 });
 
 test.each(['all', 'changed'])('test:%s has the checks that npm test defers', (command) => {
-  for (const deferred of ['prettier', 'knip', '--project=slow']) {
+  for (const deferred of ['astro check', 'prettier', 'knip', '--project=slow']) {
     expect(listCommands('quick').join('\n')).not.toContain(deferred);
     expect(listCommands(command).join('\n')).toContain(deferred);
   }

@@ -118,7 +118,7 @@ export function planRun(
     return {
       steps: QUICK_STEPS,
       description:
-        'Browser tests, slow unit tests, Prettier and Knip run in npm run test:changed and test:all.',
+        'Browser tests, slow unit tests, astro check, Prettier and Knip run in npm run test:changed and test:all.',
     };
   // Earlier releases ran browser tests in `npm test`, and took `GROUP` to add topics to `TOPICS`.
   if ((command === 'quick' || command === 'all') && args.length === 0)

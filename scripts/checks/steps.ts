@@ -31,19 +31,20 @@ export const createUnitTests = (name: string, args: readonly string[]): Step => 
 
 const contentTypes = createCheck('types of the content', 'astro sync');
 const afterContent = { after: [contentTypes] };
-const TYPE_CHECKS: readonly Step[] = [
+const QUICK_TYPE_CHECKS: readonly Step[] = [
   contentTypes,
   createCheck(
     'types',
     'svelte-check --tsconfig ./tsconfig.json --fail-on-warnings --tsgo',
     afterContent,
   ),
-  createCheck(
-    'types of Astro files',
-    'astro check --noSync --tsconfig tsconfig.astro.json --minimumSeverity warning',
-    afterContent,
-  ),
 ];
+const astroTypes = createCheck(
+  'types of Astro files',
+  'astro check --noSync --tsconfig tsconfig.astro.json --minimumSeverity warning',
+  afterContent,
+);
+const TYPE_CHECKS: readonly Step[] = [...QUICK_TYPE_CHECKS, astroTypes];
 const LINT_CHECKS: readonly Step[] = [
   createCheck('lint and format', 'biome ci .'),
   createCheck(
@@ -65,7 +66,7 @@ const TIDINESS_CHECKS: readonly Step[] = [
   ),
 ];
 const OTHER_CHECKS: readonly Step[] = [...LINT_CHECKS, ...TIDINESS_CHECKS];
-const unitTests = createUnitTests('unit tests', ['--project=!slow']);
+const unitTests = createUnitTests('unit tests', ['--project=!slow*']);
 
 /** A build rewrites the types of the content, which the type checks read. */
 const build = createCheck('build', 'astro build', { after: TYPE_CHECKS });
@@ -74,7 +75,7 @@ const build = createCheck('build', 'astro build', { after: TYPE_CHECKS });
  * the checks of files.
  */
 const slowUnitTests: Step = {
-  ...createUnitTests('slow unit tests', ['--project=slow']),
+  ...createUnitTests('slow unit tests', ['--project=slow*']),
   needs: [build],
   after: [unitTests, ...TYPE_CHECKS, ...OTHER_CHECKS],
 };
@@ -103,11 +104,12 @@ const appendAlone = (steps: readonly Step[], last: Step): readonly Step[] => [
 ];
 
 /** Steps of `npm test`. */
-export const QUICK_STEPS: readonly Step[] = [...TYPE_CHECKS, ...LINT_CHECKS, unitTests];
+export const QUICK_STEPS: readonly Step[] = [...QUICK_TYPE_CHECKS, ...LINT_CHECKS, unitTests];
 
 /** Steps of a run that reaches no browser test. */
 export const BROWSERLESS_STEPS: readonly Step[] = [
   ...QUICK_STEPS,
+  astroTypes,
   ...TIDINESS_CHECKS,
   build,
   slowUnitTests,
