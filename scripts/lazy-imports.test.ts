@@ -11,6 +11,12 @@ test('a dynamic import loses its literal, and a static import keeps it', async (
   expect(hidden.split('\n')).toHaveLength(2);
 });
 
+test('a Windows path gets Vite’s prefix for files, and a package keeps its name', async () => {
+  const code = `import('../b.ts'); import('svelte');`;
+  const hidden = await hideDynamicImports(code, 'C:/Some Name/src/a/main.ts');
+  expect(hidden.match(/"[^"]+"/g)).toEqual(['"/@fs/C:/Some Name/src/b.ts"', '"svelte"']);
+});
+
 test('a hidden import still loads its module', async () => {
   const hidden = await hideDynamicImports(
     `export default (await import('node:path')).posix.sep;`,

@@ -2,6 +2,10 @@ import { posix } from 'node:path';
 import { init, parse } from 'es-module-lexer';
 import type { Plugin } from 'vite';
 
+/** Resolves a relative import. Vite would take a path that starts with `C:/` for a package's name. */
+const toAbsolute = (path: string, importer: string): string =>
+  posix.join(importer.startsWith('/') ? '' : '/@fs', importer, '..', path);
+
 /**
  * Wraps the literal of each `import('…')` in a call, which Vite does not resolve in advance. A
  * relative path becomes absolute, because Vite cannot resolve it later in a page of Astro.
@@ -11,7 +15,7 @@ export async function hideDynamicImports(code: string, importer: string): Promis
   const [imports] = parse(code);
   return imports.reduceRight((text, { d, n, s, e }) => {
     if (d < 0 || n === undefined) return text;
-    const target = JSON.stringify(n.startsWith('.') ? posix.join(importer, '..', n) : n);
+    const target = JSON.stringify(n.startsWith('.') ? toAbsolute(n, importer) : n);
     return `${text.slice(0, s)}/* @vite-ignore */ String(${target})${text.slice(e)}`;
   }, code);
 }
