@@ -6,11 +6,13 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { ListedPiece } from '#catalog/pieces.ts';
 import { findViolation } from '#core/engine.ts';
+import { importFile } from '#core/testing/import-file.ts';
 import { computeFrames, createMainRun, labelFrames } from '#core/timeline.ts';
 import { createSketch } from '#drawing/sketch/canvas.ts';
 import { listTextFaults } from '#drawing/sketch/testing/faults.ts';
 import { parseFrontMatter } from '#pieces/kit/front-matter.ts';
 import { newPiece } from './new-piece.ts';
+import { toolCommand } from './programs.mjs';
 import { InvalidRequest } from './scaffold.ts';
 
 const project = join(import.meta.dirname, '..');
@@ -47,7 +49,7 @@ test('only its own folder is written', () => {
 });
 
 test('it is found as the last of its subject, and runs to its end with every label', async () => {
-  const { pieces } = await import(/* @vite-ignore */ join(root, 'src', 'catalog', 'pieces.ts'));
+  const { pieces } = await importFile(root, 'src', 'catalog', 'pieces.ts');
   const [sibling, piece] = pieces as [ListedPiece, ListedPiece];
   expect(piece).toMatchObject({
     id: 'token-ring',
@@ -72,11 +74,9 @@ test('its components compile without a warning, and its files are formatted', ()
     const { warnings } = compile(read(filename), { generate: 'server', filename });
     expect(warnings.map(({ message }) => message)).toEqual([]);
   }
-  const biome = join(project, 'node_modules', '.bin', 'biome');
   const folder = join(root, FOLDER);
   const { status, stdout, stderr } = spawnSync(
-    biome,
-    ['ci', '--colors=off', `--config-path=${project}`, folder],
+    ...toolCommand('biome', 'ci', '--colors=off', `--config-path=${project}`, folder),
     { encoding: 'utf8' },
   );
   expect(status, stdout + stderr).toBe(0);
@@ -87,7 +87,7 @@ test.each(['draw.ts', 'Picture.svelte'])('the guide to drawing shows its %s', (n
 });
 
 test.each(['wide', 'narrow'] as const)('its text fits the %s layout', async (layout) => {
-  const { drawRing } = await import(/* @vite-ignore */ join(root, FOLDER, 'draw.ts'));
+  const { drawRing } = await importFile(root, FOLDER, 'draw.ts');
   const state = { nodes: 3, holder: 2, beeps: [2, 1, 0] };
   expect(listTextFaults(createSketch((canvas) => drawRing(canvas, state), layout, 210))).toEqual(
     [],

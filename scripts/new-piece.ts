@@ -18,7 +18,7 @@ import {
   writeAll,
 } from './scaffold.ts';
 
-const PIECES = join('src', 'pieces');
+const PIECES = 'src/pieces';
 /** Subject of a piece that is named without one. */
 const DEFAULT_SUBJECT = 'consensus';
 
@@ -49,12 +49,12 @@ export function newPiece(root: string, name: string, givenTitle?: string): Scaff
   }
   // Pieces and topics share one space of IDs, in reading progress and in the tags of tests.
   checkId(root, 'piece', id, [
-    ...subjects.map((each) => join(PIECES, each, id)),
-    join('src', 'topics', id),
+    ...subjects.map((each) => `${PIECES}/${each}/${id}`),
+    `src/topics/${id}`,
   ]);
   const title = givenTitle ?? toTitle(id);
   checkTitle(title);
-  const files = renderTemplate('piece', join(PIECES, subject, id), {
+  const files = renderTemplate('piece', `${PIECES}/${subject}/${id}`, {
     id,
     date: new Date().toISOString().slice(0, 10),
     order: String(getNextOrder(root, subject)),

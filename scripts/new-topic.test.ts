@@ -5,9 +5,11 @@ import { compile } from 'svelte/compiler';
 import ts from 'typescript';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findViolation } from '#core/engine.ts';
+import { importFile } from '#core/testing/import-file.ts';
 import { computeFrames, createMainRun, labelFrames } from '#core/timeline.ts';
 import type { Topic } from '#core/topic.ts';
 import { newTopic } from './new-topic.ts';
+import { toolCommand } from './programs.mjs';
 import { InvalidRequest } from './scaffold.ts';
 
 const project = join(import.meta.dirname, '..');
@@ -41,8 +43,7 @@ function snapshot(folder: string): Record<string, string> {
 }
 
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
-const open = async (path: string) =>
-  import(/* @vite-ignore */ join(root, 'src', 'topics', 'raft-log', path));
+const open = async (path: string) => importFile(root, 'src', 'topics', 'raft-log', path);
 
 beforeAll(() => {
   root = smallCheckout();
@@ -92,10 +93,14 @@ describe('a new topic', () => {
   });
 
   test('comes out linted and formatted', () => {
-    const biome = join(project, 'node_modules', '.bin', 'biome');
     const { status, stdout, stderr } = spawnSync(
-      biome,
-      ['ci', '--colors=off', `--config-path=${project}`, join(root, 'src', 'topics')],
+      ...toolCommand(
+        'biome',
+        'ci',
+        '--colors=off',
+        `--config-path=${project}`,
+        join(root, 'src', 'topics'),
+      ),
       { encoding: 'utf8' },
     );
     expect(status, stdout + stderr).toBe(0);

@@ -20,7 +20,7 @@ import {
   writeAll,
 } from './scaffold.ts';
 
-const REGISTRY = join('src', 'catalog', 'article-topics.ts');
+const REGISTRY = 'src/catalog/article-topics.ts';
 const LIST = /^(export const articleTopics: readonly Topic\[\] = \[)([^\]]*)\];$/m;
 
 /** One more than the highest `order` among the articles. */
@@ -34,8 +34,8 @@ function nextOrder(root: string): number {
 
 /** Creates the topic under `root`. Throws `InvalidRequest` before writing anything. */
 export function newTopic(root: string, id: string, title: string = toTitle(id)): ScaffoldResult {
-  const article = join('content', `${id}.mdx`);
-  checkId(root, 'topic', id, [join('src', 'topics', id), article]);
+  const article = `content/${id}.mdx`;
+  checkId(root, 'topic', id, [`src/topics/${id}`, article]);
   checkTitle(title);
   const name = `${toCamelCase(id)}Topic`;
   const source = readFileSync(join(root, REGISTRY), 'utf8');
@@ -51,7 +51,7 @@ export function newTopic(root: string, id: string, title: string = toTitle(id)):
     date: new Date().toISOString().slice(0, 10),
   };
   const files = new Map([
-    ...renderTemplate('topic', join('src', 'topics', id), values),
+    ...renderTemplate('topic', `src/topics/${id}`, values),
     ...renderTemplate('article', 'content', values),
   ]);
   writeAll(root, new Map([...files, [REGISTRY, registered]]));

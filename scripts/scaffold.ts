@@ -16,7 +16,7 @@ export class InvalidRequest extends Error {
   override readonly name = 'InvalidRequest';
 }
 
-/** Result of scaffolding, with paths relative to the repository. */
+/** Result of scaffolding, with paths relative to the repository, which have `/` on every system. */
 export interface ScaffoldResult {
   readonly id: string;
   readonly title: string;
@@ -121,8 +121,9 @@ export function renderTemplate(
   return new Map(
     names
       .filter((name) => name.endsWith(TEMPLATE_EXTENSION))
+      .map((name) => name.replaceAll('\\', '/'))
       .map((name) => [
-        join(target, fillPlaceholders(name.slice(0, -TEMPLATE_EXTENSION.length), values)),
+        `${target}/${fillPlaceholders(name.slice(0, -TEMPLATE_EXTENSION.length), values)}`,
         fillPlaceholders(readFileSync(join(folder, name), 'utf8'), values),
       ]),
   );

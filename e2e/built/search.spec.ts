@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
+import { importFile } from '#core/testing/import-file.ts';
 import { allArticles } from '#site/content/articles.ts';
 import { isTitleOf } from '#site/search/catalog.ts';
 import { type SearchIndex, search } from '#site/search/results.ts';
@@ -22,7 +23,7 @@ const SENTENCES = {
 
 /** Opens the built index in Node, where hundreds of queries need no page. */
 async function openWholeIndex(baseURL: string): Promise<SearchIndex> {
-  const pagefind = await import(resolve('dist/pagefind/pagefind.js'));
+  const pagefind = await importFile('dist/pagefind/pagefind.js');
   await pagefind.options({ basePath: new URL('/pagefind/', baseURL).href, baseUrl: '/' });
   const read = (file: string) => JSON.parse(readFileSync(join('dist', file), 'utf8'));
   return { catalog: read('search-catalog.json'), pagefind, texts: read('pagefind/texts.json') };

@@ -23,7 +23,7 @@ async function lab(...args: string[]) {
 describe('the headless lab', () => {
   test('replays the sample store: one JSON document, exit 0', () => {
     const args = ['src/cli.ts', 'lsm', 'replay', SAMPLE];
-    const { status, stdout } = spawnSync('node', args, { encoding: 'utf8' });
+    const { status, stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
     const document = JSON.parse(stdout);
     expect(status).toBe(0);
     expect(stdout.trim().split('\n')).toHaveLength(1);
@@ -121,7 +121,7 @@ test('serve serves a built site, and reports a missing one', async () => {
   expect(none.stderr).toMatch(/There is no built site in/);
   expect((await lab('serve', '--port', 'x')).stderr).toMatch(/whole number up to 65535, not x/);
   for (const name of ['index.html', '404.html']) writeFileSync(join(scratch, name), name);
-  const server = spawn('node', ['src/cli.ts', 'serve', scratch, '--port', '0']);
+  const server = spawn(process.execPath, ['src/cli.ts', 'serve', scratch, '--port', '0']);
   try {
     const [line] = await once(server.stdout, 'data');
     const address = /http:\/\/localhost:\d+\//.exec(String(line))![0];
