@@ -3,7 +3,8 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import { join } from 'node:path';
 import { isDevServerRunning, withInstallLock } from './install-lock.mjs';
-import { getNodePath, npmCommand, run } from './programs.mjs';
+import { npmCommand, run } from './programs.mjs';
+import { explainMissingPackage, findNodeFault } from './project-node.mjs';
 
 const LOCKFILE = 'package-lock.json';
 
@@ -27,18 +28,18 @@ export function createStamp(folder, names) {
 /** Returns whether the last install in a folder left packages out. */
 export const isPartlyInstalled = (folder) => readOptional(getStampPath(folder)).startsWith('some');
 
-/** Returns whether a folder depends on the package `node`, but lacks the binary that it downloads. */
-function lacksNode(folder) {
+/** Returns why the Node that a folder depends on cannot be used, or `null`. */
+function checkNode(folder) {
   const { dependencies, devDependencies } = readManifest(folder);
   const isNeeded = 'node' in { ...dependencies, ...devDependencies };
-  return isNeeded && !fs.existsSync(getNodePath(join(folder, 'node_modules')));
+  return isNeeded ? findNodeFault(join(folder, 'node_modules')) : null;
 }
 
-/** Returns whether the last install ran to its end. npm writes its hidden lockfile last. */
+/** Returns whether the last install is complete and usable. npm writes its hidden lockfile last. */
 const isIntact = (folder) =>
   fs.existsSync(join(folder, 'node_modules', `.${LOCKFILE}`)) &&
   !fs.existsSync(getBusyPath(folder)) &&
-  !lacksNode(folder);
+  !checkNode(folder);
 
 /**
  * Returns what to install so that the named packages (`null`: all) are up to date: `'nothing'`,
@@ -83,12 +84,14 @@ export async function installAnew(folder, names) {
   remove(staging);
   fs.mkdirSync(staging, { recursive: true });
   writeProject(staging, folder, names);
-  if ((await runNpmInstall(staging)) !== 0)
-    throw new Error('npm install failed. Fix the cause above, and run the same command again.');
-  if (lacksNode(staging))
-    throw new Error(
-      'npm did not run the install script of the package “node”, which downloads the Node that Lockstep runs on. If your npm configuration sets ignore-scripts, run the same command with --ignore-scripts=false.',
-    );
+  if ((await runNpmInstall(staging)) !== 0) {
+    const advice =
+      explainMissingPackage(`${process.platform}-${process.arch}`) ??
+      'Fix the cause above, and run the same command again.';
+    throw new Error(`npm install failed. ${advice}`);
+  }
+  const fault = checkNode(staging);
+  if (fault) throw new Error(fault);
   fs.writeFileSync(getStampPath(staging), createStamp(folder, names));
   const target = join(folder, 'node_modules');
   if (fs.existsSync(target)) fs.renameSync(target, join(staging, 'replaced'));
