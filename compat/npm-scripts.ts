@@ -1,8 +1,10 @@
 /** Purpose of each program that ends an npm script. Records hold the purpose, so a program may move. */
 const PURPOSES: Readonly<Record<string, string>> = {
   'astro dev': 'serves the site live',
+  'node scripts/astro.mjs dev': 'serves the site live',
   'node scripts/serve.ts': 'serves the built site',
   'astro build': 'builds the site',
+  'node scripts/astro.mjs build': 'builds the site',
   'node scripts/cards.ts': 'builds the site with its cards',
   'node scripts/release-size.ts': 'builds the site with its cards',
   'node scripts/test.ts': 'checks everything',

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 
 const IS_WINDOWS = process.platform === 'win32';
 const PACKAGES = fileURLToPath(new URL('../node_modules', import.meta.url));
+const ASTRO = fileURLToPath(new URL('astro.mjs', import.meta.url));
 /** Packages by the tool that they provide, where the two names differ. */
 const TOOL_PACKAGES = { biome: '@biomejs/biome', playwright: '@playwright/test' };
 
@@ -55,6 +56,7 @@ export const getNodePath = (packages) => join(packages, 'node', 'bin', toExecuta
 export function toolCommand(tool, ...args) {
   const node = getNodePath(PACKAGES);
   if (tool === 'node') return [node, args];
+  if (tool === 'astro') return [node, [ASTRO, ...args]];
   const folder = join(PACKAGES, TOOL_PACKAGES[tool] ?? tool);
   const { bin } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
   return [node, [join(folder, typeof bin === 'string' ? bin : bin[tool]), ...args]];

@@ -31,8 +31,6 @@ const ENVIRONMENT = {
   NODE_COMPILE_CACHE: join('.cache', 'node'),
   // The TypeScript compiler is written in Go, and is faster with fewer garbage collections.
   GOGC: '400',
-  // Astro would otherwise write its telemetry settings to the home directory.
-  ASTRO_TELEMETRY_DISABLED: '1',
 };
 
 export const createCheckReport = (hasPassed: boolean): TestReport => ({
