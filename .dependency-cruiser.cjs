@@ -117,7 +117,7 @@ module.exports = {
       severity: 'error',
       from: { path: BROWSER_CODE },
       to: {
-        path: '^src/catalog/(listings|pieces|article-topics|topics|proofs|topic-proofs)\\.ts$',
+        path: '^src/catalog/(listings|pieces|article-topics|load-topics|topics|proofs|topic-proofs)\\.ts$',
         reachable: true,
       },
     },

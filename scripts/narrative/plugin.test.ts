@@ -45,11 +45,11 @@ async function listTargets(body: string, file?: string): Promise<string[]> {
       attributes.map(({ name, value }) => [name, value]),
     );
     if (name === 'Figure' && !file) {
-      const { topic, scenario } = resolveFigure(props);
+      const { topic, scenario } = await resolveFigure(props);
       await checkFrames(scenario, props);
       targets.push(`#${props.id} ${topic}/${scenario.id}`);
     } else if (name === 'Point') {
-      const { topic, scenario } = resolvePointer(props);
+      const { topic, scenario } = await resolvePointer(props);
       await checkLabel(props.place, scenario, props.frame);
       targets.push(`#${props.figureId} ${topic}/${scenario.id}/${props.frame}`);
     }
@@ -213,7 +213,7 @@ test('escapes, declared names and existing images are accepted', async () => {
 });
 
 test('a figure opens before its first pointer, unless the author chooses a frame', async () => {
-  const { scenario } = resolveFigure({ place: '', topic: 'lsm', scenario: 'recovery' });
+  const { scenario } = await resolveFigure({ place: '', topic: 'lsm', scenario: 'recovery' });
   const open = async (extra: string, label: string) => {
     const nodes = await compile(
       `<Figure topic="lsm" scenario="recovery" ${extra} />\n\nA <Point frame="${label}">b</Point>`,

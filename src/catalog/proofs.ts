@@ -1,5 +1,11 @@
 import { pieces } from './pieces.ts';
-import { type ResolvedProof, readComparison, resolveProof, topicProofs } from './topic-proofs.ts';
+import {
+  findProofIn,
+  type ResolvedProof,
+  readComparison,
+  resolveProof,
+  topicProofs,
+} from './topic-proofs.ts';
 
 export type { ResolvedProof };
 
@@ -16,20 +22,12 @@ export const proofs: readonly ResolvedProof[] = [
   ),
 ];
 
-/** Finds the proof for a scenario of a figure. One that names the scenario has priority. */
-export function findProof(
+/** Finds the proof for a scenario of any figure. */
+export const findProof = (
   topic: string,
   figure: string,
   scenario: string,
-): ResolvedProof | undefined {
-  const candidates = proofs.filter(
-    (proof) => proof.topic === topic && proof.figures.includes(figure),
-  );
-  return (
-    candidates.find(({ scenarios }) => scenarios?.includes(scenario)) ??
-    candidates.find((p) => !p.scenarios)
-  );
-}
+): ResolvedProof | undefined => findProofIn(proofs, topic, figure, scenario);
 
 export const listProofs = (topic: string): readonly ResolvedProof[] =>
   proofs.filter((proof) => proof.topic === topic);

@@ -53,3 +53,19 @@ export const topicProofs: readonly ResolvedProof[] = Object.entries(definitions)
 /** Number of all proofs, including the one of each piece that has a `compared.json`. */
 export const proofCount: number =
   topicProofs.length + Object.keys(import.meta.glob('../pieces/*/*/compared.json')).length;
+
+/** Finds the proof for a scenario of a figure. One that names the scenario has priority. */
+export function findProofIn(
+  proofs: readonly ResolvedProof[],
+  topic: string,
+  figure: string,
+  scenario: string,
+): ResolvedProof | undefined {
+  const candidates = proofs.filter(
+    (proof) => proof.topic === topic && proof.figures.includes(figure),
+  );
+  return (
+    candidates.find(({ scenarios }) => scenarios?.includes(scenario)) ??
+    candidates.find((p) => !p.scenarios)
+  );
+}

@@ -1,6 +1,6 @@
 import { findFigure, type ResolvedFigure } from '#catalog/figures.ts';
-import { pieces } from '#catalog/pieces.ts';
-import { topics } from '#catalog/topics.ts';
+import { pieceListings } from '#catalog/listings.ts';
+import { loadTopicsFor } from '#catalog/load-topics.ts';
 import { getPieceId } from '#core/piece-figure.ts';
 import { resolveFrame, type Timeline } from '#core/timeline.ts';
 import { getScenario, getTopicPath } from '#core/topic.ts';
@@ -47,11 +47,12 @@ export async function describeFigure(attributes: FigureAttributes): Promise<Desc
     still || last === 0
       ? undefined
       : createInvitation(scenario, last, resolve, { ...attributes, frame: keyFrame });
+  const topics = await loadTopicsFor(topic, scenario.id);
   const topicEntry = topics.find((each) => each.id === topic)!;
   const presets = topicEntry.simulator?.presets;
   const sharesEngine = presets && getScenario(topicEntry, presets[0]!).engine === scenario.engine;
   const piece =
-    topic === 'pieces' ? pieces.find((each) => each.id === getPieceId(figure)) : undefined;
+    topic === 'pieces' ? pieceListings.find((each) => each.id === getPieceId(figure)) : undefined;
   const articlePath = getTopicPath(topicEntry);
   const mount: MountData = {
     topic,

@@ -1,9 +1,8 @@
-import { pieces } from '#catalog/pieces.ts';
-import { topics } from '#catalog/topics.ts';
+import { loadTopicsFor } from '#catalog/load-topics.ts';
 import type { AnyScenario } from '#core/engine.ts';
-import { getSecondFigureName } from '#core/piece-figure.ts';
+import { getPieceId, getSecondFigureName } from '#core/piece-figure.ts';
 import { labelFrames } from '#core/timeline.ts';
-import { getScenario } from '#core/topic.ts';
+import { getScenario, type Topic } from '#core/topic.ts';
 import { loadMainTimeline } from '../article/main-timeline.ts';
 import { checkName, type Place, type Placed, SourceError } from './source-error.ts';
 
@@ -35,16 +34,19 @@ export interface PointerNames extends FigureNames {
 const listIds = (items: readonly { readonly id: string }[]): string[] => items.map(({ id }) => id);
 
 /** Pieces have hundreds of scenarios, so an error lists those with the same first word, or one each. */
-function suggestPieceScenarios(name = ''): readonly string[] {
-  const listed = pieces.filter(({ listedIn }) => listedIn === 'pieces');
-  const similar = listed.filter(({ id }) => id.split('-')[0] === name.split('-')[0]);
+function suggestPieceScenarios({ scenarios }: Topic, name = ''): readonly string[] {
+  const byPiece = [...Map.groupBy(scenarios, ({ figures }) => getPieceId(figures[0]!))];
+  const similar = byPiece.filter(([id]) => id.split('-')[0] === name.split('-')[0]);
   return similar.length > 0
-    ? similar.flatMap(({ scenarios }) => listIds(scenarios))
-    : listed.map(({ scenarios }) => scenarios[0]!.id);
+    ? similar.flatMap(([, own]) => listIds(own))
+    : byPiece.map(([, own]) => own[0]!.id);
 }
 
-/** Looks up a figure's names. Throws a `SourceError` that lists the valid ones. */
-export function resolveFigure({ place, ...names }: FigureNames): NamedFigure {
+/** Looks up a figure's names in some topics. Throws a `SourceError` that lists the valid ones. */
+export function resolveFigureIn(
+  topics: readonly Topic[],
+  { place, ...names }: FigureNames,
+): NamedFigure {
   const owner = topics.find(({ scenarios }) => scenarios.some(({ id }) => id === names.scenario));
   if (owner && owner.id !== names.topic)
     throw new SourceError(
@@ -54,7 +56,9 @@ export function resolveFigure({ place, ...names }: FigureNames): NamedFigure {
   checkName(place, 'topic', names.topic, listIds(topics));
   const topic = topics.find(({ id }) => id === names.topic)!;
   if (!owner) {
-    const valid = topic.article ? listIds(topic.scenarios) : suggestPieceScenarios(names.scenario);
+    const valid = topic.article
+      ? listIds(topic.scenarios)
+      : suggestPieceScenarios(topic, names.scenario);
     checkName(place, `scenario of ${topic.id}`, names.scenario, valid);
   }
   const scenario = getScenario(topic, names.scenario!);
@@ -63,7 +67,12 @@ export function resolveFigure({ place, ...names }: FigureNames): NamedFigure {
   return { topic: topic.id, scenario, figure };
 }
 
-function resolvePieceFigure({ place, piece, figureId }: PointerNames): NamedFigure {
+/** Like `resolveFigureIn` with all topics, but loads only those that it needs. */
+export const resolveFigure = async (names: FigureNames): Promise<NamedFigure> =>
+  resolveFigureIn(await loadTopicsFor(names.topic, names.scenario), names);
+
+async function resolvePieceFigure({ place, piece, figureId }: PointerNames): Promise<NamedFigure> {
+  const { pieces } = await import('#catalog/pieces.ts');
   const { id, listedIn: topic, scenarios, second } = pieces.find(({ id }) => id === piece)!;
   checkName(place, 'figureId', figureId, second ? ['piece', 'second'] : ['piece']);
   return figureId === 'piece'
@@ -72,11 +81,12 @@ function resolvePieceFigure({ place, piece, figureId }: PointerNames): NamedFigu
 }
 
 /** Looks up the scenario of a pointer, which its figure has to be able to show. */
-export function resolvePointer(names: PointerNames): NamedFigure {
+export async function resolvePointer(names: PointerNames): Promise<NamedFigure> {
   const target = names.piece
-    ? resolvePieceFigure(names)
-    : resolveFigure({ ...names, scenario: names.figureScenario, place: names.figurePlace! });
+    ? await resolvePieceFigure(names)
+    : await resolveFigure({ ...names, scenario: names.figureScenario, place: names.figurePlace! });
   const { place, scenario = target.scenario.id } = names;
+  const topics = await loadTopicsFor(target.topic, scenario);
   const topic = topics.find(({ id }) => id === target.topic)!;
   const shown = topic.scenarios.filter(({ figures }) => figures.includes(target.figure));
   checkName(place, `scenario of the figure ${target.figure}`, scenario, listIds(shown));

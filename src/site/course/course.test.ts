@@ -17,17 +17,20 @@ test('the course has 34 pages, among them all nine of the released reading path'
   expect(ids).toEqual(expect.arrayContaining(released));
 });
 
-test.each(units)('unit $number leads through its pages and an exercise to the next', (unit) => {
-  const steps = unit.pages.map(({ id }) => findStepAfterPage(unit, id).href);
-  expect(steps).toEqual([
-    ...unit.pages.slice(1).map(({ href }) => href),
-    `/play/${unit.exercises[0]}/`,
-  ]);
-  for (const key of unit.exercises)
-    expect(findLinkAfterExercise(units, key)?.path).toBe(
-      units[unit.number]?.pages[0]?.href ?? '/start/',
-    );
-});
+test.each(units)(
+  'unit $number leads through its pages and an exercise to the next',
+  async (unit) => {
+    const steps = await Promise.all(unit.pages.map(({ id }) => findStepAfterPage(unit, id)));
+    expect(steps.map(({ href }) => href)).toEqual([
+      ...unit.pages.slice(1).map(({ href }) => href),
+      `/play/${unit.exercises[0]}/`,
+    ]);
+    for (const key of unit.exercises)
+      expect(findLinkAfterExercise(units, key)?.path).toBe(
+        units[unit.number]?.pages[0]?.href ?? '/start/',
+      );
+  },
+);
 
 test.each(units)('the exercises of unit $number exist, and store their results', (unit) => {
   const stored = listExercises(unit).filter(({ game }) => !game.findDailyPositions);

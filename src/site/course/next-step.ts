@@ -1,7 +1,7 @@
+import { loadChallenges } from '#catalog/load-topics.ts';
 import type { Page } from '../navigation/pages.ts';
 import { getExerciseStep } from '../navigation/place.ts';
 import type { SyllabusUnit } from '../navigation/syllabus.ts';
-import { listExercises } from './exercises.ts';
 
 /** Page or exercise with which the course continues. */
 export interface NextStep {
@@ -18,7 +18,7 @@ export interface NextStep {
 }
 
 /** Finds the step after a page of a unit: the next page, or else the first exercise. */
-export function findStepAfterPage(unit: SyllabusUnit, pageId: string): NextStep {
+export async function findStepAfterPage(unit: SyllabusUnit, pageId: string): Promise<NextStep> {
   const lead = `Unit ${unit.number}, next`;
   const page = unit.pages[unit.pages.findIndex(({ id }) => id === pageId) + 1];
   if (page) {
@@ -33,13 +33,14 @@ export function findStepAfterPage(unit: SyllabusUnit, pageId: string): NextStep 
       isExercise: false,
     };
   }
-  const { href, game } = listExercises(unit)[0]!;
-  const { title, goal: reason } = game;
+  const [topic, challenge] = unit.exercises[0]!.split('/') as [string, string];
+  const games = await loadChallenges(topic);
+  const { title, goal: reason } = games.find(({ id }) => id === challenge)!;
   return {
     lead: `Unit ${unit.number}, exercise`,
     id: unit.picture,
     place: getExerciseStep(unit.number),
-    href,
+    href: `/play/${topic}/${challenge}/`,
     title,
     reason,
     isExercise: true,

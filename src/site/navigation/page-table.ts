@@ -1,8 +1,10 @@
-import { type ListedSubject, subjects } from '#catalog/listings.ts';
+import { type ListedSubject, subjects, topicListings } from '#catalog/listings.ts';
 import { formatCount } from '#core/format.ts';
+import type { TopicListing } from '#core/topic.ts';
 import { allArticles } from '../content/articles.ts';
 import { createPageTable, OTHER_SUBJECT, type Page } from './pages.ts';
 import { listSyllabusStops, listSyllabusUnits, type SyllabusUnit } from './syllabus.ts';
+import { sortTopics } from './topic-order.ts';
 
 /** Subject that has at least one page. */
 export interface SubjectPages extends ListedSubject {
@@ -16,6 +18,10 @@ export const pages: readonly Page[] = [...table.values()];
 export const articles: readonly Page[] = pages.filter(({ piece }) => !piece);
 /** The main article of each topic, whose ID is the topic's. */
 export const topicArticles: readonly Page[] = articles.filter(({ article }) => article!.mainOf);
+/** The main topics, and then the others in the order of their articles. */
+export const orderedTopics: readonly TopicListing[] = sortTopics(
+  topicArticles.map((page) => topicListings.find(({ id }) => id === page.id)!),
+);
 
 export function getPage(id: string): Page {
   const page = table.get(id);

@@ -1,7 +1,6 @@
-import { topics } from '#catalog/topics.ts';
 import { getSimulatorPath } from '#core/topic.ts';
 import { CAMPAIGN_PAGE, CAMPAIGN_PATH } from '#topics/paxos/games/campaign-paths.ts';
-import { sortTopics } from '../navigation/topic-order.ts';
+import { orderedTopics } from '../navigation/page-table.ts';
 import type { CatalogPage } from './catalog.ts';
 
 const createToolPage = (
@@ -20,13 +19,13 @@ export const SLIDES_PAGE = createToolPage(
 
 /** Pages that the search lists besides articles and pieces. */
 export const toolPages: readonly CatalogPage[] = [
-  ...sortTopics(topics).flatMap(({ id, title, simulator }) => {
+  ...orderedTopics.flatMap(({ id, title, simulator }) => {
     const words = [`${title} simulator`, `${id} simulator`, `${title} visualization`];
     return simulator
       ? [createToolPage(getSimulatorPath(id), words[0]!, simulator.description, words)]
       : [];
   }),
-  ...topics.flatMap(({ exercisePage: page }) =>
+  ...orderedTopics.flatMap(({ exercisePage: page }) =>
     page ? [createToolPage(page.path, page.title, page.description, page.words)] : [],
   ),
   createToolPage(

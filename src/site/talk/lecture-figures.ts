@@ -1,6 +1,6 @@
 import { topics } from '#catalog/topics.ts';
 import { checkView } from '../article/check-view.ts';
-import { checkFrames, type NamedFigure, resolveFigure } from '../content/figure-names.ts';
+import { checkFrames, type NamedFigure, resolveFigureIn } from '../content/figure-names.ts';
 import type { Article } from '../content/parse-articles.ts';
 import type { Place } from '../content/source-error.ts';
 import type { FindFigure } from './article-sections.ts';
@@ -10,7 +10,7 @@ import type { FindFigure } from './article-sections.ts';
 /** Finds a scenario of any topic. An error lists those of the article's own. */
 function resolveScenario({ data }: Article, scenario: string, place: Place): NamedFigure {
   const owner = topics.find(({ scenarios }) => scenarios.some(({ id }) => id === scenario));
-  return resolveFigure({ topic: owner?.id ?? data.topic ?? 'pieces', scenario, place });
+  return resolveFigureIn(topics, { topic: owner?.id ?? data.topic ?? 'pieces', scenario, place });
 }
 
 export const createFigureFinder =

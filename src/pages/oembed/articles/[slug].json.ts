@@ -15,7 +15,7 @@ type Props = InferGetStaticPropsType<typeof getStaticPaths>;
 /** An article cannot be framed, so its response embeds its poster figure. */
 export async function GET({ props, site, url }: APIContext<Props>) {
   const { title, poster } = props;
-  const { topic, figure, scenario } = resolveFigure(poster);
+  const { topic, figure, scenario } = await resolveFigure(poster);
   const answer = await createOEmbed({
     site: getHomeUrl({ site, url }),
     title,
