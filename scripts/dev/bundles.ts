@@ -22,12 +22,14 @@ export class Bundles {
   readonly #scripts = new Map<string, string>();
   #queue: Promise<unknown> = Promise.resolve();
 
-  async get(request: BundleRequest): Promise<Bundle> {
+  /** With `isInAdvance`, nobody waits for the bundle yet, so it does not hold up later ones. */
+  async get(request: BundleRequest, isInAdvance = false): Promise<Bundle> {
     const key = JSON.stringify(request);
     if (!this.#bundles.has(key)) {
       const pending = this.#queue.then(() => runBundler(request));
       this.#bundles.set(key, pending);
-      this.#queue = pending.catch(() => this.#bundles.delete(key));
+      const settled = pending.catch(() => this.#bundles.delete(key));
+      if (!isInAdvance) this.#queue = settled;
     }
     const bundle = await this.#bundles.get(key)!;
     for (const { fileName, code } of bundle) this.#scripts.set(`/${fileName}`, code);

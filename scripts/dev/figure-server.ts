@@ -72,6 +72,11 @@ export class FigureServer {
     return true;
   }
 
+  /** Bundles the scripts of an embed page before a visitor asks for it. */
+  async prepare(path: string): Promise<void> {
+    await this.#bundleEmbed(await this.#render(path), true);
+  }
+
   /** Discards all that was made from the source files. */
   clear(): void {
     this.#bundles.clear();
@@ -114,12 +119,12 @@ export class FigureServer {
     return linkBundle(html, await bundle, (script) => this.#fetch(script));
   }
 
-  #bundleEmbed(html: string): Promise<Bundle> {
-    return this.#bundle('src/site/article/mount.ts', listEmbedFigures(html));
+  #bundleEmbed(html: string, isInAdvance = false): Promise<Bundle> {
+    return this.#bundle('src/site/article/mount.ts', listEmbedFigures(html), isInAdvance);
   }
 
-  #bundle(entry: string, figures: readonly string[]): Promise<Bundle> {
-    return this.#bundles.get({ entry, figures, base: this.#base });
+  #bundle(entry: string, figures: readonly string[], isInAdvance = false): Promise<Bundle> {
+    return this.#bundles.get({ entry, figures, base: this.#base }, isInAdvance);
   }
 
   async #render(path: string): Promise<string> {

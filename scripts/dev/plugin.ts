@@ -1,5 +1,5 @@
 import { relative } from 'node:path';
-import type { AstroIntegration } from 'astro';
+import type { AstroIntegration, AstroIntegrationLogger } from 'astro';
 import type { Connect, Plugin, ViteDevServer } from 'vite';
 import { createRoomHandler } from '../../src/cli/server/rooms.ts';
 import type { IndexFiles } from '../search-index.ts';
@@ -7,6 +7,8 @@ import { createAccessCheck } from './access.ts';
 import { BROWSER_IMPORTS } from './browser-imports.ts';
 import { FigureServer } from './figure-server.ts';
 import { indexSources } from './source-index.ts';
+import { Traffic } from './traffic.ts';
+import { scheduleWarmUp } from './warm-up.ts';
 
 /** Serves `/pagefind/` from an index that is made on first use, and again after an edit. */
 function createSearchHandler({ watcher }: ViteDevServer): Connect.NextHandleFunction {
@@ -29,8 +31,10 @@ function createSearchHandler({ watcher }: ViteDevServer): Connect.NextHandleFunc
   };
 }
 
-function createFigureHandler(server: ViteDevServer, base: string): Connect.NextHandleFunction {
-  const figures = new FigureServer(server, base);
+function createFigureHandler(
+  server: ViteDevServer,
+  figures: FigureServer,
+): Connect.NextHandleFunction {
   server.watcher.on('all', (_, path) => {
     if (/^src[\\/].*\.(ts|svelte|astro|css|json)$/.test(relative(server.config.root, path)))
       figures.clear();
@@ -39,7 +43,7 @@ function createFigureHandler(server: ViteDevServer, base: string): Connect.NextH
     figures.handle(request, response).then((isHandled) => isHandled || next(), next);
 }
 
-const createPlugin = (base: string): Plugin => ({
+const createPlugin = (base: string, logger: AstroIntegrationLogger): Plugin => ({
   name: 'lockstep:dev-server',
   apply: 'serve',
   enforce: 'post',
@@ -62,24 +66,33 @@ const createPlugin = (base: string): Plugin => ({
     const { middlewares } = server;
     const handleRoom = createRoomHandler(() => server.resolvedUrls!.network.length > 0);
     middlewares.use((request, response, next) => handleRoom(request, response) || next());
+    // A room's response stays open, so only the requests after this point count as waiting.
+    const traffic = new Traffic();
+    middlewares.use((request, response, next) => {
+      traffic.track(request, response);
+      next();
+    });
+    const figures = new FigureServer(server, base);
+    scheduleWarmUp({ server, figures, traffic, logger });
     middlewares.use('/pagefind', createSearchHandler(server));
-    middlewares.use(createFigureHandler(server, base));
+    middlewares.use(createFigureHandler(server, figures));
     // Astro puts its middleware first at this point, and a later plugin can go before it.
     return () => void middlewares.stack.unshift({ route: '', handle: createAccessCheck(base) });
   },
 });
 
-/** Adds embedded figures, offline pages, search and rooms to the development server (decision 36). */
+/** Adds embedded figures, offline pages, search, rooms and a warm-up to the development server (decision 36). */
 export const devServer = (): AstroIntegration => ({
   name: 'dev-server',
   hooks: {
-    'astro:config:setup': ({ command, config, updateConfig, addMiddleware }) => {
+    'astro:config:setup': ({ command, config, updateConfig, addMiddleware, logger }) => {
       if (command === 'dev')
         addMiddleware({ entrypoint: new URL('middleware.ts', import.meta.url), order: 'pre' });
       // A build would otherwise replace the bundled libraries that a running server still serves.
       if (command !== 'dev') updateConfig({ vite: { cacheDir: 'node_modules/.vite-build' } });
       // Only Astro knows the base. It removes it from a request before Vite sees the request.
-      updateConfig({ vite: { plugins: [createPlugin(config.base.replace(/\/$/, ''))] } });
+      const base = config.base.replace(/\/$/, '');
+      updateConfig({ vite: { plugins: [createPlugin(base, logger.fork('lockstep'))] } });
     },
   },
 });
