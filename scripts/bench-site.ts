@@ -3,6 +3,11 @@ import { type Browser, chromium } from '@playwright/test';
 import { serveBuilt } from '../src/cli/server/static-server.ts';
 import { BROWSER_ARGS, findBrowser } from './browser.mjs';
 
+export function launchChromium(): Promise<Browser> {
+  const executablePath = findBrowser()?.path;
+  return chromium.launch({ args: BROWSER_ARGS, ...(executablePath ? { executablePath } : {}) });
+}
+
 /** Serves a built site and opens Chromium, for the duration of a measurement. */
 export async function withBuiltSite<Result>(
   measure: (browser: Browser, origin: string) => Promise<Result>,
@@ -11,11 +16,7 @@ export async function withBuiltSite<Result>(
   const server = serveBuilt(folder);
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
-  const executablePath = findBrowser()?.path;
-  const browser = await chromium.launch({
-    args: BROWSER_ARGS,
-    ...(executablePath ? { executablePath } : {}),
-  });
+  const browser = await launchChromium();
   try {
     return await measure(browser, `http://127.0.0.1:${port}`);
   } finally {
