@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { npmCommand } from '#scripts/programs.mjs';
 
 /** The parts of a figure's `data-mount` that the records use. */
 export interface Mount {
@@ -36,6 +37,7 @@ export function parseGame(html: string): string | undefined {
 /** Returns the folder of a checkout's built site, and builds the site if it is absent. */
 export function buildSite(checkout: string): string {
   const root = join(checkout, 'dist');
-  if (!existsSync(root)) execFileSync('npm', ['run', 'build'], { cwd: checkout, stdio: 'inherit' });
+  if (!existsSync(root))
+    execFileSync(...npmCommand('run', 'build'), { cwd: checkout, stdio: 'inherit' });
   return root;
 }

@@ -121,9 +121,11 @@ export function renderTemplate(
   return new Map(
     names
       .filter((name) => name.endsWith(TEMPLATE_EXTENSION))
-      .map((name) => name.replaceAll('\\', '/'))
       .map((name) => [
-        `${target}/${fillPlaceholders(name.slice(0, -TEMPLATE_EXTENSION.length), values)}`,
+        `${target}/${fillPlaceholders(name.slice(0, -TEMPLATE_EXTENSION.length), values)}`.replaceAll(
+          '\\',
+          '/',
+        ),
         fillPlaceholders(readFileSync(join(folder, name), 'utf8'), values),
       ]),
   );

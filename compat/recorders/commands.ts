@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { importFile } from '#core/testing/import-file.ts';
 import type { Topic } from '#core/topic.ts';
+import { getNodePath } from '#scripts/programs.mjs';
 import { collectFieldTypes, collectResults } from '../document.ts';
 import { parseSignature, TOP_LEVEL_COMMANDS } from '../help.ts';
 import { INVOCATIONS, SITE_INVOCATIONS, splitArguments } from '../invocations.ts';
@@ -46,7 +47,7 @@ async function listCommands(checkout: string): Promise<Readonly<Record<string, s
 }
 
 const runLab = (checkout: string, line: string): SpawnSyncReturns<string> =>
-  spawnSync(join(checkout, 'node_modules/.bin/node'), ['src/cli.ts', ...splitArguments(line)], {
+  spawnSync(getNodePath(join(checkout, 'node_modules')), ['src/cli.ts', ...splitArguments(line)], {
     cwd: checkout,
     encoding: 'utf8',
     maxBuffer: 1e9,

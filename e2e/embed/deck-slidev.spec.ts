@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import type { FrameLocator, Locator, Page } from '@playwright/test';
 import sirv from 'sirv';
+import { npmCommand } from '#scripts/programs.mjs';
 import { findBrowser } from '../../scripts/browser.mjs';
 import { stepOutOfFigure, stepThroughTalk } from '../support/decks.ts';
 import { readEmbedCode } from '../support/host-page.ts';
@@ -44,7 +45,7 @@ let talk: string;
 test.beforeAll(async ({ baseURL }) => {
   test.setTimeout(180_000);
   if (getModifiedTime('dist/index.html') < Math.max(...SOURCES.map(getModifiedTime))) {
-    execFileSync('npm', ['run', 'build'], { cwd: fileURLToPath(FOLDER), stdio: 'pipe' });
+    execFileSync(...npmCommand('run', 'build'), { cwd: fileURLToPath(FOLDER), stdio: 'pipe' });
   }
   const { serveTalk } = await import(new URL('serve.mjs', FOLDER).href);
   server = serveTalk(baseURL);

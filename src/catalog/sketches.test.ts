@@ -3,6 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import { render } from 'svelte/server';
 import { expect, test } from 'vitest';
 import { type AnyScenario, loadConfig } from '#core/engine.ts';
+import { importFile } from '#core/testing/import-file.ts';
 import { openTimeline } from '#core/timeline.ts';
 import type { Sketch } from '#drawing/sketch/canvas.ts';
 import { listTextFaults } from '#drawing/sketch/testing/faults.ts';
@@ -49,9 +50,7 @@ function drawRun(stage: FigureSpec['stage'], scenario: AnyScenario): ReadonlyMap
 }
 
 test.each(figures)('%s has no clipped or overlapping text', async (path) => {
-  const spec: FigureSpec & Partial<PieceFigure> = (
-    await import(/* @vite-ignore */ join(SOURCE, path))
-  ).default;
+  const spec: FigureSpec & Partial<PieceFigure> = (await importFile(SOURCE, path)).default;
   const name = basename(path, '.figure.ts');
   const games = spec.games?.map(({ scenario }) => scenario) ?? [];
   const own = [...spec.scenarios, ...games].filter((each) => each.figures.includes(name));
