@@ -1,6 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Frame, Page } from '@playwright/test';
+import { getSimulatorPath, getTopicPath } from '#core/topic.ts';
+import { mainTopics } from '#site/navigation/topic-order.ts';
 import { serveDeck } from '../support/decks.ts';
 import { devServerTest as test } from '../support/dev-server.ts';
 import { downloadFile } from '../support/downloads.ts';
@@ -122,10 +124,18 @@ async function checkFollowing(page: Page) {
   await follower.close();
 }
 
+/** Astro prints each page that it renders. */
+async function checkWarmUp(terminal: readonly string[], site: string) {
+  await expect.poll(() => terminal.join('')).toMatch(/on first use/);
+  const paths = mainTopics.flatMap((topic) => [getTopicPath(topic), getSimulatorPath(topic.id)]);
+  for (const text of [`Open ${site}/`, ...paths]) expectSoon(terminal.join('')).toContain(text);
+}
+
 test('npm start serves every feature, and its source files to no other origin', async ({
   page,
   baseURL,
   pageErrors,
+  terminal,
 }) => {
   const site = baseURL!;
   await test.step('the live slide and the example talk', () => checkSlides(page, site));
@@ -153,4 +163,6 @@ test('npm start serves every feature, and its source files to no other origin', 
         expect(await listReachable(frame, site), frame.url()).toEqual(['/embed/host.js']);
     }
   });
+  if (terminal.length > 0)
+    await test.step('pages that nobody opened are compiled', () => checkWarmUp(terminal, site));
 });
