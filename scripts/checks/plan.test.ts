@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { findProgram } from '../programs.mjs';
 import { planRun } from './plan.ts';
 
 let root = '';
@@ -21,8 +22,9 @@ function commit(...paths: string[]): void {
   git('commit', '--allow-empty', '--no-gpg-sign', '-m', 'Change');
 }
 
-beforeEach(() => {
+beforeEach((context) => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-plan-'));
+  context.skip(!findProgram('git'), 'Git is not installed.');
   git('init', '-b', 'main');
   commit('src/player/keys.ts', 'e2e/player/keys.spec.ts');
 });
