@@ -1,4 +1,5 @@
 import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { sep } from 'node:path';
 import { parseMounts } from './built-site.ts';
 import { collectFieldTypes } from './document.ts';
 import { inScratchProject } from './scratch-project.ts';
@@ -24,6 +25,8 @@ interface Output {
 /** A page of the user's, which `export` must not replace. */
 const OWN_PAGE = 'mine.html';
 const STANDARD_INPUT = 'inputs/run.json';
+
+const toPosix = (path: string): string => path.replaceAll(sep, '/');
 
 function describeFile(path: string): object {
   const html = readFileSync(path, 'utf8');
@@ -52,11 +55,11 @@ export const observeExport = (checkout: string, lines: string): Promise<ExportOu
       hasMessage: stderr !== '',
       fields: collectFieldTypes(document),
       printed: files.map(({ path, kind, bytes }) => ({
-        path,
+        path: toPosix(path),
         kind,
         isSizeRight: bytes === statSync(path).size,
       })),
-      files: globSync(['*.htm*', 'out/**/*.htm*']).toSorted().map(describeFile),
+      files: globSync(['*.htm*', 'out/**/*.htm*']).map(toPosix).toSorted().map(describeFile),
     };
   });
 

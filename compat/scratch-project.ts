@@ -18,7 +18,8 @@ export async function inScratchProject<Result>(
   const previous = process.cwd();
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-'));
   try {
-    symlinkSync(buildSite(checkout), join(folder, 'dist'));
+    // Unlike a symbolic link, a junction needs no privilege on Windows. Other systems ignore the type.
+    symlinkSync(buildSite(checkout), join(folder, 'dist'), 'junction');
     cpSync(join(import.meta.dirname, 'inputs'), join(folder, 'inputs'), { recursive: true });
     process.chdir(folder);
     return await use(runCaptured);

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { importFile } from '#core/testing/import-file.ts';
 import type { Topic } from '#core/topic.ts';
 import { groupAddresses } from '../addresses.ts';
@@ -38,7 +38,7 @@ export async function record(checkout: string): Promise<unknown> {
   const root = buildSite(checkout);
   const files = readdirSync(root, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name).slice(root.length))
+    .map((entry) => join(entry.parentPath, entry.name).slice(root.length).replaceAll(sep, '/'))
     .filter((path) => !INTERNAL.test(path));
   const { topics }: { topics: readonly Topic[] } = await importFile(
     checkout,

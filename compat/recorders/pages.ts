@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { importFile } from '#core/testing/import-file.ts';
 import { withGlobals } from '../browser.ts';
 import { buildSite, type Mount, parseGame, parseMounts } from '../built-site.ts';
@@ -65,7 +65,8 @@ export async function record(checkout: string): Promise<string> {
   const here = process.cwd();
   // A scenario may read a file of the site by a relative path.
   process.chdir(checkout);
-  for (const file of globSync('**/index.html', { cwd: root }).toSorted()) {
+  const files = globSync('**/index.html', { cwd: root }).map((file) => file.replaceAll(sep, '/'));
+  for (const file of files.toSorted()) {
     if (file.startsWith('embed/')) continue;
     const path = `/${file.replace('index.html', '')}`;
     const html = readFileSync(join(root, file), 'utf8');
