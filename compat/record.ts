@@ -14,15 +14,17 @@ import { parseArgs } from 'node:util';
 interface Recorder {
   /**
    * The recorded values, ready for JSON, or their JSON where its layout matters. `checkout` is the
-   * root of the commit's source tree.
+   * root of the commit's source tree, and `folder` is the place for any further file.
    */
-  record(checkout: string): Promise<unknown>;
+  record(checkout: string, folder: string): Promise<unknown>;
 }
 
 const PARTS = [
   'scenarios',
   'links',
+  'own-runs',
   'games',
+  'saved-games',
   'saved-runs',
   'addresses',
   'pages',
@@ -33,6 +35,7 @@ const PARTS = [
   'days',
   'storage',
   'course',
+  'campaign',
   'drafts',
   'cases',
   'talks',
@@ -40,6 +43,9 @@ const PARTS = [
   'exports',
   'tags',
 ];
+/** Parts that are recorded only if they are named, since one large example is enough. */
+const OPTIONAL_PARTS = ['included-code'];
+const KNOWN_PARTS = [...PARTS, ...OPTIONAL_PARTS];
 const here = fileURLToPath(new URL('.', import.meta.url));
 
 function cloneCommit(commit: string): string {
@@ -57,8 +63,8 @@ const { positionals, values } = parseArgs({
   options: { checkout: { type: 'string' } },
 });
 const [commit, ...parts] = positionals;
-if (!commit || parts.some((part) => !PARTS.includes(part))) {
-  console.error(`Usage: npm run record -- <commit> [${PARTS.join('|')} …] [--checkout DIR]`);
+if (!commit || parts.some((part) => !KNOWN_PARTS.includes(part))) {
+  console.error(`Usage: npm run record -- <commit> [${KNOWN_PARTS.join('|')} …] [--checkout DIR]`);
   process.exit(2);
 }
 const checkout = values.checkout ?? cloneCommit(commit);
@@ -67,7 +73,7 @@ try {
   for (const part of parts.length > 0 ? parts : PARTS) {
     const { record }: Recorder = await import(`./recorders/${part}.ts`);
     const path = join(here, commit, `${part}.json`);
-    const recorded = await record(checkout);
+    const recorded = await record(checkout, join(here, commit));
     const text = typeof recorded === 'string' ? recorded : JSON.stringify(recorded, null, 1);
     writeFileSync(path, `${text}\n`);
     console.log(`${path} written.`);

@@ -8,6 +8,7 @@ export const RECORDED_RELEASES = [
   '176f4ba2',
   '6b1e12dd',
   '2b10bb44',
+  'f823c6ab',
 ] as const;
 export type RecordedRelease = (typeof RECORDED_RELEASES)[number];
 

@@ -18,8 +18,9 @@ type State =
   | ReplayState
   | StallState;
 
-/** The tree's files by level, the memtables, the merge in progress and the last read. */
-function storeFacts({ version, memtable, seq, job, lastRead, isCrashed, snapshots }: SimState) {
+/** The tree's files by level, the memtables, the merge in progress the last read and any names. */
+function storeFacts(state: SimState) {
+  const { version, memtable, seq, job, lastRead, isCrashed, snapshots, config, manual } = state;
   return {
     files: version.levels.map((level) => level.length).join(' '),
     newest: Math.max(...version.levels.flat().map(({ number }) => number)),
@@ -34,6 +35,9 @@ function storeFacts({ version, memtable, seq, job, lastRead, isCrashed, snapshot
       `${lastRead.kind} ${lastRead.key}: ${lastRead.steps.map((s) => s.outcome).join(' ')}`,
     crashed: isCrashed,
     snapshots,
+    keyNames: config.keyNames,
+    valueNames: config.valueNames,
+    scanned: config.keyNames && manual?.scan?.result.map(({ key, value }) => `${key}=${value}`),
   };
 }
 

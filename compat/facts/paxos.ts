@@ -13,13 +13,18 @@ export function paxosFacts(state: State): unknown {
     return { position, votes: spec.maxVal, ballots: spec.maxVBal, tried: triedValues };
   }
   if ('spec' in state) {
-    const { spec, network, crashed } = state;
+    const { spec, network, crashed, config } = state;
     return {
       promised: spec.maxBal,
       votes: spec.maxVBal.map((ballot, i) => (ballot < 0 ? '-' : `${ballot}: ${spec.maxVal[i]}`)),
       messages: spec.messages.length,
       underWay: network.reduce((sum, { inFlight }) => sum + inFlight, 0),
       away: crashed,
+      names: config.names && {
+        nodes: config.names.nodes,
+        values: config.names.values,
+        ballots: config.names.ballots.map(({ name, proposer }) => `${name} by ${proposer}`),
+      },
     };
   }
   if ('crashes' in state) {

@@ -8,6 +8,10 @@ export interface RecordedCourse {
   readonly read: readonly string[];
   /** Whether each exercise was won, by `topic/challenge`. */
   readonly exercises: Readonly<Record<string, boolean>>;
+  /** The won exercises that needed help. They are those of the first unit. */
+  readonly helped?: readonly string[];
+  /** The step that the reader last opened through the course. */
+  readonly place?: string;
   /** The reader's browser. The address is the link that `/start/` copies there. */
   readonly own: BrowserState;
   /** Another browser that has opened this link. */
@@ -19,6 +23,7 @@ async function loadModules(checkout: string) {
   return {
     ...(await load<typeof import('#player/game/best.ts')>('src/player/game/best.ts')),
     ...(await load<typeof import('#site/course/wins.ts')>('src/site/course/wins.ts')),
+    ...(await load<typeof import('#site/navigation/place.ts')>('src/site/navigation/place.ts')),
     ...(await load<typeof import('#site/navigation/syllabus.ts')>(
       'src/site/navigation/syllabus.ts',
     )),
@@ -41,16 +46,23 @@ export async function record(checkout: string): Promise<string> {
   const read = units.flatMap(({ pages }) => pages.map(({ id }) => id));
   const keys = units.flatMap(({ exercises }) => exercises);
   const won = units.slice(0, -1).flatMap(({ exercises }) => exercises);
+  const helped = units[0]!.exercises;
+  const place = code.getExerciseStep(2);
   const { result: fragment, browser } = runInBrowser({}, () => {
     code.joinSyllabus();
     for (const id of read)
       code.storeProgress(code.mergeProgress(code.loadProgress(), { [id]: [code.END] }));
-    for (const key of won) code.storeResult(key, { moves: 20, helped: false });
+    for (const key of won) code.storeResult(key, { moves: 20, helped: helped.includes(key) });
+    code.storeProgress(
+      code.addLinked(code.loadProgress(), { place: [place] }, code.listSteps(units)),
+    );
     return code.formatProgress(code.addWins(code.loadProgress(), keys, code.loadBestResults()));
   });
   return formatJsonLines({
     read,
     exercises: Object.fromEntries(keys.map((key) => [key, won.includes(key)])),
+    helped,
+    place,
     own: { ...browser, address: `/start/#${fragment}` },
     imported: runInBrowser({}, () => code.storeProgress(code.parseProgress(fragment))).browser,
   } satisfies RecordedCourse);

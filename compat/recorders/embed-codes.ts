@@ -17,7 +17,7 @@ export interface RecordedCode {
   readonly scenario: string;
   /** The link parameters `v`, `f` and `a` of the first frame. */
   readonly link: string;
-  /** Index and facts of the first frame and, on a slide, of the frame after one press. */
+  /** Index and facts of the first frame and, in a code for slides, of the frame after one press. */
   readonly stops: readonly { readonly frame: number; readonly shows: Facts }[];
   /** Text of the question that replaces the caption. */
   readonly question?: string;
@@ -115,7 +115,9 @@ function recordExample(code: ReleaseModules, example: Example): readonly Recorde
     height: code.readOEmbed(example.scenario).height,
   };
   return Object.entries(code.FORMS).map(([form, { format, isSlide }]) => {
-    const stops = frames.slice(0, isSlide ? 2 : 1).map((frame) => ({
+    // Quarto's code has a block for its reveal.js slides.
+    const isStepped = isSlide || (form === 'quarto' && !question);
+    const stops = frames.slice(0, isStepped ? 2 : 1).map((frame) => ({
       frame,
       shows: projectFrame(topic, scenario, branch.frames[frame]!),
     }));

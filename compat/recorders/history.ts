@@ -2,6 +2,7 @@ import { importFile } from '#core/testing/import-file.ts';
 import type { HistoryEntry } from '#player/frame/page-history.ts';
 import { FigureView } from '../../e2e/support/site.ts';
 import { DISPLAY_CONTROLS } from '../display-controls.ts';
+import { NAMED_RUNS } from '../own-input.ts';
 import { type PositionFacts, projectPosition } from '../position-facts.ts';
 import { visitSite } from '../site-in-browser.ts';
 import { formatJsonLines } from './json-lines.ts';
@@ -61,6 +62,9 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     figure: 'doors',
     use: (figure) => figure.showAllControls().then(() => deviate(figure)),
   },
+  ...Object.fromEntries(
+    Object.entries(NAMED_RUNS).map(([name, { topic, enter }]) => [name, inSimulator(topic, enter)]),
+  ),
 };
 
 export async function record(checkout: string): Promise<string> {

@@ -180,7 +180,10 @@ async function sampleCustomConfigs(
   const schema = scenario.configSchema;
   if (!schema) return [];
   const open = async ({ config }: Engine.AnyScenario): Promise<Timelines.Branch> => {
-    const custom = timeline.openTimeline(engine.withCustomConfig(scenario, config)).branches[0]!;
+    // The schema may complete a configuration with what the scenario's script needs.
+    const completed = engine.withCustomConfig(scenario, v.parse(schema, config));
+    const branch = timeline.openTimeline(completed).branches[0]!;
+    const custom = { ...branch, run: { ...branch.run, config } };
     const opened = await link.openLink(
       scenario,
       link.createLinkParameters(custom, 0, scenario.seed),

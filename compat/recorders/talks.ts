@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Locator } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { importFile } from '#core/testing/import-file.ts';
 import type { Slide } from '#player/talk/talk.ts';
 import type { BrowserState } from '../browser.ts';
@@ -16,7 +16,7 @@ export interface RecordedTalk {
   readonly html: string;
   /** The stops of each slide; none for a text slide. */
   readonly stops: readonly (readonly RecordedStop[])[];
-  /** For the reader's own talk, the storage from which the file was made. */
+  /** The storage with the reader's own talk, or with their copy of the lecture. */
   readonly browser?: BrowserState;
   /** For a lecture, the address of its last slide. */
   readonly address?: string;
@@ -79,12 +79,23 @@ async function download(code: ReleaseModules, panel: Locator): Promise<RecordedT
   };
 }
 
+const readStorage = (page: Page): Promise<BrowserState> =>
+  page.evaluate(() => ({ localStorage: { ...localStorage } }));
+
+/** Presses “Edit a copy” in a lecture, and returns the storage of a browser that had no talk. */
+async function copyLecture(page: Page): Promise<BrowserState> {
+  await page.evaluate(() => localStorage.clear());
+  await page.getByRole('link', { name: 'Edit a copy' }).click();
+  await page.getByRole('link', { name: 'Present my talk' }).waitFor();
+  return readStorage(page);
+}
+
 export async function record(checkout: string): Promise<string> {
   const code = await loadModules(checkout);
   return visitSite(checkout, async (page, origin) => {
     await collectOwnTalk(page);
     const own = await download(code, page.locator('[data-my-talk]'));
-    const browser = await page.evaluate(() => ({ localStorage: { ...localStorage } }));
+    const browser = await readStorage(page);
     const talks: Record<string, RecordedTalk> = { own: { ...own, browser } };
     for (const slug of LECTURES) {
       await page.goto(code.getLecturePath(slug));
@@ -92,7 +103,8 @@ export async function record(checkout: string): Promise<string> {
       const lecture = await download(code, page.locator('#downloads'));
       await page.keyboard.press('End');
       await page.waitForURL(/#/);
-      talks[slug] = { ...lecture, address: page.url().slice(origin.length) };
+      const address = page.url().slice(origin.length);
+      talks[slug] = { ...lecture, address, browser: await copyLecture(page) };
     }
     return formatJsonLines(talks);
   });

@@ -54,18 +54,24 @@ export function describeTalks(): void {
     test.each(talks)('downloaded from %s: %s, opened for editing', async (_, __, { html }) => {
       const opened = fromTalk(await readTalkFile(new Blob([html])));
       const { browser } = runInBrowser({}, () => editMyTalk(() => opened));
-      const { title, home, slides } = readData(html);
+      const { title, speaker, home, slides } = readData(html);
       const stored = toTalk(runInBrowser(browser, loadMyTalk).result);
       expect(stored).toMatchObject({ title, home });
+      expect(stored.speaker).toBe(speaker);
       expect(stored.slides).toEqual(slides);
     });
 
     // The file has the same slides, so the test above checks their runs.
-    test.each(stored)('stored by %s: opened, and saved again', (_, __, { html, browser }) => {
-      const { title, slides } = readData(html);
+    test.each(stored)('stored by %s: %s, opened and saved again', (_, __, { html, browser }) => {
+      const { title, speaker, home, slides } = readData(html);
       const saved = runInBrowser(browser!, () => editMyTalk((talk) => talk)).browser;
       for (const state of [browser!, saved])
-        expect(toTalk(runInBrowser(state, loadMyTalk).result)).toMatchObject({ title, slides });
+        expect(toTalk(runInBrowser(state, loadMyTalk).result)).toMatchObject({
+          title,
+          speaker,
+          home,
+          slides,
+        });
     });
   });
 }

@@ -1,14 +1,25 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { runInNewContext } from 'node:vm';
+import { gunzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { openLink } from '#core/link.ts';
 import { getBranch } from '#core/timeline.ts';
 import { HOST_PAGE, listElementMembers, performExchange } from '../../compat/host-messages.ts';
 import { exportPage } from '../../compat/observe-export.ts';
 import { CODE_ORIGIN, type RecordedCode } from '../../compat/recorders/embed-codes.ts';
+import {
+  INCLUDED_CODE_FILE,
+  type RecordedIncludedCode,
+} from '../../compat/recorders/included-code.ts';
 import type { RecordedExchange, RecordedMessages } from '../../compat/recorders/messages.ts';
-import { keepDistinct, listDistinctEntries, listDistinctRecords } from '../../compat/releases.ts';
+import {
+  keepDistinct,
+  listDistinctEntries,
+  listDistinctRecords,
+  readRecord,
+} from '../../compat/releases.ts';
+import { expectSlideFrame, serveDeck } from '../support/decks.ts';
 import { createBlogPage, serveHostPage } from '../support/host-page.ts';
 import { loadRunAt } from '../support/runs.ts';
 import { expect, sharedPageTest as test } from '../support/site.ts';
@@ -44,12 +55,26 @@ function renderSlidev(code: string): string {
   return `<script type="module" src="${script}"></script><lockstep-figure${bound}</lockstep-figure>`;
 }
 
+/** Lists the HTML of a Quarto code: that for web pages and, in later releases, that for slides. */
+const listHtmlBlocks = (code: string): readonly string[] =>
+  Array.from(code.matchAll(/```\{=html\}(.*?)```/gs), ([, html]) => html!);
+
+/** Lists the uses of a code. Quarto's block for slides becomes a slide of reveal.js. */
+function listUses(recorded: RecordedCode): readonly RecordedCode[] {
+  const { form, code, stops } = recorded;
+  if (form !== 'quarto' || stops.length === 1) return [recorded];
+  return [
+    { ...recorded, stops: stops.slice(0, 1) },
+    { ...recorded, form: 'reveal', code: `<section>${listHtmlBlocks(code)[1]}</section>` },
+  ];
+}
+
 /** Creates the page that each form's tool would make of a code. `examples/places` has the tools. */
 const HOSTS: Readonly<Record<RecordedCode['form'], (code: string) => string>> = {
   element: createBlogPage,
   iframe: createBlogPage,
   oembed: createBlogPage,
-  quarto: (code) => createBlogPage(/```\{=html\}(.*?)```/s.exec(code)![1]!),
+  quarto: (code) => createBlogPage(listHtmlBlocks(code)[0]!),
   marp: (code) => SLIDE_PAGE + code.slice(code.indexOf('<script')),
   slidev: (code) => SLIDE_PAGE + renderSlidev(code),
   reveal: createRevealDeck,
@@ -105,10 +130,47 @@ const sample = keepDistinct(
 for (const entry of codes) {
   const [commit, name, code] = entry;
   const declare = () =>
-    test(`the code “${name}” of ${commit} shows ${code.scenario}`, ({ page, baseURL }) =>
-      expectCode(page, baseURL!, code));
+    test(`the code “${name}” of ${commit} shows ${code.scenario}`, async ({ page, baseURL }) => {
+      for (const use of listUses(code)) await expectCode(page, baseURL!, use);
+    });
   describeThorough('embed codes', declare, sample.includes(entry));
 }
+
+test('the reveal.js code of f823c6ab that includes its figure runs without the site', async ({
+  page,
+  baseURL,
+  pageErrors,
+}) => {
+  // reveal.js warns of this in any deck with two codes.
+  pageErrors.allow(/plugin has already been registered/);
+  const { stops } = readRecord<RecordedIncludedCode>('f823c6ab', 'included-code');
+  const file = new URL(`../../compat/f823c6ab/${INCLUDED_CODE_FILE}`, import.meta.url);
+  const slide = String(gunzipSync(readFileSync(file)));
+  const requests: string[] = [];
+  await page.route(`${CODE_ORIGIN}/**`, (route) => {
+    requests.push(route.request().url());
+    return route.abort();
+  });
+  // The first code of a deck defines the element and the plugin for all its slides.
+  const presentScripts = `<script type="module">
+    import '${baseURL}/embed/host.js';
+    import lockstep from '${baseURL}/embed/reveal.js';
+    Reveal.registerPlugin(lockstep());
+  </script>`;
+  const decks = { 'its own scripts': slide, 'the present scripts': presentScripts + slide };
+  for (const [scripts, slides] of Object.entries(decks)) {
+    await test.step(`with ${scripts}`, async () => {
+      await page.goto(await serveDeck(slides));
+      for (const { frame, caption } of stops) {
+        await expectSlideFrame(page, frame);
+        await expect(page.frameLocator('iframe').locator('.caption .words')).toHaveText(caption);
+        await page.keyboard.press('PageDown');
+      }
+      await expect(page.locator('section.present')).toHaveText('After');
+    });
+  }
+  expect(requests).toEqual([]);
+});
 
 async function expectExchanges(
   page: Page,

@@ -1,5 +1,6 @@
 import { DISPLAY_CONTROLS } from '../../compat/display-controls.ts';
 import type { RecordedEntry } from '../../compat/recorders/history.ts';
+import type { RecordedOwnRun } from '../../compat/recorders/own-runs.ts';
 import { keepDistinct, listDistinctEntries } from '../../compat/releases.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 import { tagPage } from '../support/tags.ts';
@@ -20,4 +21,20 @@ for (const [commit, name, { address, figure: id, frame }] of entries) {
     if (show) await expect(figure.root.locator(`.${show}`)).toBeVisible();
     await DISPLAY_CONTROLS[display]!.expectChosen(figure);
   });
+}
+
+// `compat/` checks the facts of these runs, and of those without names.
+for (const [commit, name, run] of listDistinctEntries<RecordedOwnRun>('f823c6ab', 'own-runs')) {
+  const { address, figure: id, frame, names } = run;
+  if (names.length === 0) continue;
+  test(
+    `the link of ${commit} to ${name} shows its names`,
+    tagPage(address.split('?')[0]!),
+    async ({ page }) => {
+      const figure = await FigureView.open(page, address, id);
+      await figure.expectFrame(frame);
+      await expect(figure.notice).toHaveCount(0);
+      for (const each of names) await expect(figure.drawing).toContainText(each);
+    },
+  );
 }

@@ -1,14 +1,18 @@
+import { LEVEL_LINKS, type RecordedCampaign } from '../../compat/recorders/campaign.ts';
 import type { RecordedCase } from '../../compat/recorders/cases.ts';
 import type { RecordedCourse } from '../../compat/recorders/course.ts';
 import type { RecordedDrafts } from '../../compat/recorders/drafts.ts';
+import type { RecordedSavedGame } from '../../compat/recorders/saved-games.ts';
 import type { RecordedStorage } from '../../compat/recorders/storage.ts';
 import {
   keepDistinct,
+  listDistinctEntries,
   listDistinctRecords,
   listReleasesFrom,
   readRecord,
 } from '../../compat/releases.ts';
 import { expect, sharedPageTest, test } from '../support/site.ts';
+import { tagPage } from '../support/tags.ts';
 
 // Keys and names that only a page's own scripts know. `compat/` tests the formats.
 const states = keepDistinct(
@@ -59,6 +63,42 @@ for (const [commit, course] of listDistinctRecords<RecordedCourse>('6b1e12dd', '
       .evaluateAll((cards) => cards.map(({ dataset }) => dataset.exercise));
     expect(new Set(shown)).toEqual(new Set(won));
   });
+}
+
+for (const [commit, name, { browser, marks }] of listDistinctEntries<RecordedCampaign>(
+  'f823c6ab',
+  'campaign',
+)) {
+  sharedPageTest(
+    `the ending shows the ${name} campaign of ${commit}`,
+    { tag: '@paxos' },
+    async ({ page }) => {
+      const readMarks = (): Promise<readonly unknown[]> =>
+        page.locator(LEVEL_LINKS).evaluateAll((links) => links.map(({ dataset }) => dataset.mark));
+      await page.goto(browser.address!);
+      await expect.poll(readMarks, 'from the link').toEqual(marks);
+      await page.evaluate((items) => void Object.assign(localStorage, items), browser.localStorage);
+      await page.goto(browser.address!.split('#')[0]!);
+      await expect.poll(readMarks, 'from storage').toEqual(marks);
+    },
+  );
+}
+
+for (const [commit, path, { state, moves }] of listDistinctEntries<RecordedSavedGame>(
+  'f823c6ab',
+  'saved-games',
+)) {
+  sharedPageTest(
+    `${path} continues the game that ${commit} saved`,
+    tagPage(path),
+    async ({ page }) => {
+      await page.addInitScript((entry) => history.replaceState(entry, ''), state);
+      await page.goto(path);
+      await expect(page.locator('.game .count')).toHaveText(new RegExp(`^${moves} moves`));
+      // The page has saved the game again by now.
+      expect(await page.evaluate(() => history.state.game.usedHint)).toBe(state.game.usedHint);
+    },
+  );
 }
 
 for (const [commit, drafts] of listDistinctRecords<RecordedDrafts>('6b1e12dd', 'drafts')) {

@@ -24,18 +24,32 @@ async function expectSlide(
   }
 }
 
+async function expectTextSlide(
+  page: Page,
+  { title, points = [], table = [] }: Slide,
+): Promise<void> {
+  await page.keyboard.press('PageDown');
+  await expect(page.getByRole('heading')).toHaveText(title);
+  for (const text of [...points, ...table.flat()].filter(Boolean))
+    await expect(page.getByText(text, { exact: true })).toBeVisible();
+}
+
 // `compat/` checks the facts of each stop.
 for (const [commit, name, talk] of listDistinctEntries<RecordedTalk>('2b10bb44', 'talks')) {
   const { html, stops, browser, address } = talk;
 
-  if (browser) {
+  // A lecture's copy has the same format, and many more stops.
+  if (browser && !address) {
     test(`the talk that ${commit} stored is presented with every stop`, async ({ page }) => {
+      test.slow();
       const { title, slides } = parseLecture(html);
       await page.addInitScript((items) => Object.assign(localStorage, items), browser.localStorage);
       await page.goto('/present/');
       await expect(page.getByRole('heading')).toHaveText(title);
-      for (const [i, slide] of slides.entries())
+      for (const [i, slide] of slides.entries()) {
         if (slide.figure) await expectSlide(page, slide, stops[i]!);
+        else if (i > 0) await expectTextSlide(page, slide);
+      }
       await page.goto('/present/#2.2');
       const frame = String(stops[1]![1]!.frame);
       await expect(locateFigure(page)).toHaveAttribute('data-frame', frame, LOAD_TIMEOUT);
