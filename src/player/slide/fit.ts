@@ -106,8 +106,10 @@ function findWidthAndState(root: HTMLElement, layOut: LayOut, aspect: number): n
   );
 }
 
+/** Sets the size on the caption itself, since on the figure it would restyle the whole picture. */
 function setCaptionSize(root: HTMLElement, width: number, size: number): void {
-  root.style.setProperty('--caption-size', `${Math.max(size, getMinFont(width))}px`);
+  const caption = root.querySelector<HTMLElement>(':scope > .caption')!;
+  caption.style.setProperty('--caption-size', `${Math.max(size, getMinFont(width))}px`);
 }
 
 /** Applies the largest caption size at which the figure is at most `maxHeight` high. */
