@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { listSyllabusStops } from '#site/navigation/syllabus.ts';
+import { pageTable } from '#site/navigation/testing/load-pages.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { findJumps, listAnimatedElements } from '../support/motion-probe.ts';
+import { restorePainting, skipPainting } from '../support/painting.ts';
 import { isReleased, openReleasedEmbed, releasedKinds } from '../support/released-embed.ts';
 import {
   type ExpectedRun,
@@ -24,6 +27,7 @@ const HEIGHT_TOLERANCE_PX = 60;
 const SCROLLING_SCENARIO = 'nat/matrix';
 /** This picture has CSS variables in its attributes, which an export has to resolve. */
 const SCENARIO_WITH_VARIABLES = 'pieces/aba';
+const COURSE_IDS: ReadonlySet<string> = new Set(listSyllabusStops(pageTable).map(({ id }) => id));
 
 /** Expects the right captions along a run, and a drawn picture in its middle. */
 async function expectCaptions(figure: FigureView, run: ExpectedRun): Promise<void> {
@@ -51,6 +55,7 @@ async function expectFittedAt(
 
 /** Expects an exported SVG that does not depend on the page. */
 async function expectSelfContainedExport(figure: FigureView): Promise<void> {
+  await restorePainting(figure.page);
   await figure.press('More');
   const file = await figure.download('Export SVG');
   expect(file.suggestedFilename()).toMatch(/^[\w-]+-\d+\.svg$/);
@@ -117,11 +122,13 @@ async function openEmbed(page: Page, { topic, scenario, path }: ScenarioPage): P
 for (const kind of kinds) {
   const { topic, scenario, path, piece } = kind;
   const id = `${topic.id}/${scenario.id}`;
+  const isCentral = !piece || COURSE_IDS.has(piece.id);
   const title = `${id} steps, fits, moves and is accessible`;
   sharedPageTest(title, tagPage(path), async ({ page }) => {
     const run = await loadRun(topic, scenario);
     const poster = run.labels[scenario.poster] ?? Number(scenario.poster);
     const figure = await openEmbed(page, kind);
+    await skipPainting(page);
     await page.setViewportSize({ width: 960, height: 700 });
     await expectFrames(figure, run, [0]);
     // The figures of a topic share their styles.
@@ -132,13 +139,18 @@ for (const kind of kinds) {
     await figure.expectMode('ended');
     // A wide layout is at its tightest at 600 px.
     await expectFittedAt(figure, run, poster, [320, 600, 1280]);
-    await expectAccessible(page, path);
+    if (shouldCheck('accessibility of pieces outside the course', isCentral)) {
+      await expectAccessible(page, path);
+      await skipPainting(page);
+    }
     expect(await findStaticGaps(figure), 'gaps without JavaScript').toEqual([]);
     await page.setViewportSize({ width: 960, height: 700 });
     await expectCaptions(figure, run);
-    await page.emulateMedia({ reducedMotion: 'no-preference' });
-    expect(await findJumps(page, run), 'elements that jump').toEqual([]);
-    await page.emulateMedia({ reducedMotion: 'reduce' });
+    if (shouldCheck('motion of pieces outside the course', isCentral)) {
+      await page.emulateMedia({ reducedMotion: 'no-preference' });
+      expect(await findJumps(page, run), 'elements that jump').toEqual([]);
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+    }
     await expectFittedAt(figure, run, poster, [960]);
     const isExported = sampledKinds.includes(kind) || id === SCENARIO_WITH_VARIABLES;
     if (shouldCheck('more stills and exports', isExported)) await expectSelfContainedExport(figure);

@@ -12,6 +12,7 @@ import {
   expectSelfContained,
   NARROWEST,
 } from '../support/page-checks.ts';
+import { skipPainting } from '../support/painting.ts';
 import { articles } from '../support/runs.ts';
 import { expect, FigureView, hydrateAll, sharedPageTest as test } from '../support/site.ts';
 import { tagPage } from '../support/tags.ts';
@@ -112,6 +113,7 @@ for (const path of articles) {
       test.setTimeout(300_000);
       await page.setViewportSize(SCREENS[0].viewport);
       await page.goto(path);
+      await skipPainting(page);
       await test.step('the first screen has the problem and Step', () => expectFirstScreen(page));
       await test.step('figures show their controls, labels and state', () =>
         expectWholeAtFirstSight(page));

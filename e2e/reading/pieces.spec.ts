@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { pieces } from '#catalog/pieces.ts';
+import { skipPainting } from '../support/painting.ts';
 import { listFaults, look, openArticle, read, watchShifts } from '../support/reading-probe.ts';
 import { sampledPieces } from '../support/runs.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
@@ -60,6 +61,7 @@ for (const piece of pieces) {
         for (const viewport of piece.id === TOO_HIGH_FOR_PHONE ? [LAPTOP] : VIEWPORTS) {
           await page.setViewportSize(viewport);
           await openArticle(page, path);
+          await skipPainting(page);
           await page.evaluate(async () => {
             scrollTo(0, 0);
             document.querySelector('.folded-figure')?.setAttribute('open', '');

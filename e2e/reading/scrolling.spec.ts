@@ -1,4 +1,5 @@
 import { sampleCases } from '#core/testing/thorough.ts';
+import { skipPainting } from '../support/painting.ts';
 import { listFaults, openArticle, type Sighting, watchShifts } from '../support/reading-probe.ts';
 import { articles } from '../support/runs.ts';
 import { expect, sharedPageTest as test } from '../support/site.ts';
@@ -29,6 +30,7 @@ for (const path of articles) {
           await page.setViewportSize(viewport);
           await page.emulateMedia({ reducedMotion: 'reduce' });
           await openArticle(page, path);
+          await skipPainting(page);
           const passages = await page
             .locator('.passage:visible')
             .evaluateAll((all) => all.map((passage) => passage.textContent.trim().slice(0, 50)));

@@ -10,6 +10,7 @@ import {
   expectWholeAtFirstSight,
   SCREENS,
 } from '../support/first-sight.ts';
+import { skipPainting } from '../support/painting.ts';
 import { loadRun, sampledPieces } from '../support/runs.ts';
 import { expectRunToSurviveSettings } from '../support/settings.ts';
 import { expect, FigureView, simulateReader, sharedPageTest as test } from '../support/site.ts';
@@ -53,6 +54,7 @@ for (const piece of pieces) {
     tagPage(path),
     async ({ page }) => {
       await page.goto(path);
+      await skipPainting(page);
       expect(await findHiddenParts(page)).toEqual([]);
       await page.evaluate(() => document.querySelector('.folded-figure')?.setAttribute('open', ''));
       await simulateReader(page);
@@ -65,12 +67,13 @@ for (const piece of pieces) {
         await page.setViewportSize(viewport);
         await expect(figure.picture).toBeInViewport({ ratio: 0.99 });
         const label = `${id} at ${viewport.width} px`;
-        // `kinds.spec.ts` scans every figure, and `static-html.spec.ts` every page's headings and links.
+        // `kinds.spec.ts` scans the figures, and `static-html.spec.ts` every page's headings and links.
         if (shouldCheck('more accessibility scans', piece === pieces[0]))
           await expectAccessible(page, label);
         else if (viewport === PHONE && sampledPieces.includes(piece))
           await expectAccessibleStructure(page, label);
       }
+      await skipPainting(page);
       const distance = await figure.root.evaluate((root) => {
         const [picture, moves] = ['.picture', '.brief .moves'].map((part) =>
           root.querySelector(part)?.getBoundingClientRect(),

@@ -1,5 +1,6 @@
 import sharp from 'sharp';
 import { readEmbedCode } from './host-page.ts';
+import { restorePainting } from './painting.ts';
 import { expect, type FigureView } from './site.ts';
 
 /** Largest share of a thumbnail's pixels that may differ, as by line numbers or smoothing. */
@@ -42,6 +43,7 @@ async function measureDifference(first: Buffer, second: Buffer): Promise<number>
 }
 
 async function captureStage(figure: FigureView): Promise<Buffer> {
+  await restorePainting(figure.page);
   await figure.page.addStyleTag({ content: STAGE_ALONE });
   return figure.root.locator('.stage').screenshot();
 }
