@@ -4,9 +4,9 @@ import { findStrayLinks } from './stray-links.ts';
 
 const SITE = new URL('https://uni.example/course/');
 
-function check(file: string, text: string) {
+function check(file: string, text: string, fullFiles: readonly string[] = []) {
   const files = ['index.html', 'about', 'about/index.html', 'font.woff2', file];
-  return [...findStrayLinks(files, (each) => (each === file ? text : ''), SITE).keys()];
+  return [...findStrayLinks(files, (each) => (each === file ? text : ''), SITE, fullFiles).keys()];
 }
 
 test.each([
@@ -29,6 +29,15 @@ test('links under the base, and links to other hosts, pass', () => {
   const links = ['/course/', '/course/about/?a#b', '#top', '//b.example/', 'https://b.example/c'];
   expect(check('page.html', links.map((link) => `<a href="${link}">`).join(''))).toEqual([]);
   expect(check('today.ics', 'URL:https://uni.example/cour\r\n se/about/')).toEqual([]);
+});
+
+test('a complete build supplies only its labelled frames, and a link to one still needs the base', () => {
+  const fullFiles = ['embed/a/b/c/index.html', 'oembed/a/b/c.json', 'embed/a/b/index.html'];
+  const passing = ['/course/embed/a/b/c/?show=x', '/course/oembed/a/b/c.json'];
+  const stray = ['/embed/a/b/c/', '/course/embed/a/b/other/', '/course/embed/a/b/'];
+  const page = [...passing, ...stray].map((link) => `<a href="${link}">`).join('');
+  expect(check('page.html', page, fullFiles)).toEqual(stray);
+  expect(check('page.html', page)).toEqual([...passing, ...stray]);
 });
 
 test('the rules of headers and redirects get the base, and their values do not', () => {

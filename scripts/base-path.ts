@@ -12,10 +12,15 @@ const MAX_LISTED = 30;
 export const prefixRules = (text: string, base: string): string =>
   text.replaceAll(/^\/.*/gm, (rule) => rule.replaceAll(/\S+/g, (word) => withBase(word, base)));
 
+const listFiles = (root: string): readonly string[] =>
+  globSync('**', { cwd: root }).map((file) => file.replaceAll('\\', '/'));
+
 /** Throws an `Error` that lists the links of a built site which leave its base or lead to no file. */
 function assertLinksStayInside(root: string, site: URL): void {
-  const files = globSync('**', { cwd: root }).map((file) => file.replaceAll('\\', '/'));
-  const strays = findStrayLinks(files, (file) => readFileSync(join(root, file), 'utf8'), site);
+  // With this variable, `src/pages/_frames.ts` omits most labelled frames.
+  const { FULL_SITE } = process.env;
+  const read = (file: string): string => readFileSync(join(root, file), 'utf8');
+  const strays = findStrayLinks(listFiles(root), read, site, FULL_SITE ? listFiles(FULL_SITE) : []);
   if (strays.size === 0) return;
   const lines = Array.from(strays, ([link, file]) => `  ${link} in ${file}`).slice(0, MAX_LISTED);
   throw new Error(

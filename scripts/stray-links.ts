@@ -11,6 +11,12 @@ const TEXT_FILE = /\.(html|js|css|json|xml|ics)$/;
 /** Pagefind's own files, which find their directory themselves. */
 const FOREIGN_FILE = /^pagefind\//;
 
+const toPath = (file: string): string => `/${file}`.replace(/\/index\.html$/, '/');
+
+/** Tests whether a path of the site has the form of a labelled frame's page or oEmbed file. */
+export const isLabelledFrame = (path: string): boolean =>
+  /^\/(embed(\/[^/]+){3}\/|oembed(\/[^/]+){3}\.json)$/.test(path);
+
 function listLinks(file: string, text: string, ownUrl: RegExp): readonly string[] {
   // A calendar folds its long lines.
   const content = file.endsWith('.ics') ? text.replaceAll('\r\n ', '') : text;
@@ -21,15 +27,17 @@ function listLinks(file: string, text: string, ownUrl: RegExp): readonly string[
 /**
  * Finds the links to the site's own host that lead to none of its files, each with one file that
  * contains it. `files` are the paths of the built files and directories, and `site` is the home page.
+ * `fullFiles` are those of a complete build, in which a labelled frame that this one omits must exist.
  */
 export function findStrayLinks(
   files: readonly string[],
   read: (file: string) => string,
   site: URL,
+  fullFiles: readonly string[] = [],
 ): ReadonlyMap<string, string> {
   const base = getBase(site);
   const ownUrl = new RegExp(`${site.origin.replaceAll('.', '\\.')}(/[\\w./~%-]*)`, 'g');
-  const targets = new Set(files.map((file) => `/${file}`.replace(/\/index\.html$/, '/')));
+  const targets = new Set([...files.map(toPath), ...fullFiles.map(toPath).filter(isLabelledFrame)]);
   const strays = new Map<string, string>();
   for (const file of files.filter((each) => TEXT_FILE.test(each) && !FOREIGN_FILE.test(each))) {
     for (const link of listLinks(file, read(file), ownUrl)) {

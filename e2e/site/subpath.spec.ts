@@ -2,7 +2,8 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { SUBPATH_BASE } from '#scripts/checks/subpath.ts';
+import { FULL_SITE, SUBPATH_BASE } from '#scripts/checks/subpath.ts';
+import { isLabelledFrame } from '#scripts/stray-links.ts';
 import { serveBuilt } from '../../src/cli/server/static-server.ts';
 import { serveDeck } from '../support/decks.ts';
 import { downloadFile } from '../support/downloads.ts';
@@ -29,9 +30,12 @@ async function expectLinksInside(page: Page): Promise<void> {
     .evaluateAll((all) => all.map((link) => (link as HTMLAnchorElement).href));
   const own = links.filter((link) => link.startsWith(new URL(site).origin));
   expect(own.length).toBeGreaterThan(0);
-  const isBuilt = (link: string) =>
-    link.startsWith(`${site}/`) &&
-    existsSync(join(SUBPATH_SITE, new URL(link).pathname.slice(SUBPATH_BASE.length)));
+  const isBuilt = (link: string): boolean => {
+    const path = new URL(link).pathname.slice(SUBPATH_BASE.length);
+    // The build for these tests omits most labelled frames.
+    const folders = isLabelledFrame(path) ? [SUBPATH_SITE, FULL_SITE] : [SUBPATH_SITE];
+    return link.startsWith(`${site}/`) && folders.some((folder) => existsSync(join(folder, path)));
+  };
   expect(own.filter((link) => !isBuilt(link))).toEqual([]);
 }
 

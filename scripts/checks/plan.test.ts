@@ -34,7 +34,7 @@ const listCommands = (line: string, environment = {}): string[] =>
   planRun(line.split(' '), environment, root).steps.map(({ command }) => command.join(' '));
 const findBrowserTests = (line: string, environment = {}) =>
   listCommands(line, environment).find((command) => command.startsWith('playwright'));
-const ALL_BROWSER_TESTS = 'playwright test --retries=1';
+const ALL_BROWSER_TESTS = 'playwright test --retries=1 --max-failures=20';
 
 test('npm test has lint, types, import rules and unit tests, and no build or browser', () => {
   const commands = listCommands('quick').join('\n');

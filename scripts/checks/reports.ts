@@ -30,6 +30,8 @@ export interface TestReport {
   /** Tests that failed, and then passed on their retry. */
   readonly retriedTests: readonly string[];
   readonly skippedTests: readonly SkippedTest[];
+  /** Number of tests that did not start or end, because earlier failures stopped them. */
+  readonly notRun: number;
   /** The area of each browser test or check that was left to `THOROUGH=1`. */
   readonly deferredCases: readonly string[];
   readonly files: readonly TestFile[];
@@ -45,6 +47,7 @@ export interface PlaywrightSuite {
     readonly line: number;
     readonly tests: readonly {
       readonly status: 'expected' | 'unexpected' | 'flaky' | 'skipped';
+      readonly expectedStatus: string;
       readonly annotations: readonly { readonly type: string; readonly description?: string }[];
       readonly results: readonly { readonly duration: number }[];
     }[];
@@ -62,9 +65,10 @@ function listTests(
   groups: readonly string[],
 ): readonly BrowserTest[] {
   const own = specs.flatMap(({ title, file, line, tests }) =>
-    tests.map(({ status, annotations, results }) => ({
+    tests.map(({ status, expectedStatus, annotations, results }) => ({
       name: `${file}:${line}: ${[...groups, title].join(' > ')}`,
-      status,
+      // Playwright also reports a test that it has not reached as skipped.
+      status: status === 'skipped' && expectedStatus !== 'skipped' ? 'not run' : status,
       reason: annotations.find(({ type }) => type === 'skip')?.description,
       deferredCases: annotations
         .filter(({ type }) => type === DEFERRED_ANNOTATION)
@@ -90,6 +94,7 @@ export function convertPlaywrightReport({ suites = [] }: PlaywrightSuite): TestR
     skippedTests: withStatus('skipped')
       .filter(({ deferredCases }) => deferredCases.length === 0)
       .map(({ name, reason }) => ({ name, reason })),
+    notRun: withStatus('not run').length,
     deferredCases: tests.flatMap(({ deferredCases }) => deferredCases),
     files: Array.from(
       Map.groupBy(tests, ({ path }) => path),

@@ -14,6 +14,8 @@ export interface Step {
   readonly needs?: readonly Step[];
   /** Steps that must have ended, if they are part of the run. */
   readonly after?: readonly Step[];
+  /** Additional environment variables. */
+  readonly environment?: Readonly<Record<string, string>>;
   /** Whether the step runs with `THOROUGH=1`. */
   readonly isThorough?: boolean;
 }
@@ -39,12 +41,14 @@ export const createCheckReport = (hasPassed: boolean): TestReport => ({
   failedTests: [],
   retriedTests: [],
   skippedTests: [],
+  notRun: 0,
   deferredCases: [],
   files: [],
 });
 
 /** Runs a step's command, and resolves with its exit status. */
-function execute({ name, command, readReport, isThorough }: Step): Promise<number | null> {
+function execute(step: Step): Promise<number | null> {
+  const { name, command, readReport, environment, isThorough } = step;
   // A test runner shows its progress. The output of the checks beside it is printed at their end.
   const isBuffered = !readReport;
   const [program, ...args] = command;
@@ -52,7 +56,7 @@ function execute({ name, command, readReport, isThorough }: Step): Promise<numbe
   return new Promise((resolve, reject) => {
     const child = spawn(...toolCommand(program!, ...args), {
       stdio: isBuffered ? ['ignore', 'pipe', 'pipe'] : 'inherit',
-      env: isThorough ? { ...ENVIRONMENT, THOROUGH: '1' } : ENVIRONMENT,
+      env: { ...ENVIRONMENT, ...environment, ...(isThorough ? { THOROUGH: '1' } : {}) },
     });
     const output: Buffer[] = [];
     child.stdout?.on('data', (part) => output.push(part));

@@ -1,17 +1,17 @@
 import { readBrowserReport, readUnitReport } from './reports.ts';
 import type { Step } from './run-steps.ts';
-import { SUBPATH_BASE, SUBPATH_FOLDER, SUBPATH_SPEC } from './subpath.ts';
+import { FULL_SITE, SUBPATH_BASE, SUBPATH_FOLDER, SUBPATH_SPEC } from './subpath.ts';
 
 /** The steps of the test commands. `docs/testing.md` says which command runs which. */
 
 const createCheck = (
   name: string,
   command: string,
-  order: Pick<Step, 'needs' | 'after'> = {},
+  options: Pick<Step, 'needs' | 'after' | 'environment'> = {},
 ): Step => ({
   name,
   command: command.split(' '),
-  ...order,
+  ...options,
 });
 
 /** Returns a step with the unit tests that Vitest selects by `args`, slow ones included. */
@@ -82,17 +82,20 @@ const slowUnitTests: Step = {
 const browsers = createCheck('browsers and the example talk', 'node scripts/setup.mjs');
 const needs = [build, browsers];
 const cards = createCheck('a card of each type', 'node scripts/cards.ts sample', { needs });
-/** This build fails if a link bypasses the base. It shares Astro's caches, so it follows `build`. */
+/** This build fails if a link bypasses the base. It omits most of the labelled frames of `build`. */
 const subpathBuild = createCheck(
   'build for a subdirectory',
   `astro build --base ${SUBPATH_BASE} --outDir ${SUBPATH_FOLDER}`,
-  { needs: [build] },
+  { needs: [build], environment: { FULL_SITE } },
 );
+
+/** A fault in shared code would make hundreds of tests wait and retry, beyond CI's time limit. */
+const MAX_BROWSER_FAILURES = 20;
 
 const createBrowserTests = (name: string, args: readonly string[]): Step => ({
   name,
   // One retry tolerates a time-out on a busy machine. The summary names each test that needed it.
-  command: ['playwright', 'test', '--retries=1', ...args],
+  command: ['playwright', 'test', '--retries=1', `--max-failures=${MAX_BROWSER_FAILURES}`, ...args],
   readReport: readBrowserReport,
   needs,
 });

@@ -8,11 +8,14 @@ const createSpec = (
   status: 'expected' | 'unexpected' | 'flaky' | 'skipped',
   durations: number[],
   annotations: { type: string; description: string }[] = [],
+  expectedStatus = status === 'skipped' ? 'skipped' : 'passed',
 ) => ({
   title,
   file: 'e2e/a.spec.ts',
   line,
-  tests: [{ status, annotations, results: durations.map((duration) => ({ duration })) }],
+  tests: [
+    { status, expectedStatus, annotations, results: durations.map((duration) => ({ duration })) },
+  ],
 });
 const browserReport = convertPlaywrightReport({
   suites: [
@@ -34,6 +37,7 @@ const check = {
   failedTests: [],
   retriedTests: [],
   skippedTests: [],
+  notRun: 0,
   deferredCases: [],
   files: [],
 };
@@ -73,6 +77,20 @@ test('a file’s time includes retries, and a skipped test has its reason', () =
 test('tests and checks that are left to a thorough run are counted apart from skipped tests', () => {
   expect(findSection('THOROUGH')).toContain('stills (2)');
   expect(findSection('Skipped')).not.toContain('a.spec.ts:5');
+});
+
+test('a run that stopped early says how many tests it did not run, and counts them as skipped', () => {
+  const specs = [
+    createSpec('fails', 3, 'unexpected', [1000, 1000]),
+    createSpec('is interrupted', 5, 'skipped', [200], [], 'passed'),
+    createSpec('never starts', 7, 'skipped', [], [], 'passed'),
+    createSpec('prints', 9, 'skipped', [], [{ type: 'skip', description: 'No WebKit.' }]),
+  ];
+  const report = convertPlaywrightReport({ suites: [{ specs }] });
+  const stopped = formatSummary([{ name: 'browser tests', seconds: 2, report }], 2);
+  expect(stopped).toMatch(/Tests not run.*: 2\n\n0 passed, 1 failed, 3 skipped$/);
+  expect(stopped).not.toContain('never starts');
+  expect(summary).not.toContain('Tests not run');
 });
 
 test('the last line has the totals that CI reads', () => {

@@ -38,11 +38,13 @@ const formatSection = (heading: string, lines: readonly string[]): string =>
 /** Formats the end of a run's output. CI reads its last line, `N passed, N failed, N skipped`. */
 export function formatSummary(results: readonly StepResult[], elapsedSeconds: number): string {
   const reports = results.map(({ report }) => report);
-  const count = (key: 'passed' | 'failed') => reports.reduce((sum, each) => sum + each[key], 0);
+  const count = (key: 'passed' | 'failed' | 'notRun') =>
+    reports.reduce((sum, each) => sum + each[key], 0);
   const skipped = reports.flatMap(({ skippedTests }) => skippedTests);
   const retried = reports.flatMap(({ retriedTests }) => retriedTests);
   const failed = reports.flatMap(({ failedTests }) => failedTests);
   const deferred = reports.flatMap(({ deferredCases }) => deferredCases);
+  const notRun = count('notRun');
   const machine = `${availableParallelism()} cores of ${cpus()[0]?.model ?? 'an unknown processor'}`;
   const total = formatTime(elapsedSeconds, `in all (${(elapsedSeconds / 60).toFixed(1)} minutes)`);
   return [
@@ -52,6 +54,7 @@ export function formatSummary(results: readonly StepResult[], elapsedSeconds: nu
     formatSection(`Steps, some side by side, on ${machine}`, [...results.map(formatStep), total]),
     formatSection(`Tests that passed only on their retry (${retried.length})`, retried),
     formatSection(`Failed tests (${failed.length})`, failed.slice(0, MAX_LISTED_FAILURES)),
-    `\n${count('passed')} passed, ${count('failed')} failed, ${skipped.length} skipped`,
+    notRun > 0 ? `\nTests not run after these failures, and counted as skipped: ${notRun}\n` : '',
+    `\n${count('passed')} passed, ${count('failed')} failed, ${skipped.length + notRun} skipped`,
   ].join('');
 }

@@ -18,6 +18,7 @@ export default class UnitReporter implements Reporter {
         const result = test.result();
         return result.state === 'skipped' ? [{ name: getName(test), reason: result.note }] : [];
       }),
+      notRun: 0,
       deferredCases: [],
       files: modules.map((module) => ({
         path: module.relativeModuleId,

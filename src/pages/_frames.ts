@@ -3,6 +3,14 @@ import type { AnyScenario } from '#core/engine.ts';
 import { labelFrames } from '#core/timeline.ts';
 import { loadMainTimeline } from '#site/article/main-timeline.ts';
 
+/**
+ * The build for `e2e/site/subpath.spec.ts` sets `FULL_SITE` to the folder of a complete build. It
+ * then has the labelled frames only of each topic's first scenario, and of the topic that the spec
+ * presents and embeds.
+ */
+const IS_SAMPLED = Boolean(process.env.FULL_SITE);
+const COMPLETE_TOPIC = 'nat';
+
 async function listLabels(definition: AnyScenario): Promise<readonly string[]> {
   // The development server lists all paths before it renders one, and again after each edit.
   // Running every scenario there would delay that page, only to omit a few unreached labels.
@@ -16,7 +24,9 @@ export async function listFramePages() {
   const pages = [];
   for (const topic of topics) {
     for (const scenario of topic.scenarios) {
-      const labels = await listLabels(scenario);
+      const hasFrames =
+        !IS_SAMPLED || topic.id === COMPLETE_TOPIC || scenario === topic.scenarios[0];
+      const labels = hasFrames ? await listLabels(scenario) : [];
       for (const frame of [undefined, ...labels]) pages.push({ topic, scenario, frame });
     }
   }
