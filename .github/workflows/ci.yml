@@ -13,6 +13,18 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
+  # Reports most faults within minutes, long before the job below ends.
+  quick:
+    name: npm test
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - run: npm test
+
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 90
@@ -42,11 +54,11 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { os: windows-latest, node: 24, npm: 11 }
-          - { os: macos-latest, node: 20, npm: 10 }
-          - { os: ubuntu-latest, node: 24, npm: 12 }
+          - { os: windows-latest, node: 24, npm: 11, minutes: 45 }
+          - { os: macos-latest, node: 20, npm: 10, minutes: 20 }
+          - { os: ubuntu-latest, node: 24, npm: 12, minutes: 20 }
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 20
+    timeout-minutes: ${{ matrix.minutes }}
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -55,6 +67,9 @@ jobs:
           check-latest: true
       - run: npm install --global npm@${{ matrix.npm }}
       - run: node scripts/check-start.mjs
+      - run: npm test
+        if: runner.os == 'Windows'
+      # With these paths, the slow test of the generator of topics runs too.
       - run: npm test src/core scripts/install scripts/new-
       - run: npm run new-piece consensus/workflow-example
       - run: npx biome ci .
