@@ -17,6 +17,11 @@ test('a Windows path gets Vite’s prefix for files, and a package keeps its nam
   expect(hidden.match(/"[^"]+"/g)).toEqual(['"/@fs/C:/Some Name/src/b.ts"', '"svelte"']);
 });
 
+test('a subpath import becomes a path from the project’s root', async () => {
+  const hidden = await hideDynamicImports(`import('#catalog/pieces.ts')`, '/p/src/site/a.ts');
+  expect(hidden).toContain('"/src/catalog/pieces.ts"');
+});
+
 test('a hidden import still loads its module', async () => {
   const hidden = await hideDynamicImports(
     `export default (await import('node:path')).posix.sep;`,

@@ -2,20 +2,21 @@ import { posix } from 'node:path';
 import { init, parse } from 'es-module-lexer';
 import type { Plugin } from 'vite';
 
-/** Resolves a relative import. Vite would take a path that starts with `C:/` for a package's name. */
-const toAbsolute = (path: string, importer: string): string =>
-  posix.join(importer.startsWith('/') ? '' : '/@fs', importer, '..', path);
+/** Resolves a relative or subpath import, which Vite cannot do later in a page of Astro. */
+function toAbsolute(specifier: string, importer: string): string {
+  if (specifier.startsWith('#')) return `/src/${specifier.slice(1)}`;
+  if (!specifier.startsWith('.')) return specifier;
+  // Without its prefix for files, Vite takes a path that starts with `C:/` for a package's name.
+  return posix.join(importer.startsWith('/') ? '' : '/@fs', importer, '..', specifier);
+}
 
-/**
- * Wraps the literal of each `import('…')` in a call, which Vite does not resolve in advance. A
- * relative path becomes absolute, because Vite cannot resolve it later in a page of Astro.
- */
+/** Wraps the literal of each `import('…')` in a call, which Vite does not resolve in advance. */
 export async function hideDynamicImports(code: string, importer: string): Promise<string> {
   await init;
   const [imports] = parse(code);
   return imports.reduceRight((text, { d, n, s, e }) => {
     if (d < 0 || n === undefined) return text;
-    const target = JSON.stringify(n.startsWith('.') ? toAbsolute(n, importer) : n);
+    const target = JSON.stringify(toAbsolute(n, importer));
     return `${text.slice(0, s)}/* @vite-ignore */ String(${target})${text.slice(e)}`;
   }, code);
 }
