@@ -73,6 +73,13 @@ test('the manifest decides on every install script, which npm 12 would otherwise
   expect(manifest.allowScripts.node).toBe(true);
 });
 
+test('no script runs Node in the shell that ran the set-up, which remembers the machine’s Node', () => {
+  const scripts = Object.values(manifest.scripts);
+  expect(scripts.filter((script) => /\bnode scripts\/setup\.mjs.*&& node /.test(script))).toEqual(
+    [],
+  );
+});
+
 describe('with a stand-in for npm 12', () => {
   /** Like npm, it runs the script of `node` only if that is allowed and the package is new. */
   const NPM = `
