@@ -25,6 +25,8 @@ export const MODULES = {
   ],
   /** A group takes its imports along, so this module would end up in one topic's script. */
   rules: ['core/rules.ts'],
+  /** Pages without a figure copy text too, and must not load the figures' script for that. */
+  clipboard: ['player/clipboard.ts'],
   /** Drawing components are listed by name, so that a new one does not add to every page. */
   figures: [
     'core/',
@@ -120,6 +122,7 @@ export const CHUNK_GROUPS: CodeSplittingGroup[] = [
   { name: 'arrays', test: ARRAY_LIBRARY, minShareCount: 10, priority: 2 },
   { name: 'scales', test: SCALE_LIBRARY, minShareCount: 10, priority: 2 },
   { name: 'rules', test: (id) => isIn(id, 'rules'), priority: 2 },
+  { name: 'clipboard', test: (id) => isIn(id, 'clipboard'), priority: 2 },
   {
     name: 'figures',
     test: (id) => isIn(id, 'figures') && !isIn(id, 'optional'),

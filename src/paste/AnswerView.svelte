@@ -2,6 +2,7 @@
 import type { Snippet } from 'svelte';
 import Button from '#drawing/controls/Button.svelte';
 import Switch from '#drawing/controls/Switch.svelte';
+import { copyText } from '#player/clipboard.ts';
 import { retryLoad } from '#player/retry-load.ts';
 import AnnotatedLines from './AnnotatedLines.svelte';
 import { ALL_CLEAR_LEAD, isAllClear } from './all-clear.ts';
@@ -34,15 +35,11 @@ const heading = $derived(
 );
 /** Label at the start of an advice, which is set in bold. */
 const LEAD = /^(?:Now|For good|Fix|Long-term fix)\b[^:.]{0,32}[:.]/;
-let copiedText = $state<string | null>(null);
+/** Code whose button was pressed last, and that button's label. */
+let copied = $state.raw<{ readonly text: string; readonly label: string }>();
 
 async function copy(text: string): Promise<void> {
-  await navigator.clipboard.writeText(text).then(
-    () => {
-      copiedText = text;
-    },
-    () => {},
-  );
+  copied = { text, label: (await copyText(text)) ? 'Copied' : 'Could not copy' };
 }
 </script>
 
@@ -87,7 +84,7 @@ async function copy(text: string): Promise<void> {
             <code>
               {text}<span class="copy tiny-controls">
                 <Button onclick={() => copy(text)}>
-                  {copiedText === text ? 'Copied' : 'Copy'}
+                  {copied?.text === text ? copied.label : 'Copy'}
                 </Button>
               </span>
             </code>

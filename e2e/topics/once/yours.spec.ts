@@ -26,6 +26,7 @@ test('corrected steps get an all-clear once confirmed, also in a link', async ({
   await page.goto('/yours/');
   await page.evaluate(() => {
     navigator.clipboard.writeText = () => Promise.reject(new Error('denied'));
+    document.execCommand = () => false;
   });
   await page.getByRole('textbox').fill(HANDLER);
   const heading = page.locator('.answer h2');

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { copyText } from '../clipboard.ts';
 import type { FigureState } from './figure-state.svelte.ts';
 
 /** Button that copies a link to the current frame. If that fails, the Embed panel opens instead. */
@@ -9,28 +10,24 @@ const isCopied = $derived(
 );
 
 /** Rejects if no link can hold the run. The encoder is too large to load with every figure. */
-async function createLink(): Promise<Blob> {
+async function createLink(): Promise<string> {
   const { getFrameLink } = await import('../share/frame-link.ts');
   const { player, topic, id, views, scenarios } = figure;
   const link = getFrameLink(player, topic, id, views.selected, scenarios);
   if (link === null) throw new RangeError('No link can hold this run.');
-  return new Blob([link], { type: 'text/plain' });
+  return link;
 }
 
 async function copy(): Promise<void> {
   const link = createLink();
-  // The clipboard may never read the promise. A run without a link is not an error of the page.
+  // A run without a link is not an error of the page.
   link.catch((error: unknown) => {
     if (!(error instanceof RangeError)) throw error;
   });
-  try {
-    // WebKit refuses a write that starts after an `await`, but accepts a promise of the content.
-    await navigator.clipboard.write([new ClipboardItem({ 'text/plain': link })]);
+  if (await copyText(link).catch(() => false))
     copied = { frame: figure.player.frame, view: figure.views.selected };
-  } catch {
-    // The panel names the reason, or has the link in a field.
-    figure.drawer = 'share';
-  }
+  // The panel names the reason, or has the link in a field.
+  else figure.drawer = 'share';
 }
 </script>
 

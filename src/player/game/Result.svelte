@@ -4,6 +4,7 @@ import { withBase } from '#core/base-path.ts';
 import { formatMoves, getDebriefPath } from '#core/challenge.ts';
 import { createLinkParameters, MAX_RUN_TEXT } from '#core/link.ts';
 import { selectOnFocus } from '#drawing/controls/select-on-focus.ts';
+import { copyText } from '../clipboard.ts';
 import type { GamePlayer } from './game-player.svelte.ts';
 
 interface Props {
@@ -50,10 +51,8 @@ const text = $derived(
 );
 
 async function copy() {
-  try {
-    await navigator.clipboard.writeText(text);
-    status = 'Copied.';
-  } catch {
+  if (await copyText(text)) status = 'Copied.';
+  else {
     field?.select();
     status = 'Selected. Press Ctrl+C or ⌘C to copy it.';
   }

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { untrack } from 'svelte';
 import { selectOnFocus } from '#drawing/controls/select-on-focus.ts';
+import { copyText } from '../clipboard.ts';
 import { getFeedbackAddress } from '../feedback-address.ts';
 import type { FigureState } from '../frame/figure-state.svelte.ts';
 import Icon from '../Icon.svelte';
@@ -55,12 +56,10 @@ $effect(() => {
 });
 
 async function copy(subject: string, text: string, field: HTMLInputElement | HTMLTextAreaElement) {
-  try {
-    await navigator.clipboard.writeText(text);
+  if (await copyText(text)) {
     copiedText = text;
     status = `${subject} copied.`;
-  } catch {
-    // Frames without clipboard permission still let a reader copy by hand.
+  } else {
     field.select();
     status = `${subject} selected. Press Ctrl+C or ⌘C to copy it.`;
   }

@@ -1,3 +1,4 @@
+import { copyText } from '#player/clipboard.ts';
 import { formatFragment, formatStars, formatSymbols, parseResults, summarize } from './score.ts';
 import { loadResults, onShow, pars, showNextLevel, showTrail } from './show-trail.ts';
 
@@ -31,10 +32,8 @@ function show(): void {
 }
 
 find('.copy').addEventListener('click', async () => {
-  try {
-    await navigator.clipboard.writeText(field.value);
-    find('.copied').textContent = 'Copied.';
-  } catch {
+  if (await copyText(field.value)) find('.copied').textContent = 'Copied.';
+  else {
     field.select();
     find('.copied').textContent = 'Selected. Press Ctrl+C or ⌘C to copy it.';
   }

@@ -1,3 +1,4 @@
+import { copyText } from '#player/clipboard.ts';
 import { addLinked } from '../navigation/place.ts';
 import {
   clearProgress,
@@ -31,12 +32,9 @@ function importLink(): void {
 document.querySelector('#copy')!.addEventListener('click', async () => {
   const link = new URL(location.pathname, location.href);
   link.hash = formatProgress(getProgress());
-  try {
-    await navigator.clipboard.writeText(link.href);
-    status.textContent = 'Link copied. Open it in the other browser.';
-  } catch {
-    status.textContent = `Copy this link: ${link.href}`;
-  }
+  status.textContent = (await copyText(link.href))
+    ? 'Link copied. Open it in the other browser.'
+    : `Copy this link: ${link.href}`;
 });
 document.querySelector('#forget')!.addEventListener('click', () => {
   clearProgress();

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { untrack } from 'svelte';
 import { withBase } from '#core/base-path.ts';
+import { copyText } from '#player/clipboard.ts';
 import type { Day } from '#player/game/day.ts';
 import Game from '#player/game/Game.svelte';
 import type { GamePlayer } from '#player/game/game-player.svelte.ts';
@@ -52,10 +53,8 @@ $effect(() => {
 });
 
 async function copy() {
-  try {
-    await navigator.clipboard.writeText(`${lines}\n${link}`);
-    copyOutcome = 'copied';
-  } catch {
+  if (await copyText(`${lines}\n${link}`)) copyOutcome = 'copied';
+  else {
     copyOutcome = 'selected';
     getSelection()?.selectAllChildren(field!);
   }

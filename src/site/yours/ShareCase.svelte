@@ -1,4 +1,5 @@
 <script lang="ts">
+import { copyText } from '#player/clipboard.ts';
 import type { CaseFigure } from './find-answer.ts';
 import { createTextLink, isShortEnough } from './text-link.ts';
 
@@ -13,11 +14,8 @@ const link = $derived(createTextLink({ text, as }));
 let status = $state('');
 
 async function copy(): Promise<void> {
-  try {
-    await navigator.clipboard.writeText(link.href);
-    status = 'Copied.';
-  } catch {
-    // Without clipboard permission the URL can be copied from the address bar.
+  if (await copyText(link.href)) status = 'Copied.';
+  else {
     history.replaceState(null, '', link);
     status = 'The link is now in the address bar.';
   }

@@ -2,6 +2,7 @@
 import Button from '#drawing/controls/Button.svelte';
 import Menu from '#drawing/controls/Menu.svelte';
 import Switch from '#drawing/controls/Switch.svelte';
+import { copyText } from '#player/clipboard.ts';
 import type { Exploration } from '../engine/exploration/setup.ts';
 import { parseTransaction } from '../engine/language/parse.ts';
 import { formatTransaction } from '../engine/language/sql.ts';
@@ -28,7 +29,8 @@ const system = $derived(findSystem(exploration.system)!);
 const customCase = $derived(exploration.own!);
 const levelOptions = $derived(system.levels.map(({ id, title }) => [id, title] as const));
 const secondLevel = $derived(exploration.second ?? exploration.level);
-let isCopied = $state(false);
+/** Label of the button for a moment after a press. */
+let copyOutcome = $state<string | null>(null);
 
 /** Falls back to the system's first level if it has none with this ID. */
 function setSystemAndLevel(id: string, level: string) {
@@ -58,11 +60,8 @@ async function copy() {
     const { title } = system.levels.find(({ id }) => id === txnLevel)!;
     return `-- Session ${txn + 1}, ${title.toLowerCase()}\n${sqlWithLevel}\n`;
   });
-  await navigator.clipboard.writeText(text.join('\n')).then(
-    () => (isCopied = true),
-    () => {},
-  );
-  setTimeout(() => (isCopied = false), 2000);
+  copyOutcome = (await copyText(text.join('\n'))) ? 'Copied' : 'Could not copy';
+  setTimeout(() => (copyOutcome = null), 2000);
 }
 </script>
 
@@ -88,7 +87,7 @@ async function copy() {
   {/if}
   <div class="copy">
     <Button onclick={copy}>
-      {isCopied ? 'Copied' : 'Copy both transactions'}
+      {copyOutcome ?? 'Copy both transactions'}
     </Button>
   </div>
 </div>

@@ -2,6 +2,7 @@
 import { onMount, untrack } from 'svelte';
 import { withBase } from '#core/base-path.ts';
 import Button from '#drawing/controls/Button.svelte';
+import { copyText } from '#player/clipboard.ts';
 import LocalOnlyNotice from '#player/LocalOnlyNotice.svelte';
 import QrCode from '#player/QrCode.svelte';
 import { isLocalOnly, openRoom } from '#player/room.ts';
@@ -26,6 +27,7 @@ let webRtc = $state.raw<WebRtcConnection>();
 let answer = $state('');
 let errorMessage = $state('');
 let scanning = $state(false);
+let isCopied = $state(false);
 let dialog: HTMLDialogElement;
 let video: HTMLVideoElement | undefined = $state();
 const closed = new AbortController();
@@ -94,6 +96,11 @@ onMount(() => {
     cancelInvitation();
   };
 });
+
+async function copyAnswer(): Promise<void> {
+  isCopied = await copyText(code);
+  errorMessage = isCopied ? '' : `The clipboard is not available. Copy this text: ${code}`;
+}
 </script>
 
 <dialog
@@ -117,7 +124,7 @@ onMount(() => {
         Show this code to the camera of the first device. If it has none, send it the answer as
         text.
       </p>
-      <Button onclick={() => navigator.clipboard.writeText(code)}>Copy the answer</Button>
+      <Button onclick={copyAnswer}>{isCopied ? 'Copied' : 'Copy the answer'}</Button>
     {:else if code}
       {#if isLocalOnly(code)}
         <LocalOnlyNotice url={code} />
@@ -204,6 +211,7 @@ input {
 .trouble {
   min-height: 1.4em;
   margin: 6px 0 0;
+  overflow-wrap: anywhere;
 }
 dialog > :global(.close) {
   justify-self: end;

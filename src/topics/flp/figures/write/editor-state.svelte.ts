@@ -1,3 +1,4 @@
+import { copyText } from '#player/clipboard.ts';
 import { describeExcessLength, LIMITS } from '../../engine/custom/limits.ts';
 import { type Draft, DraftStore, EMPTY_DRAFT } from './drafts.ts';
 import { formatFragment, parseFragment } from './link.ts';
@@ -91,11 +92,8 @@ export class EditorState {
 
   async copyLink(): Promise<void> {
     const link = new URL(formatFragment(this.tab, this.text), location.href).href;
-    try {
-      await navigator.clipboard.writeText(link);
-      this.notice = { text: 'Copied a link that contains this code.', kind: 'info' };
-    } catch {
-      this.notice = { text: 'The clipboard is not available.', kind: 'info', link };
-    }
+    this.notice = (await copyText(link))
+      ? { text: 'Copied a link that contains this code.', kind: 'info' }
+      : { text: 'The clipboard is not available.', kind: 'info', link };
   }
 }
