@@ -1,0 +1,21 @@
+import { globSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+
+/** Rules of `docs/browsers.md` that the browser tests, on localhost and without extensions, would miss. */
+
+const sources = globSync('src/**/*.{ts,svelte,astro}', { exclude: ['**/*.test.ts'] }).map(
+  (path) => ({ path: path.replaceAll('\\', '/'), text: readFileSync(path, 'utf8') }),
+);
+
+test('only copyText writes to the clipboard', () => {
+  const access = /\.clipboard\b|\bClipboardItem\b|execCommand\(\s*'(copy|cut)'/;
+  const paths = sources.filter(({ text }) => access.test(text)).map(({ path }) => path);
+  expect(paths).toEqual(['src/player/clipboard.ts']);
+});
+
+test('each HTML document keeps Dark Reader from recolouring its figures', () => {
+  const documents = sources.filter(({ text }) => /<!doctype html>/i.test(text));
+  expect(documents.length).toBeGreaterThan(0);
+  const unlocked = documents.filter(({ text }) => !text.includes('<meta name="darkreader-lock"'));
+  expect(unlocked.map(({ path }) => path)).toEqual([]);
+});
