@@ -55,7 +55,7 @@ test.each([
     await player.returnToWinnable();
     expect([player.index, player.isLost]).toEqual([winnable.index, false]);
     // Only a game without Undo counts this as help.
-    expect(player.usedHint).toBe(Boolean(game.answersAreFinal) && winnable.index > 0);
+    expect(player.isHelped).toBe(Boolean(game.answersAreFinal) && winnable.index > 0);
     while (player.status.outcome === 'open') await player.playHint();
     expect(player.status.outcome).toBe('won');
   }
@@ -76,7 +76,7 @@ test('in a lost game, Hint goes back and gives the idea, and then a move', async
   ];
   const player = replay(game, frames);
   await player.showHint();
-  expect([player.index, player.hintedAction, player.usedHint]).toEqual([
+  expect([player.index, player.hintedAction, player.isHelped]).toEqual([
     winnable.index,
     null,
     true,

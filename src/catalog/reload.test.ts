@@ -42,15 +42,15 @@ describe('the entry of an article', () => {
   test('keeps work under a notice, and the use of a hint with its run', async () => {
     const { player, entry } = loadPage();
     press(player, 2);
-    player.usedHint = true;
+    player.noteHelp();
     player.showNotice('The view did not load.');
     entry.noteChange();
     const restored = await reload();
-    expect([restored.index, restored.hasWork, restored.usedHint]).toEqual([2, true, true]);
+    expect([restored.index, restored.hasWork, restored.hadHelp([])]).toEqual([2, true, true]);
     restored.open({ scenario: jugsScenario });
-    expect(restored.usedHint).toBe(false);
+    expect(restored.hadHelp([])).toBe(false);
     restored.replacedRuns.restore();
-    expect(restored.usedHint).toBe(true);
+    expect(restored.hadHelp([])).toBe(true);
   });
 
   test('keeps a run that has failed to load, also behind new work', async () => {
@@ -94,9 +94,9 @@ test.each(games.filter((game) => !game.findDailyPositions))(
       if (moves.length > 0) player.act(moves[draw(moves.length)]);
       if (i === 2) player.undo();
     }
-    player.usedHint = true;
+    player.noteHelp();
     restoreGame(restored, JSON.parse(JSON.stringify(saveGame(player))));
-    expect(restored.usedHint).toBe(true);
+    expect(restored.isHelped).toBe(true);
     expect(restored.playback).toBeNull();
     for (let i = 0; i < 2; i += 1) {
       expect([restored.frame, restored.status]).toEqual([player.frame, player.status]);
@@ -115,5 +115,5 @@ test('a hint before the first move is kept, but not for the position of another 
   });
   await player!.showHint();
   for (const each of reloaded) restoreGame(each, saveGame(player!)!);
-  expect(reloaded.map(({ usedHint }) => usedHint)).toEqual([true, false]);
+  expect(reloaded.map(({ isHelped }) => isHelped)).toEqual([true, false]);
 });

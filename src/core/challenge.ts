@@ -104,6 +104,15 @@ export function getGameStatus(challenge: AnyChallenge, frames: readonly AnyFrame
   return { moves, outcome: getOutcome(challenge, frames.at(-1)!.state) };
 }
 
+/** Lists the indices of the frames after the first that a move has caused, and not a reply. */
+export const listMoveFrames = (
+  challenge: AnyChallenge,
+  frames: readonly AnyFrame[],
+): readonly number[] =>
+  frames.flatMap(({ index }, at) =>
+    at === 0 || isReplying(challenge, frames[at - 1]!.state) ? [] : index,
+  );
+
 function getOutcome(challenge: AnyChallenge, state: unknown): GameStatus['outcome'] {
   if (challenge.isWon(state)) return 'won';
   const { engine } = challenge.scenario;

@@ -28,6 +28,10 @@ export function addPresses({ timeline, branch: id }: BranchSelection, added: Pre
   return { ...timeline, branches };
 }
 
+/** Tests whether the action that led to a frame index was a press or a deviation. */
+export const isTakenByHand = ({ run, presses = {} }: Branch, index: number): boolean =>
+  index in presses || run.deviations.some(({ at }) => at + 1 === index);
+
 /** Lists the indices of the frames that the reader's own decisions have caused. */
 export function listOwnFrames(
   scenario: AnyScenario,

@@ -1,7 +1,7 @@
 import type { AnyScenario } from '#core/engine.ts';
 import { joinForks } from '#core/line-of-play.ts';
 import type { OpenedLink } from '#core/link.ts';
-import { openTimeline, resolveFrame, type Timeline } from '#core/timeline.ts';
+import { getBranch, openTimeline, resolveFrame, type Timeline } from '#core/timeline.ts';
 
 export interface PlayerOptions {
   readonly scenario: AnyScenario;
@@ -12,6 +12,10 @@ export interface PlayerOptions {
   /** Opened link, which overrides `frame` and `timeline`. */
   readonly opened?: OpenedLink | undefined;
 }
+
+/** Tests whether a run opens with deviations, which the reader has then not made. */
+export const hasGivenActions = ({ timeline, branch }: OpenedLink): boolean =>
+  getBranch(timeline, branch).run.deviations.length > 0;
 
 /** Returns the timeline, branch and frame at which a player starts. */
 export function openStart(start: PlayerOptions): OpenedLink {

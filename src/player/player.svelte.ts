@@ -8,7 +8,7 @@ import {
 } from '#core/configure.ts';
 import { type AnyScenario, IllegalAction } from '#core/engine.ts';
 import { capitalize } from '#core/format.ts';
-import { addPresses, getPressesUpTo, playAction } from '#core/line-of-play.ts';
+import { addPresses, getPressesUpTo, isTakenByHand, playAction } from '#core/line-of-play.ts';
 import { prepareAction } from '#core/pending.ts';
 import {
   type AnyFrame,
@@ -27,11 +27,11 @@ import {
   playerMachine,
 } from './machine.ts';
 import { Narrator } from './narrator.svelte.ts';
-import { openStart, type PlayerOptions } from './open-start.ts';
+import { hasGivenActions, openStart, type PlayerOptions } from './open-start.ts';
 import { type ConfigureOptions, findActionFrame, keepClockRunning } from './presses.ts';
 import type { Remarks } from './remarks.ts';
 import { type Position, ReplacedRuns } from './replaced-runs.svelte.ts';
-import { type Bounds, listStops } from './stops.ts';
+import { type Bounds, type Clip, getBounds, listStops } from './stops.ts';
 import type { Story } from './story.ts';
 import { describeViolation } from './violation.ts';
 
@@ -50,7 +50,7 @@ export class Player {
   readonly replacedRuns: ReplacedRuns = new ReplacedRuns(this);
   /** Index into the engine's `stepSizes`. */
   stepSize = $state(0);
-  #clip = $state.raw<(Bounds & { readonly branch: number }) | null>(null);
+  #clip = $state.raw<Clip | null>(null);
   #remarks = $state.raw<Remarks>({});
   readonly notice = $derived(this.#remarks.notice ?? null);
   readonly settingNote = $derived(this.#remarks.settingNote ?? null);
@@ -60,8 +60,11 @@ export class Player {
   /** Names of the settings, if the stage has supplied them with a change. */
   describeSettings: SettingOptions['describeSettings'];
   #isOwnRun = $state(false);
-  /** Whether a game's hint or solution was used in this run. */
-  usedHint = $state(false);
+  /** Whether this run has used a hint, a solution or the actions of a link. */
+  #usedHint = $state(false);
+  #hasActed = $state(false);
+  /** Whether the reader has acted since the run was opened or restored. */
+  readonly hasActed = $derived(this.#hasActed);
   #selection = $state.raw<{ readonly at: AnyFrame; readonly indices: Selection } | null>(null);
   readonly narrator: Narrator = new Narrator(this, () => this.#actor.send({ type: 'PAUSE' }));
   /** Latest frame of the press that is being handled. */
@@ -71,6 +74,7 @@ export class Player {
     const opened = openStart(start);
     this.timeline = $state.raw(opened.timeline);
     this.branchId = $state(opened.branch);
+    this.#usedHint = hasGivenActions(opened);
     this.#remarks = { notice: opened.notice, isUntouched: true };
     const { frames } = getBranch(opened.timeline, opened.branch);
     const bounds = { first: 0, last: frames.length - 1 };
@@ -106,8 +110,8 @@ export class Player {
     return this.frames[this.index]!;
   }
   get position(): Position {
-    const { timeline, branchId: branch, index: frame, usedHint } = this;
-    return { timeline, branch, frame, display: this.display.values, usedHint };
+    const { timeline, branchId: branch, index: frame } = this;
+    return { timeline, branch, frame, display: this.display.values, usedHint: this.#usedHint };
   }
   /** Whether the timeline has an action, a setting or a text of the reader's. */
   get hasWork(): boolean {
@@ -118,17 +122,20 @@ export class Player {
   get isOwnRun(): boolean {
     return this.#isOwnRun;
   }
+  /** Tests whether a game with moves at these frame indices has had a hint, or a move made for it. */
+  hadHelp(moves: readonly number[]): boolean {
+    return this.#usedHint || !moves.every((index) => isTakenByHand(this.branch, index));
+  }
+  /** Records that a hint or a solution was shown. That makes the run the reader's own. */
+  noteHelp(): void {
+    this.#usedHint = this.#isOwnRun = true;
+  }
   /** Counts the current run as one of the text, which scrolling may replace. */
   yieldToText(): void {
     this.#isOwnRun = false;
   }
-  /** Range of available frame indices: the whole branch, or its clip. */
   get #bounds(): Bounds {
-    const last = this.frames.length - 1;
-    if (!this.#clip) return { first: 0, last };
-    // The end of a clip applies only to the branch on which it was set.
-    const end = this.branchId === this.#clip.branch ? Math.min(last, this.#clip.last) : last;
-    return { first: Math.min(this.#clip.first, end), last: end };
+    return getBounds(this.branch, this.#clip);
   }
   get first(): number {
     return this.#bounds.first;
@@ -285,6 +292,7 @@ export class Player {
       if (this.frame === this.#pressedFrame) presses[index] = false;
       this.timeline = addPresses(result, presses);
       this.#load(result.branch, index + 1);
+      this.#hasActed = true;
       this.#pressedFrame = this.frame;
       queueMicrotask(() => (this.#pressedFrame = null));
       return true;
@@ -355,13 +363,14 @@ export class Player {
   open(start: PlayerOptions): void {
     const opened = openStart(start);
     this.#clip = null;
-    this.replacedRuns.replaceWith({ ...opened, usedHint: false });
+    this.replacedRuns.replaceWith({ ...opened, usedHint: hasGivenActions(opened) });
     this.#remarks = { notice: opened.notice };
   }
 
   /** Shows a position, without keeping the current one. */
-  show({ timeline, branch, frame, display, usedHint = this.usedHint }: Position): void {
-    this.usedHint = usedHint;
+  show({ timeline, branch, frame, display, usedHint = this.#usedHint }: Position): void {
+    this.#usedHint = usedHint;
+    this.#hasActed = false;
     const { engine, id } = timeline.scenario;
     if (display || id !== this.scenario.id) this.display.values = display ?? {};
     if (engine !== this.scenario.engine) this.stepSize = engine.initialStepSize ?? this.stepSize;

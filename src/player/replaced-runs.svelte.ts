@@ -7,7 +7,7 @@ export interface Position extends BranchSelection {
   readonly frame: number;
   /** Default: the current choices, or none in another scenario. */
   readonly display?: DisplayValues;
-  /** Default: unchanged. */
+  /** Whether the run has used a hint, a solution or the actions of a link. Default: unchanged. */
   readonly usedHint?: boolean;
 }
 

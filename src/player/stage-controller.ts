@@ -34,12 +34,11 @@ export function createStageController(player: Player, open: OpenScenario): AnySt
     get isOwnRun() {
       return player.isOwnRun;
     },
-    get usedHint() {
-      return player.usedHint;
+    get hasActed() {
+      return player.hasActed;
     },
-    set usedHint(usedHint) {
-      player.usedHint = usedHint;
-    },
+    hadHelp: (moves) => player.hadHelp(moves),
+    noteHelp: () => player.noteHelp(),
     get selection() {
       return player.selection;
     },

@@ -69,8 +69,12 @@ export interface StageController<E extends AnyEngine> {
   readonly refusedAction: RefusedAction<E> | null;
   /** Whether the run is the reader's own, and not one that the page or its text has opened. */
   readonly isOwnRun?: boolean;
-  /** Whether a level's hint or solution was used in this run. Undo and a reload keep it. */
-  usedHint?: boolean;
+  /** Whether the reader has acted since the run was opened or restored. */
+  readonly hasActed?: boolean;
+  /** Tests whether a level with moves at these frame indices has had a hint, or a move made for it. */
+  readonly hadHelp?: (moves: readonly number[]) => boolean;
+  /** Records that a hint or a solution was shown in this run. Undo and a reload keep that. */
+  readonly noteHelp?: () => void;
   /** Move that a game's hint suggests at this frame; `null` if the reader has asked for none. */
   readonly hintedAction?: EngineAction<E> | null;
   /** Selected index by category, such as `member`. Cleared by the figure's next move. */

@@ -1,10 +1,24 @@
 import type { AnyScenario } from '#core/engine.ts';
-import { type AnyFrame, continuesGroup, labelFrames } from '#core/timeline.ts';
+import { type AnyFrame, type Branch, continuesGroup, labelFrames } from '#core/timeline.ts';
 
 /** Range of frame indices, with both ends. */
 export interface Bounds {
   readonly first: number;
   readonly last: number;
+}
+
+/** Range to which playback is restricted, with the ID of the branch on which it was set. */
+export interface Clip extends Bounds {
+  readonly branch: number;
+}
+
+/** Returns the range of available frame indices: the whole branch, or its clip. */
+export function getBounds({ id, frames }: Branch, clip: Clip | null): Bounds {
+  const last = frames.length - 1;
+  if (!clip) return { first: 0, last };
+  // The end of a clip applies only to the branch on which it was set.
+  const end = id === clip.branch ? Math.min(last, clip.last) : last;
+  return { first: Math.min(clip.first, end), last: end };
 }
 
 /** Lists the frames at which Step and Back halt. */

@@ -146,7 +146,7 @@ export class TextFollower {
       this.#ownRun = player.position;
       player.replacedRuns.keep();
     }
-    this.#switchScenario(() => player.show({ timeline, branch: 0, frame }));
+    this.#switchScenario(() => player.show({ timeline, branch: 0, frame, usedHint: false }));
     player.yieldToText();
   }
 }

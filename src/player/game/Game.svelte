@@ -6,7 +6,6 @@ import { replayEarlyInput } from '../early-input.ts';
 import { retryLoad } from '../retry-load.ts';
 import StageFrame from '../StageFrame.svelte';
 import type { FigureSpec } from '../stage.ts';
-import { storeResult } from './best.ts';
 import GameButtons from './GameButtons.svelte';
 import GameCaption, { type GameOutcome } from './GameCaption.svelte';
 import { createGameController } from './game-controller.ts';
@@ -56,7 +55,7 @@ const won = $derived(player.status.outcome === 'won');
 const over = $derived(won || player.isLost);
 const finished = $derived(won && !player.isReplay);
 /** Link that becomes the main button after a win without help. */
-const onward = $derived(finished && !host && !player.usedHint ? props.next : null);
+const onward = $derived(finished && !host && !player.isHelped ? props.next : null);
 /** Whether a game with final answers is lost, which its last caption explains. */
 const isRefuted = $derived(challenge.answersAreFinal && player.status.outcome === 'lost');
 
@@ -93,8 +92,7 @@ $effect(() => {
 $effect(() => {
   if (!finished) return;
   guide.isDemonstrating = false;
-  if (!challenge.findDailyPositions)
-    storeResult(`${topic}/${challenge.id}`, { moves, helped: untrack(() => player.usedHint) });
+  player.storeWin(topic);
 });
 
 /** Reveals the result of a move. A press that only selects something leaves the page still. */

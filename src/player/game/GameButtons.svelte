@@ -87,7 +87,7 @@ function undo(): void {
         class:main={!won || !(resultButtons || onward)}
         onclick={onrestart}
       >
-        {won && player.usedHint ? 'Now you try' : 'Try again'}
+        {won && player.isHelped ? 'Now you try' : 'Try again'}
       </button>
       {#if onward}<a class="button main" href={withBase(onward.path)} title={onward.label}>
           Continue

@@ -35,7 +35,7 @@ const failure = $derived(player.hint ? null : player.failure);
 const remark = $derived.by(() => {
   if (challenge.answersAreFinal) return player.caption;
   if (moves > par) return `The shortest solution has ${formatMoves(par)}.`;
-  return player.usedHint || player.isReplay
+  return player.isHelped || player.isReplay
     ? 'No solution is shorter.'
     : 'That is par: no solution is shorter.';
 });

@@ -39,7 +39,7 @@ const link = $derived.by(() => {
   return url.href;
 });
 const achievement = $derived(
-  `${goalPhrase.past} in ${formatMoves(moves)}${player.usedHint ? ', with help' : ''}`,
+  `${goalPhrase.past} in ${formatMoves(moves)}${player.isHelped ? ', with help' : ''}`,
 );
 const text = $derived(
   [

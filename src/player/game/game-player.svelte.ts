@@ -1,7 +1,14 @@
-import { type AnyChallenge, getGameStatus, getMoveRefusal, isReplying } from '#core/challenge.ts';
+import {
+  type AnyChallenge,
+  getGameStatus,
+  getMoveRefusal,
+  isReplying,
+  listMoveFrames,
+} from '#core/challenge.ts';
 import type { OpenedLink } from '#core/link.ts';
 import { type AnyFrame, getBranch } from '#core/timeline.ts';
 import { Player } from '../player.svelte.ts';
+import { storeResult } from './best.ts';
 import { RETURN_NOTE, Solutions } from './solutions.svelte.ts';
 
 interface Hint {
@@ -32,6 +39,9 @@ export class GamePlayer extends Player {
     return this.frames.slice(Math.min(this.startIndex, this.index), this.index + 1);
   }
   readonly status = $derived.by(() => getGameStatus(this.challenge, this.#played));
+  get isHelped(): boolean {
+    return this.hadHelp(listMoveFrames(this.challenge, this.#played));
+  }
   /** Whether the goal is known to be out of reach. */
   get isLost(): boolean {
     const { outcome } = this.status;
@@ -72,6 +82,13 @@ export class GamePlayer extends Player {
   /** Plays the engine's reply. */
   reply(): void {
     super.act(this.challenge.reply!(this.frame.state));
+  }
+
+  /** Stores the result if the frame shows a win of the reader's. A daily game has no best result. */
+  storeWin(topic: string): void {
+    const { challenge, status } = this;
+    if (status.outcome !== 'won' || this.isReplay || challenge.findDailyPositions) return;
+    storeResult(`${topic}/${challenge.id}`, { moves: status.moves, helped: this.isHelped });
   }
 
   /** Undoes the last move and the replies to it. */
@@ -120,7 +137,7 @@ export class GamePlayer extends Player {
     if (index !== frame.index) {
       this.goto(index);
       // Such a game has no Undo, so it takes help to keep a part of a lost attempt.
-      if (this.challenge.answersAreFinal && index > this.startIndex) this.usedHint = true;
+      if (this.challenge.answersAreFinal && index > this.startIndex) this.noteHelp();
     }
     return position.actions;
   }
@@ -149,7 +166,7 @@ export class GamePlayer extends Player {
     this.#hasShownIdea = true;
     this.showNotice(null);
     this.#hint = { at: this.frame, text, action };
-    this.usedHint = true;
+    this.noteHelp();
   }
 
   /** Plays the next move of a shortest solution. In a lost game, it only goes back. */
@@ -159,6 +176,6 @@ export class GamePlayer extends Player {
     if (!solution) return;
     if (this.index === index) this.#take(solution[0]);
     else this.#hint = { at: this.frame, text: RETURN_NOTE, action: null };
-    this.usedHint = true;
+    this.noteHelp();
   }
 }

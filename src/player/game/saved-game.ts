@@ -14,7 +14,7 @@ const listActions = ({ frames, index }: GamePlayer): readonly unknown[] =>
 
 /** Returns `null` before the first move or hint, and for a game from a link. */
 export function saveGame(player: GamePlayer): SavedGame | null {
-  const { challenge, usedHint, isReplay, index, startIndex } = player;
+  const { challenge, isHelped: usedHint, isReplay, index, startIndex } = player;
   if (isReplay || (index <= startIndex && !usedHint)) return null;
   return { id: challenge.id, actions: listActions(player), usedHint };
 }
@@ -29,7 +29,7 @@ export function restoreGame(player: GamePlayer, { id, actions, usedHint }: Saved
     return false;
   player.actInTurn(actions.slice(startIndex));
   player.goto(player.playEnd ?? player.index);
-  player.usedHint = usedHint;
+  if (usedHint) player.noteHelp();
   return true;
 }
 

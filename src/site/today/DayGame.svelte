@@ -43,7 +43,7 @@ const link = new URL(withBase(getDayPath(day)), location.origin).href;
 $effect(() => {
   if (outcome === 'open') return;
   untrack(() => {
-    const { frame, usedHint } = player;
+    const { frame, isHelped: usedHint } = player;
     const isWon = outcome === 'won';
     record = addGame(kind.id, record, { state: frame.state, moves, isWon, usedHint }, par);
     storeRecord(day, record);

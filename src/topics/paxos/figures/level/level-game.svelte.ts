@@ -1,4 +1,4 @@
-import { getGameStatus, getMoveRefusal, isReplying } from '#core/challenge.ts';
+import { getGameStatus, getMoveRefusal, isReplying, listMoveFrames } from '#core/challenge.ts';
 import type { AnyEngine, AnyScenario } from '#core/engine.ts';
 import { Cancelled } from '#core/slices.ts';
 import { type AnyFrame, isSameValue } from '#core/timeline.ts';
@@ -25,10 +25,7 @@ export class LevelGame {
   /** Text in place of the caption at one frame, with the move that it suggests. */
   #remark = $state.raw<{ at: AnyFrame; text: string; action?: unknown }>();
   readonly #solutions: Solutions;
-  /** Frame of the latest hint; absent before the first, which gives the idea. */
-  #hintFrame: AnyFrame | undefined;
-  /** Whether the reader has moved or asked for a solution. A win from a link is not theirs. */
-  #hasPlayed = false;
+  #hasShownIdea = false;
 
   /** `stage` has to show the level's scenario. */
   constructor(level: Level, stage: StageContext<AnyEngine>) {
@@ -70,18 +67,23 @@ export class LevelGame {
     return this.#stage.frames.slice(this.level.start, this.#stage.frame.index + 1);
   }
 
-  /** Moves and outcome. A scenario may go on after its win, which adds no moves. */
-  readonly status = $derived.by(() => {
-    if (!this.isInGame) return { moves: 0, outcome: 'open' } as const;
-    const { game } = this.level;
+  /** Frames that count for the result. A scenario may go on after its win, which adds no moves. */
+  get #scored(): readonly AnyFrame[] {
     const played = this.#played;
-    const end = played.findIndex(({ state }) => game.isWon(state));
-    return getGameStatus(game, end < 0 ? played : played.slice(0, end + 1));
-  });
+    const end = played.findIndex(({ state }) => this.level.game.isWon(state));
+    return end < 0 ? played : played.slice(0, end + 1);
+  }
+
+  readonly status = $derived.by(() =>
+    this.isInGame
+      ? getGameStatus(this.level.game, this.#scored)
+      : ({ moves: 0, outcome: 'open' } as const),
+  );
 
   /** Whether this attempt has used a hint, or moves of the solution. */
   get isHelped(): boolean {
-    return this.#stage.controller?.usedHint ?? false;
+    const moves = listMoveFrames(this.level.game, this.#scored);
+    return this.#stage.controller?.hadHelp?.(moves) ?? false;
   }
   get isWon(): boolean {
     return this.status.outcome === 'won';
@@ -137,18 +139,13 @@ export class LevelGame {
   };
 
   #move(action: unknown): void {
-    // A new run has had help if it continues the text's solution, or if a hint has preceded it.
-    const { frame } = this.#stage;
-    if (!this.isPlaying)
-      this.#controller.usedHint = frame.index > this.level.start || this.#hintFrame === frame;
-    this.#hasPlayed = true;
     this.#controller.act(action);
     this.#reply();
   }
 
-  /** Stores the result if the frame shows a win of the reader's. */
+  /** Stores the result if the frame shows a win of the reader's. A win from a link is not theirs. */
   storeWin(): void {
-    if (!this.isPlaying || !this.isWon || !this.#hasPlayed) return;
+    if (!this.isPlaying || !this.isWon || !this.#controller.hasActed) return;
     storeResult(`paxos/${this.level.game.id}`, { moves: this.status.moves, helped: this.isHelped });
   }
 
@@ -176,10 +173,8 @@ export class LevelGame {
     if (target) this.#controller.goToFrame(target.index);
   };
 
-  readonly restart = (): Promise<void> => {
-    this.#hasPlayed = false;
-    return this.#controller.open(this.#scenario, [], this.level.start);
-  };
+  readonly restart = (): Promise<void> =>
+    this.#controller.open(this.#scenario, [], this.level.start);
 
   /** Repeats the moves with the level's rule on, up to the one that the rule forbids or rejects. */
   readonly replayWithRule = (): void => {
@@ -228,21 +223,20 @@ export class LevelGame {
     const before = this.#stage.frame;
     const [action] = (await this.returnToWinnable()) ?? [];
     if (!action) return;
-    this.#controller.usedHint = true;
+    this.#controller.noteHelp!();
     const { frame } = this.#stage;
     const lead = frame === before ? '' : `${RETURN_NOTE} `;
-    if (this.#hintFrame)
+    if (this.#hasShownIdea)
       this.#say(lead + describeHint(this.#scenario, frame.state, action), action);
     else this.#say(`${lead}Hint: ${this.level.game.idea}`);
-    this.#hintFrame = frame;
+    this.#hasShownIdea = true;
   };
 
   /** Plays a shortest solution from the last position that has one. */
   readonly showSolution = async (): Promise<void> => {
     const solution = await this.returnToWinnable();
     if (!solution) return;
-    this.#controller.usedHint = true;
-    this.#hasPlayed = true;
+    this.#controller.noteHelp!();
     this.#controller.actInTurn(solution, 'Playing a solution…');
   };
 }
