@@ -1,22 +1,23 @@
 /**
  * Serves dist/ with the installed nginx and deploy/nginx/lockstep.conf, and compares the responses
- * with dist/_headers and the files. Skips with a message if there is no nginx.
+ * with dist/_headers and the files. A second site must get none of the headers. Skips with a message
+ * if there is no nginx.
  *
  * Usage: `npm run build && npm run check:nginx`
  */
-import { spawn, spawnSync } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseHeaders, resolveHeaders } from '../src/cli/server/headers-file.ts';
-import { parseRedirects } from '../src/cli/server/redirects-file.ts';
-import { nginxHeaders, nginxRedirects } from './nginx-headers.ts';
 
 const DIST = resolve('dist');
 const rules = parseHeaders(readFileSync(join(DIST, '_headers'), 'utf8'));
-const redirects = parseRedirects(readFileSync(join(DIST, '_redirects'), 'utf8'));
+const headerNames = new Set(
+  rules.flatMap((rule) => rule.headers.map(([name]) => name.toLowerCase())),
+);
 /** Number of files requested of each folder and extension. */
 const SAMPLES_PER_KIND = 4;
 
@@ -35,9 +36,12 @@ function replaceOrThrow(text: string, from: string, to: string): string {
 }
 
 /** Lays out a folder for nginx as Debian has its own: a main file that includes the site's. */
-function writeConfig(prefix: string, port: number): void {
+function writeConfig(prefix: string, port: number, otherPort: number): void {
   const headers = join(prefix, 'lockstep-headers.conf');
-  writeFileSync(headers, nginxHeaders(rules) + nginxRedirects(redirects));
+  writeFileSync(
+    headers,
+    execFileSync(process.execPath, ['scripts/nginx-headers.ts', '--maps-only']),
+  );
   let site = readFileSync('deploy/nginx/lockstep.conf', 'utf8');
   site = replaceOrThrow(site, '/etc/nginx/lockstep-headers.conf', headers);
   site = replaceOrThrow(site, 'root /var/www/lockstep;', `root ${DIST};`);
@@ -65,6 +69,7 @@ function writeConfig(prefix: string, port: number): void {
       '  access_log off;',
       ...scratch,
       `  include ${join(prefix, 'lockstep.conf')};`,
+      `  server { listen 127.0.0.1:${otherPort}; return 200; }`,
       '}',
     ].join('\n'),
   );
@@ -92,8 +97,7 @@ const expect = (condition: boolean, message: string): void => {
 /** The headers of a path in dist/_headers, all of them, and no other of their names. */
 function compareHeaders(address: string, path: string, response: Response): void {
   const expected = resolveHeaders(rules, path);
-  const known = new Set(rules.flatMap((rule) => rule.headers.map(([n]) => n.toLowerCase())));
-  for (const name of known) {
+  for (const name of headerNames) {
     const actual = response.headers.get(name);
     const value = expected.get(name) ?? (name === 'cache-control' ? 'no-cache' : null);
     expect(actual === value, `${address}: ${name} is ${actual}, and not ${value}.`);
@@ -144,6 +148,11 @@ async function checkEdgeCases(origin: string): Promise<void> {
   compareHeaders('/embed/..%2fabout/', '/about/', disguised);
 }
 
+async function checkOtherSite(origin: string): Promise<void> {
+  const { headers } = await fetch(origin);
+  for (const name of headerNames) expect(!headers.has(name), `Another site gets ${name}.`);
+}
+
 async function waitForServer(origin: string): Promise<void> {
   for (let tries = 0; ; tries++) {
     try {
@@ -163,8 +172,8 @@ async function main(): Promise<void> {
     return;
   }
   const prefix = mkdtempSync(join(tmpdir(), 'lockstep-nginx-'));
-  const port = await findFreePort();
-  writeConfig(prefix, port);
+  const [port, otherPort] = await Promise.all([findFreePort(), findFreePort()]);
+  writeConfig(prefix, port, otherPort);
   const nginx = spawn('nginx', ['-p', prefix, '-c', join(prefix, 'nginx.conf')], {
     stdio: 'inherit',
   });
@@ -175,6 +184,7 @@ async function main(): Promise<void> {
     const all = samplePaths();
     for (const address of all) await checkFile(origin, address);
     await checkEdgeCases(origin);
+    await checkOtherSite(`http://127.0.0.1:${otherPort}`);
     for (const message of failures) console.log(message);
     console.log(
       `${version.stderr.trim()}: ${all.length} addresses, ${failures.length} differences from dist/_headers.`,

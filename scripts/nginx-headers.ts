@@ -1,35 +1,43 @@
 /**
- * Prints the headers and redirects of the built site for nginx, out of dist/_headers and
- * dist/_redirects:
+ * Converts dist/_headers and dist/_redirects into the variables that deploy/nginx/lockstep.conf uses:
  *
- *     npm run build && npx node scripts/nginx-headers.ts > lockstep-headers.conf
+ *     npm run build && npx node scripts/nginx-headers.ts --maps-only > lockstep-headers.conf
+ *
+ * Without `--maps-only`, the output also sends the headers, as the configuration of 0.4.0 requires.
  */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
 import { type HeaderRule, parseHeaders, resolveHeaders } from '../src/cli/server/headers-file.ts';
 import { parseRedirects, type RedirectRule, toPattern } from '../src/cli/server/redirects-file.ts';
 
-/** nginx asks for the path of the file that it serves, so a folder's first page is at its end. */
+/** nginx matches the path of the file that it serves, which for a folder ends in `index.html`. */
 function toRegex({ pattern }: HeaderRule): string {
   const plain = pattern.replace(/\*$/, '').replaceAll(/[.+?^${}()|[\]\\]/g, '\\$&');
   if (pattern.endsWith('*')) return `^${plain}`;
   return pattern.endsWith('/') ? `^${plain}(index\\.html)?$` : `^${plain}$`;
 }
 
+const listNames = (rules: readonly HeaderRule[]): readonly string[] => [
+  ...new Set(rules.flatMap((rule) => rule.headers.map(([name]) => name))),
+];
+
+const toVariable = (name: string): string => `$lockstep_${name.toLowerCase().replaceAll('-', '_')}`;
+
+/** Lists the directives that send the headers. nginx omits a header whose value is empty. */
+const listAddHeaders = (rules: readonly HeaderRule[]): readonly string[] =>
+  listNames(rules).map((name) => `add_header ${name} ${toVariable(name)} always;`);
+
 /**
- * One variable a header, whose value depends on the path, and `add_header` for each: an empty one
- * is not sent. All of it stands outside any `server`, since nginx forgets what stands outside as
- * soon as a block adds a header of its own. The path is nginx's own, decoded and cleaned, so that
- * `/embed/..%2farticles/` is an article.
+ * Defines one variable per header, whose value depends on the path. nginx has decoded and
+ * normalized that path, so `/embed/..%2farticles/` gets the headers of an article.
  */
-export function nginxHeaders(rules: readonly HeaderRule[]): string {
-  const names = new Set(rules.flatMap((rule) => rule.headers.map(([name]) => name)));
-  const parts = [...names].map((name) => {
-    const variable = `$lockstep_${name.toLowerCase().replaceAll('-', '_')}`;
+function formatHeaderMaps(rules: readonly HeaderRule[]): string {
+  const parts = listNames(rules).map((name) => {
     const getValue = (rule: HeaderRule) =>
       resolveHeaders([{ ...rule, pattern: '/*' }], '/').get(name.toLowerCase());
-    // The first that matches counts here; at Netlify it is the last.
+    // nginx uses the first matching line, and `_headers` the last matching rule.
     const lines = rules.toReversed().flatMap((rule) => {
       const value = getValue(rule);
       if (value === undefined) return [];
@@ -37,20 +45,32 @@ export function nginxHeaders(rules: readonly HeaderRule[]): string {
         rule.pattern === '/*' ? `  default "${value}";` : `  "~${toRegex(rule)}" "${value}";`,
       ];
     });
-    return `map $uri ${variable} {\n${lines.join('\n')}\n}\nadd_header ${name} ${variable} always;\n`;
+    return `map $uri ${toVariable(name)} {\n${lines.join('\n')}\n}\n`;
   });
   return parts.join('\n');
 }
 
-/** The variable `$lockstep_moved`: where the thing at a path has gone, or empty. */
-export function nginxRedirects(rules: readonly RedirectRule[]): string {
+/** Defines `$lockstep_moved`, which is the target of a redirect or empty. */
+function formatRedirectMap(rules: readonly RedirectRule[]): string {
   const lines = rules.map((rule) => `  "~${toPattern(rule)}" "${rule.to.replaceAll(':', '$')}";`);
   return `map $uri $lockstep_moved {\n${lines.join('\n')}\n}\n`;
 }
 
+const SHARED_HEADERS_WARNING =
+  'Warning: with this output, other sites on the same nginx get Lockstep’s headers too. ' +
+  'Install the current deploy/nginx/lockstep.conf, and pass --maps-only (docs/deploying.md#nginx).';
+
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const path = process.argv[2] ?? 'dist/_headers';
-  const redirects = readFileSync(join(dirname(path), '_redirects'), 'utf8');
-  process.stdout.write(nginxHeaders(parseHeaders(readFileSync(path, 'utf8'))));
-  process.stdout.write(`\n${nginxRedirects(parseRedirects(redirects))}`);
+  const { positionals, values } = parseArgs({
+    allowPositionals: true,
+    options: { 'maps-only': { type: 'boolean' } },
+  });
+  const path = positionals[0] ?? 'dist/_headers';
+  const rules = parseHeaders(readFileSync(path, 'utf8'));
+  const redirects = parseRedirects(readFileSync(join(dirname(path), '_redirects'), 'utf8'));
+  process.stdout.write(`${formatHeaderMaps(rules)}\n${formatRedirectMap(redirects)}`);
+  if (!values['maps-only']) {
+    process.stdout.write(`\n${listAddHeaders(rules).join('\n')}\n`);
+    console.error(SHARED_HEADERS_WARNING);
+  }
 }
