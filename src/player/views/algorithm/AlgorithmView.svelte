@@ -16,8 +16,9 @@ import CodeLine from './CodeLine.svelte';
 import type { AlgorithmSource } from './source.ts';
 
 /**
- * Pseudocode with the lines of the current step marked. Blocks close if the height is short, those
- * that ran longest ago first. A static view has only the blocks that ran last.
+ * Pseudocode with the lines of the current step marked. Before the first step, all blocks are open.
+ * After it, blocks close if the height is short, those that ran longest ago first. A static view
+ * has only the blocks that ran last.
  */
 interface Props extends ViewProps {
   source: AlgorithmSource;
@@ -61,8 +62,9 @@ const buttonPx = $derived(touchScreen.current ? 44 : 24);
 const open = $derived.by(() => {
   if (isStatic) return new Set(latest);
   const ids = blocks.map(({ id }) => id);
+  const opensAll = isUnfolded || index === 0;
   const opened = ids.filter(
-    (id) => choices[id] ?? (isUnfolded || (frame === switched?.frame && switched.open.has(id))),
+    (id) => choices[id] ?? (opensAll || (frame === switched?.frame && switched.open.has(id))),
   );
   const withStruckLine = blocks.flatMap(({ id, lines }) =>
     lines.some(({ isOff }) => isOff) ? id : [],
@@ -113,11 +115,13 @@ function revealStep(listing: HTMLElement): void {
 }
 </script>
 
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard must be able to scroll the listing) -->
 <div
   class="algorithm"
   class:static={isStatic}
   role="group"
   aria-label="Algorithm"
+  tabindex={isStatic ? undefined : 0}
   style:--heading-height="{HEADING_PX}px"
   style:--button-height="{buttonPx}px"
   bind:clientHeight={height}
@@ -189,6 +193,7 @@ function revealStep(listing: HTMLElement): void {
   background: var(--card);
   font-size: 13.5px;
   scrollbar-width: thin;
+  outline-offset: -2px;
 }
 .static {
   --line-height: 1.42;

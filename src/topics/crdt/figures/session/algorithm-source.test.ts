@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { describeSteps, readRun } from '#player/views/testing/algorithm.ts';
+import { getReplica } from '../../engine/session/references.ts';
 import { play, SESSION_IDS } from '../../scenarios/testing/play.ts';
 import source from './algorithm-source.ts';
 
@@ -41,4 +42,17 @@ test('the recipes are ordered by a tie, and then by timestamps in the causal tre
   });
   expect(heading!.values['by-time']).toBe('52 before 47');
   expect(heading!.ran).not.toContain('by-lower-id');
+});
+
+test('a delivery raises the timestamp to the highest of the replica’s operations', () => {
+  const deliveries = steps.filter(
+    ({ frame, ran }) =>
+      frame.action!.type === 'deliver' && ran.includes('apply') && ran.includes('wait'),
+  );
+  expect(deliveries.length).toBeGreaterThan(10);
+  for (const { frame, values } of deliveries) {
+    const { log } = getReplica(frame.state, 0, frame.state.focusedAuthor);
+    const highest = Math.max(...log.map(({ operation }) => operation.time));
+    expect(values.raise).toMatch(new RegExp(` ${highest}$`));
+  }
 });

@@ -1,6 +1,6 @@
 import { formatCount } from '#core/format.ts';
 import type { AlgorithmSource } from '#player/views/algorithm/source.ts';
-import { StepNotes } from '#player/views/algorithm/step-notes.ts';
+import { formatChange, StepNotes } from '#player/views/algorithm/step-notes.ts';
 import { type Id, type InsertStep, listVisible } from '../../engine/algorithm.ts';
 import type { sessionEngine } from '../../engine/session/engine.ts';
 import { getStepAtBeat } from '../../engine/session/merge.ts';
@@ -29,6 +29,7 @@ const LINES = [
   { id: 'receive', depth: 0, text: 'Receive an operation' },
   { id: 'wait', depth: 1, text: 'wait for those that it depends on' },
   { id: 'apply', depth: 1, text: 'apply it once, at the place that was sent' },
+  { id: 'raise', depth: 1, text: 'raise my highest timestamp to the operation’s' },
   { id: 'delete', depth: 0, text: 'Delete a character' },
   { id: 'tombstone', depth: 1, text: 'mark it as a tombstone, on every replica' },
   {
@@ -124,6 +125,8 @@ export default {
       if (applied.length > 0) {
         notes.pass('wait', 'all are here');
         notes.run('apply');
+        const [old, now] = [before, state].map((each) => getReplica(each, 0, author).clock);
+        notes.run('raise', formatChange(old!, now!));
       } else if (kind === 'duplicate') notes.run('apply', 'ignores a duplicate');
       else notes.run('wait', 'buffered');
     }

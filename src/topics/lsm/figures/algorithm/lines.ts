@@ -53,7 +53,7 @@ export const LINES = [
   { id: 'answer', depth: 1, text: 'return the value; for a tombstone or no entry, “not found”' },
 
   { id: 'range', depth: 0, text: 'Range scan' },
-  { id: 'scan', depth: 1, text: 'put a cursor into each memtable and sorted run' },
+  { id: 'scan', depth: 1, text: 'put a cursor into each memtable, L0 SSTable and deeper level' },
   fold('scan-pin', 2, 'hold on to them, and skip newer entries, until the scan ends'),
   { id: 'scan-key', depth: 1, text: 'take the smallest key at the cursors; move past it' },
   { id: 'scan-version', depth: 1, text: 'return its newest version, unless it is a tombstone' },
@@ -116,6 +116,7 @@ type LineId = (typeof LINES)[number]['id'];
 const TIERED_TEXTS: Readonly<Partial<Record<LineId, string | null>>> = {
   deeper: 'then those of L1, L2, …, each level newest first',
   continued: null,
+  scan: 'put a cursor into each memtable and SSTable',
   'skip-levels': null,
   running: null,
   seed: 'inputs = all SSTables of L',

@@ -60,6 +60,7 @@ export const LINES = [
   },
   { id: 'learn', depth: 1, text: 'on accepted(b) from a quorum: learn v' },
   { id: 'learn-once', depth: 2, text: 'count each acceptor once' },
+  { id: 'retry', depth: 1, text: 'on a timeout: wait a random time, and start again' },
 
   { id: 'on-prepare', depth: 0, text: 'Acceptor, on prepare(b)' },
   { id: 'stale-prepare', depth: 1, text: 'if b ≤ promised: stop' },

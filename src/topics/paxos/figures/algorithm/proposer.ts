@@ -57,9 +57,16 @@ export function describeProposer(notes: Notes, state: GameState, ballot: number)
 }
 
 export function readAsk(notes: Notes, before: GameState, { ballot }: GameEvent): void {
-  const isRepeated = isBallotStarted(before, ballot);
-  if (!isRepeated) notes.run('new-ballot');
-  notes.run('prepare', isRepeated ? 'again, where it was dropped' : null);
+  if (isBallotStarted(before, ballot)) {
+    notes.run('prepare', 'again, where it was dropped');
+    return;
+  }
+  const earlier = before.spec.messages.findLast(
+    (each) => each.type === '1a' && getLeader(before, each.ballot) === getLeader(before, ballot),
+  );
+  if (earlier) notes.run('retry', `after ballot ${nameBallot(before, earlier.ballot)}`);
+  notes.run('new-ballot');
+  notes.run('prepare');
 }
 
 /** Reads the arrival of an acceptor's promise. */

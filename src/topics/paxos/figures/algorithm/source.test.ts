@@ -180,3 +180,15 @@ test('the second proposer of a takeover adopts the value that R2 has reported', 
   expect(proposal.ran).toEqual(expect.arrayContaining(['wait', 'adopt', 'accept']));
   expect(proposal.values.adopt).toMatch(/R2.*0.*green/);
 });
+
+test('each proposer of the duel retries from its second ballot on', () => {
+  const starts = readRun<typeof engine>(source, runScenario('duel').frames).filter((step) =>
+    step.ran.includes('new-ballot'),
+  );
+  expect(starts.slice(0, 4).map(({ ran }) => ran.includes('retry'))).toEqual([
+    false,
+    false,
+    true,
+    true,
+  ]);
+});
