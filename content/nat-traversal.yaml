@@ -106,7 +106,7 @@ sources:
   - title: "Challenging Tribal Knowledge: Large Scale Measurement Campaign on Decentralized NAT Traversal"
     by: D. Trautwein, C. Ihle, M. Schubotz, B. Gipp, 2025
     url: https://arxiv.org/abs/2510.27500
-    note: In 4.4 million attempts, about 70% of hole punches succeeded, over both TCP and QUIC.
+    note: In 4.4 million attempts, about 70% of hole punches succeeded, over both TCP and QUIC. IPFS uses its own protocol, not ICE.
 
 formerIds:
   firewalls-why-does-the-answer-come-in: filtering-which-inbound-packets-are-accepted
@@ -297,7 +297,7 @@ lecture:
             - Do not let that server relay into your private network.
             - Send **keepalives** from both hosts, because idle entries expire.
             - "**Restart ICE** when a phone changes networks."
-          notes: "A TURN server is the only fix that works behind every type of NAT. Most connections do not need it: Tailscale reports direct paths for more than 90% of its connections, and in a study of 4.4 million attempts, hole punching succeeded about 70% of the time when the hosts knew their public addresses."
+          notes: "A TURN server is the only fix that works behind every type of NAT. Most connections do not need it: Tailscale reports direct paths for more than 90% of its connections, and in a study of 4.4 million attempts in IPFS, hole punching succeeded about 70% of the time when the hosts knew their public addresses."
   summary:
     - "**STUN** tells each host its public address, and signalling exchanges the addresses."
     - The first probe is dropped, but it creates the entry that accepts the second.

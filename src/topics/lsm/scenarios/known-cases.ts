@@ -102,7 +102,7 @@ export const knownCases: readonly AnyScenario[] = [
     {
       id: 'three-segments',
       title: 'Merging three segments',
-      citation: 'after Kleppmann, DDIA, Figure 3-4',
+      citation: 'after Kleppmann, DDIA, 1st edition, Figure 3-4',
       summary: 'Three SSTables are merged into one, which keeps the newest value of each key.',
       phases: { 'three segments': 0, merge: 'picked' },
       labels: {
