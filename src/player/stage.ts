@@ -146,6 +146,8 @@ export interface FigureSpec {
   }>;
   /** Loads the field that “Type a run” opens beside the picture. */
   readonly loadRunField?: () => Promise<{ readonly default: Component<RunFieldProps> }>;
+  /** Engine of typed runs, if the other scenarios have another. Its runs have no views. */
+  readonly typedEngine?: AnyEngine;
 }
 
 export interface RunFieldProps {

@@ -32,6 +32,15 @@ describeScreens([390, 1280], (width) => {
     await expect(locateLog(figure, 'D', '.committed')).toHaveText(['x=1']);
     await expect(locateLog(figure, 'B')).toHaveCount(0);
     await expect(figure.button('Step')).toBeInViewport({ ratio: 1 });
+
+    await test.step('a typed run takes the place of the preset and its view', async () => {
+      await figure.press('Timeline');
+      await figure.press('Type a run');
+      await figure.press('Use this example');
+      await expect(figure.root).toHaveAttribute('data-scenario', 'any-game');
+      await expect(locateLog(figure, 'A', '.committed')).toHaveCount(1);
+      await expect(figure.button('Timeline')).toBeDisabled();
+    });
   });
 });
 

@@ -48,6 +48,8 @@ const showsOtherRun = $derived.by(() => {
   const typed = input.result?.answer.visualization?.config;
   return input.isEmpty || (typed !== undefined && write?.(typed as never) !== shownText);
 });
+/** The text with its lines of another format as steps, if the answer offers that. */
+const convertedText = $derived(input.result?.answer.facts.convertedText as string | undefined);
 const countLines = (text: string): number => text.split('\n').length;
 const rows = $derived(Math.min(countLines(input.displayedText || example), 999) + 1);
 
@@ -106,6 +108,8 @@ $effect(() => {
 <div class="buttons small-controls">
   {#if input.isEmpty}
     <Button onclick={() => fill(example, false)}>Use this example</Button>
+  {:else if convertedText}
+    <Button onclick={() => fill(convertedText, false)}>Use the converted run</Button>
   {:else}
     <Button disabled={!input.result?.answer.visualization} onclick={showPicture}>
       Show this run

@@ -2,15 +2,24 @@ import type { SlicedTask } from '#core/slices.ts';
 import { type Answer, type Grammar, type LineAnnotation, markCauses } from '../reading.ts';
 import type { Line } from '../text.ts';
 import { formatError, type LineError, listErrors, tryPlay } from './errors.ts';
-import { type Game, isMoveLine, MAX_GAME_BYTES, type Notation } from './game.ts';
+import { type Game, isMoveLine, MAX_GAME_BYTES, type Notation, type Revision } from './game.ts';
 import { isSetupLine } from './setup.ts';
-import { NotationError } from './statements.ts';
+import { FormatError, NotationError } from './statements.ts';
 
-/** Finds a legal replacement for the refused line, and the disabled rules that allow the line. */
+const revise = (
+  lines: readonly Line[],
+  revisions: readonly Pick<Revision, 'line' | 'text'>[],
+): readonly Line[] =>
+  lines.flatMap((line) => {
+    const revision = revisions.find((each) => each.line === line.number);
+    return revision?.text.split('\n').map((text) => ({ ...line, text })) ?? line;
+  });
+
+/** Finds the revisions and the disabled rules that allow the refused line, and a legal replacement. */
 function* findRemedies(
   notation: Notation,
   lines: readonly Line[],
-  { refused, isClaimRefused, repairs, members, setup }: Game,
+  { refused, isClaimRefused, repairs, revisions = [], members, setup }: Game,
 ): SlicedTask<number, readonly string[]> {
   if (!refused || isClaimRefused) return [];
   const isLegal = (changed: readonly Line[]): boolean => {
@@ -19,11 +28,15 @@ function* findRemedies(
     return game.refused === null || game.refused.line > refused.line;
   };
   const advice: string[] = [];
+  for (const changes of revisions) {
+    yield 0.1;
+    if (!isLegal(revise(lines, changes))) continue;
+    advice.push(...changes.map((change) => `${change.advice}\n${change.text}`));
+    break;
+  }
   for (const repair of repairs) {
     yield 0.3;
-    const replacement = repair.split('\n').map((text) => ({ number: refused.line, text }));
-    if (!isLegal(lines.flatMap((line) => (line.number === refused.line ? replacement : line))))
-      continue;
+    if (!isLegal(revise(lines, [{ line: refused.line, text: repair }]))) continue;
     advice.push(`To follow the rules, replace line ${refused.line} with:\n${repair}`);
     break;
   }
@@ -93,7 +106,9 @@ export function* createGameAnswer(
       ...(isSizeKnown ? [] : [`The members are ${members.join(', ')}.`]),
       ...(game.setup.broken ? [`The rule ${game.setup.broken} is switched off.`] : []),
     ],
-    summary: summarize(game) + (isSizeKnown ? '' : ` This assumes ${members.length} members.`),
+    summary:
+      summarize(game) +
+      (isSizeKnown ? '' : ` This assumes ${members.length} members: ${members.join(', ')}.`),
     advice: [
       ...(yield* findRemedies(notation, lines, game)),
       ...notes,
@@ -138,7 +153,7 @@ export const createGameGrammar = (notation: Notation): Grammar => ({
         ...errors.map((error) => formatError(error, '\n')),
         'The run was not checked, because every line can affect the result. To skip a line, begin it with #.',
       ],
-      facts: {},
+      facts: game instanceof FormatError ? { convertedText: game.convertedText } : {},
       lines: annotateLines(lines, errors),
       missing: [],
       visualization: null,

@@ -1,8 +1,9 @@
 import type { Line } from '../text.ts';
 import { type Game, isMoveLine, type Notation } from './game.ts';
+import { findIntendedVerb, isNegated } from './meaning.ts';
 import { MemberError } from './members.ts';
 import { isSetupLine } from './setup.ts';
-import { NotationError, StepError } from './statements.ts';
+import { FormatError, findVerb, NotationError, StepError, stripDecoration } from './statements.ts';
 
 export type LineError = Pick<NotationError, 'line' | 'message' | 'example'>;
 
@@ -20,6 +21,30 @@ export function tryPlay<Result extends Game>(
     if (error instanceof NotationError) return error;
     throw error;
   }
+}
+
+/** Says how to write a malformed step, without a line that could be copied in its place. */
+function describeForm({ verbs }: Notation, text: string): string {
+  const quote = (verb: string): string => `“${verbs[verb]![1].split('\n')[0]}”`;
+  if (isNegated(text, verbs))
+    return `A run lists only the steps that happen. Leave this line out, or name only the members that take the step. A rejection has the form ${quote(findVerb('reject', verbs)!)}.`;
+  const verb = findIntendedVerb(text, verbs);
+  if (verb) return `A step of this kind has the form ${quote(verb)}.`;
+  const ids = Object.keys(verbs);
+  const forms = new Set(ids.slice(0, ids.indexOf('restart') + 1).map(quote));
+  return `Write one step per line, in a form such as ${[...forms].join(', ')}.`;
+}
+
+/** Completes an error's message, so that it leads to the example if there is one. */
+function advise(notation: Notation, lines: readonly Line[], error: NotationError): LineError {
+  const { line, message } = error;
+  const isStep = error instanceof StepError;
+  if (error instanceof FormatError || !(isStep || error.example))
+    return { line, message, example: error.example };
+  const source = lines.find(({ number }) => number === line);
+  const example = isStep ? (notation.suggestStep?.(source!, lines) ?? null) : error.example;
+  const advice = example ? 'For example:' : describeForm(notation, stripDecoration(source!.text));
+  return { line, message: `${message} ${advice}`, example };
 }
 
 /**
@@ -46,13 +71,9 @@ export function listErrors(
     error instanceof StepError ||
     (error instanceof MemberError && areMembersKnown);
   const errors = found.toSorted((a, b) => a.line - b.line).filter(isCertain);
-  return errors.slice(0, MAX_ERRORS).map((error) => {
-    const source = error instanceof StepError && lines.find(({ number }) => number === error.line);
-    const example = (source && notation.suggestStep?.(source, lines)) || error.example;
-    return { line: error.line, message: error.message, example };
-  });
+  return errors.slice(0, MAX_ERRORS).map((error) => advise(notation, lines, error));
 }
 
 /** Words an error. `separator` precedes its example. */
 export const formatError = ({ message, example }: LineError, separator: string): string =>
-  `${message} For example:${separator}${example}`;
+  example ? message + separator + example : message;

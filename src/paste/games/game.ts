@@ -21,6 +21,15 @@ export interface RefusedMove {
   readonly reasons: readonly string[];
 }
 
+/** Replacement for a line that its author may have meant differently. */
+export interface Revision {
+  readonly line: number;
+  /** One or more lines. */
+  readonly text: string;
+  /** Sentences that say when and how to use `text`, which follows them. */
+  readonly advice: string;
+}
+
 type Aliases = Readonly<Record<string, string>>;
 
 /** Result of playing a text up to its end or its first illegal move, in the text's names. */
@@ -34,6 +43,8 @@ export interface Game {
   readonly isClaimRefused?: boolean;
   /** Unverified replacements for the refused line, each of one or more lines, best first. */
   readonly repairs: readonly string[];
+  /** Unverified sets of changes to earlier lines that may allow the refused one, best first. */
+  readonly revisions?: readonly (readonly Revision[])[];
   readonly outcome: {
     readonly verdict: string;
     readonly summary: string;
@@ -65,8 +76,8 @@ export interface Notation<Result extends Game = Game> {
   readonly rules: readonly string[];
   /** Tests whether a line is a move that no other format has. */
   recognises(line: Line): boolean;
-  /** Writes a valid step like a malformed line, with the names of the text. */
-  suggestStep?(line: Line, lines: readonly Line[]): string;
+  /** Writes the step that a malformed line means, with the names of the text; `null` if unsure. */
+  suggestStep?(line: Line, lines: readonly Line[]): string | null;
   /** Plays a text. Throws `NotationError`. */
   play(lines: readonly Line[]): Result;
 }
@@ -92,7 +103,7 @@ export function parseMoves<Verb extends string, Move>(
     }
     const statement = parseStatement({ ...line, text: rewrite(line.text) }, verbs);
     const move = statement && parseMove(statement);
-    if (!move) throw createSyntaxError(line, verbs);
+    if (!move) throw createSyntaxError(line);
     return move;
   });
   if (moves.length > 0) return moves;

@@ -1,5 +1,5 @@
 import type { Line } from '../text.ts';
-import { indexOfName, isName, MAX_MEMBERS } from './members.ts';
+import { indexOfName, isLooseWord, isName, MAX_MEMBERS } from './members.ts';
 import { NAME_RULE, NotationError, splitWords, stripDecoration } from './statements.ts';
 
 /** Content of the lines `board 5 members, without RULE` and `members: Ada, Ben, Cy`. */
@@ -13,6 +13,10 @@ export interface Setup<Rule extends string> {
 }
 
 const MEMBER_NOUN = /^(?:cluster|member|acceptor|server|node|machine|replica)s?\b/i;
+const NUMBER_WORDS: Readonly<Record<string, string>> = { three: '3', five: '5' };
+/** Phrase by which a step states the number of members. */
+export const ALL_MEMBERS =
+  /\ball (?:the |(\d|three|five) )?(?:acceptor|node|server|replica|member)s\b/i;
 const EXAMPLE = 'board 5 members';
 
 export function isSetupLine(line: Line): boolean {
@@ -49,6 +53,17 @@ function withCount<Rule extends string>(
 /** Parses the names after the first word of a line. */
 function parseNames(text: string, line: number, example: string): readonly string[] {
   const names = splitWords(text).slice(1);
+  // “Servers A and B crash” is a sentence, and “servers: A B arbiter” a list.
+  const isSentence = !/[:=]/.test(text);
+  const word =
+    isSentence && /^[a-z]{2,}$/.test(names.join(' '))
+      ? names[0]
+      : (isSentence || /,| and /.test(text)) &&
+        names.find((name) => isLooseWord(name, { names, line: { number: line, text } }));
+  if (word) {
+    const predicate = `begins like a list of names, but has the word “${word}”. Put a comma between two names, and start a step with a name.`;
+    throw new NotationError(line, predicate, example);
+  }
   const wrong = names.find((name, i) => !isName(name) || indexOfName(names, name) < i);
   if (wrong === undefined && names.length <= MAX_MEMBERS) return names;
   const cause =
@@ -73,7 +88,8 @@ export function parseSetup<Rule extends string>(
       '',
     );
     if (hasProposers && /^proposers\b/i.test(text)) {
-      setup = { ...setup, proposers: parseNames(text, number, 'proposers: P1, P2') };
+      const names = parseNames(text, number, 'proposers: P1, P2');
+      setup = { ...setup, proposers: [...setup.proposers, ...names] };
       continue;
     }
     if (MEMBER_NOUN.test(text)) {
@@ -103,6 +119,11 @@ export function parseSetup<Rule extends string>(
       }
       setup = { ...setup, broken };
     }
+  }
+  for (const { number, text } of lines) {
+    const [, size] = ALL_MEMBERS.exec(stripDecoration(text.replaceAll(/"[^"]*"/g, ''))) ?? [];
+    if (!size) continue;
+    setup = withCount(setup, `${NUMBER_WORDS[size.toLowerCase()] ?? size} members`, number, limits);
   }
   return setup;
 }

@@ -3,19 +3,34 @@ import type { Line } from '../text.ts';
 /** Error for a line that cannot be parsed, or that contradicts another. */
 export class NotationError extends Error {
   readonly line: number;
-  /** Well-formed line of the same kind. */
-  readonly example: string;
+  /** Well-formed lines to write instead; `null` if none is known to mean the same. */
+  readonly example: string | null;
 
   /** `predicate` continues the sentence “Line 3 …”. */
-  constructor(line: number, predicate: string, example: string) {
+  constructor(line: number, predicate: string, example: string | null) {
     super(`Line ${line} ${predicate}`);
     this.line = line;
     this.example = example;
   }
 }
 
-/** Error for a line that is no valid step, whatever the other lines say. */
-export class StepError extends NotationError {}
+/** Error for a line that is no valid step, whatever the other lines say. `errors.ts` adds the advice. */
+export class StepError extends NotationError {
+  constructor(line: number, predicate: string) {
+    super(line, predicate, null);
+  }
+}
+
+/** Error for lines in another format. Its example is their conversion, which its message introduces. */
+export class FormatError extends NotationError {
+  /** The whole text, with the example in the place of those lines. */
+  readonly convertedText: string;
+
+  constructor(line: number, predicate: string, example: string, convertedText: string) {
+    super(line, predicate, example);
+    this.convertedText = convertedText;
+  }
+}
 
 /** Verbs by ID, each with its lower-case spellings, separated by blanks, and a sample line. */
 export type Vocabulary<Verb extends string> = Readonly<
@@ -34,20 +49,44 @@ export interface Statement<Verb extends string> {
 export const NAME_RULE = 'A name is one word of up to 24 letters and digits';
 export const MAX_LINE_LENGTH = 300;
 const MAX_QUOTE_LENGTH = 60;
+/** Word that a statement may have once, without a meaning. */
+export const FILLER = /(?<![\w-])(?:sends|broadcasts|replies|becomes|is)(?![\w-])/i;
+
+/** Start of a comment, unless it is inside brackets, as in `(F#)` or `(a--b)`. */
+const COMMENT_MARK =
+  /(?:#(?!\d)|^#|\/\/|(?:^|\s)--(?!>))(?:(?<![([][^)\]]{0,60})|(?![^([]{0,60}[)\]]))/g;
+/** `#` that ends a word, as in `F# is chosen`. */
+const FINAL_SHARP = /(?<=\p{L}\d{0,9}#?)#(?=#?(?:$|[,.:]| (?:to|in|is|was|has|gets|chosen)\b))/uy;
+
+function stripComment(text: string): string {
+  for (const { index } of text.matchAll(COMMENT_MARK)) {
+    FINAL_SHARP.lastIndex = index;
+    if (!FINAL_SHARP.test(text)) return text.slice(0, index);
+  }
+  return text;
+}
 
 /** Removes a line's comment, list marker, Markdown emphasis and final punctuation. */
 export const stripDecoration = (text: string): string =>
-  text
-    .normalize('NFKC')
-    .replace(/(?:#(?!\d)|^#|\/\/|(?:^|\s)--(?!>)).*/, '')
+  stripComment(text.normalize('NFKC'))
     .replaceAll(/\*\*|`/g, '')
     .replaceAll(/\s+/g, ' ')
     .trim()
     .replace(/^(?:[-*•+] |\(?\d+[.)] |step \d+[.:]? )/i, '')
     .replace(/[.;,]$/, '');
 
+/** Replaces each quotation mark that is one of a pair with `gap`. A prime, as in `v'`, stays. */
+export const removeQuotes = (text: string, gap: string): string =>
+  text
+    .replaceAll(/"([^"]+)"/g, `${gap}$1${gap}`)
+    .replaceAll(/(?<![\p{L}\d'])'(.{1,300}?)'(?![\p{L}\d'])/gu, `${gap}$1${gap}`);
+
 export const splitWords = (text: string): readonly string[] =>
-  text.split(/[\s,:;&()[\]{}<>"'=]+/).filter((word) => word !== '' && !/^and$/i.test(word));
+  removeQuotes(text, ' ')
+    // Cleaning has turned a double prime into a quotation mark.
+    .replaceAll(/(?<=[\p{L}\d])"/gu, "''")
+    .split(/(?:^|[\s,:;&()[\]{}<>"=])[\s,:;&()[\]{}<>"'=]*/)
+    .filter((word) => word !== '' && !/^and$/i.test(word));
 
 export function findVerb<Verb extends string>(word: string, verbs: Vocabulary<Verb>): Verb | null {
   const matches = (verb: Verb) => verbs[verb][0].split(' ').includes(word.toLowerCase());
@@ -60,15 +99,18 @@ export function parseStatement<Verb extends string>(
   verbs: Vocabulary<Verb>,
 ): Statement<Verb> | null {
   const text = stripDecoration(line.text);
-  if (text.length > MAX_LINE_LENGTH) return null;
+  // “A is rejected” does not mean that A rejects.
+  if (text.length > MAX_LINE_LENGTH || /\bis (?:rejected|accepted|proposed)\b/i.test(text))
+    return null;
   const words = splitWords(
     text
       .replace(/-{1,2}>{1,2}|=>|→/, ' → ')
       .replace(/\btime[sd]? out\b/i, 'timeout')
-      .replace(/\b(?:sends|broadcasts|replies|becomes|is)\b/i, ''),
+      .replace(FILLER, ''),
   );
-  const [at, second] = words.flatMap((word, i) => (findVerb(word, verbs) ? [i] : []));
-  if (at === undefined || second !== undefined) return null;
+  const [at, ...others] = words.flatMap((word, i) => (findVerb(word, verbs) ? [i] : []));
+  // After another verb, “reboot” is a value.
+  if (at === undefined || others.some((i) => !/^reboot$/i.test(words[i]!))) return null;
   const head = words.slice(0, at);
   const arrow = head.includes('→') ? head.indexOf('→') : at;
   return {
@@ -80,23 +122,9 @@ export function parseStatement<Verb extends string>(
   };
 }
 
-/** Finds the verb that a word of a malformed line resembles most; the first verb if none does. */
-export function findSimilarVerb<Verb extends string>(text: string, verbs: Vocabulary<Verb>): Verb {
-  const ids = Object.keys(verbs) as Verb[];
-  const words = splitWords(text.toLowerCase().slice(0, MAX_LINE_LENGTH));
-  const findByPrefix = (length: number) =>
-    ids.find((id) =>
-      verbs[id][0]
-        .split(' ')
-        .some((verb) => words.some((word) => word.slice(0, length) === verb.slice(0, length))),
-    );
-  return findByPrefix(20) ?? findByPrefix(4) ?? findByPrefix(3) ?? findByPrefix(2) ?? ids[0]!;
-}
-
-/** Creates the error for a malformed move, with the sample of the most similar verb. */
-export function createSyntaxError({ number, text }: Line, verbs: Vocabulary<string>): StepError {
+/** Creates the error for a malformed move. */
+export function createSyntaxError({ number, text }: Line): StepError {
   const words = splitWords(text.slice(0, MAX_LINE_LENGTH));
-  const [, example] = verbs[findSimilarVerb(text, verbs)]!;
   const whole = text.trim();
   const quote = whole.length > MAX_QUOTE_LENGTH ? `${whole.slice(0, MAX_QUOTE_LENGTH)}…` : whole;
   const isLong = stripDecoration(text).length > MAX_LINE_LENGTH;
@@ -106,5 +134,5 @@ export function createSyntaxError({ number, text }: Line, verbs: Vocabulary<stri
     : hasBadName
       ? ` ${NAME_RULE}.`
       : '';
-  return new StepError(number, `is not a valid step: “${quote}”.${cause}`, example);
+  return new StepError(number, `is not a valid step: “${quote}”.${cause}`);
 }

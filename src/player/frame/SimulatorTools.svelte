@@ -6,18 +6,21 @@ import type { FigureState } from './figure-state.svelte.ts';
 const { figure, articlePath }: { figure: FigureState; articlePath: string } = $props();
 const { player } = $derived(figure);
 
-const reset = () =>
-  figure.open(
-    figure.isTyped
-      ? player.timeline.scenario
-      : figure.scenarios.find(({ id }) => id === player.scenario.id)!,
-  );
+/** Whether the run has another engine than the presets, and none of their settings. */
+const isForeign = $derived(player.scenario.engine === figure.spec.typedEngine);
+
+function reset(): void {
+  if (isForeign) figure.open(figure.presets[0]!);
+  else if (figure.isTyped) figure.open(player.timeline.scenario);
+  else figure.open(figure.scenarios.find(({ id }) => id === player.scenario.id)!);
+}
 </script>
 
 <a href={withBase(articlePath)}>Read the article</a>
 <button
   type="button"
   class="settings-button"
+  disabled={isForeign}
   aria-expanded={figure.drawer === 'settings'}
   onclick={() => figure.toggleDrawer('settings')}
 >
@@ -26,6 +29,9 @@ const reset = () =>
 <button type="button" onclick={reset}>Reset</button>
 
 <style>
+button:disabled {
+  opacity: 0.45;
+}
 @container (--narrow) {
   a {
     display: none;

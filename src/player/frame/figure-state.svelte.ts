@@ -91,7 +91,7 @@ export class FigureState {
     this.topic = options.topic;
     this.id = options.id;
     this.#initialScenarioId = options.player.scenario.id;
-    this.views = new ViewState(this.spec, (notice) => this.player.showNotice(notice));
+    this.views = new ViewState(this.spec, this.player);
     this.navigation = new Navigation({
       player: this.player,
       scenarios: () => this.scenarios,
@@ -167,7 +167,9 @@ export class FigureState {
 
   /** Whether the run was typed into the figure's field. */
   get isTyped(): boolean {
-    return Boolean(this.spec.loadRunField && this.player.timeline.scenario.hasCustomConfig);
+    const { engine, hasCustomConfig } = this.player.timeline.scenario;
+    const { loadRunField, typedEngine = engine } = this.spec;
+    return Boolean(loadRunField && hasCustomConfig) && engine === typedEngine;
   }
 
   /** Scenarios of the preset menu. */

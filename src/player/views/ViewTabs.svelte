@@ -15,6 +15,8 @@ const { views, pictureName }: { views: ViewState; pictureName: string } = $props
       type="button"
       data-show={name}
       aria-pressed={views.selected === name}
+      disabled={!views.areAvailable}
+      title={views.areAvailable ? undefined : 'Not available for a typed run'}
       onpointerenter={() => views.preload(name)}
       onclick={() => views.show(name)}
     >
@@ -48,11 +50,15 @@ span {
   line-height: var(--tab-face, 30px);
   box-shadow: inset 0 -1px var(--rule);
 }
-button:hover span {
+button:disabled {
+  opacity: 0.45;
+  cursor: default;
+}
+button:enabled:hover span {
   color: var(--accent);
 }
 /* Bold type would change the tab's width, and move its neighbours. */
-button[aria-pressed='true'] span {
+button:enabled[aria-pressed='true'] span {
   color: var(--ink);
   text-shadow: 0.5px 0 currentColor;
   box-shadow: inset 0 -3px var(--accent);

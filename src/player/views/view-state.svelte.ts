@@ -1,23 +1,35 @@
+import type { Player } from '../player.svelte.ts';
 import type { FigureSpec } from '../stage.ts';
 import { type FrameRange, type LoadedView, listViews, VIEW_TITLES, type ViewName } from './view.ts';
 
 /** The view that a figure shows. A view is fetched on first use. */
 export class ViewState {
   readonly names: readonly ViewName[];
-  /** View whose tab is selected, even while it loads; `null` for the picture. */
-  selected = $state<ViewName | null>(null);
-  /** View that is drawn; `null` for the picture. */
-  current = $state.raw<LoadedView | null>(null);
+  #selected = $state<ViewName | null>(null);
+  #current = $state.raw<LoadedView | null>(null);
   /** Frames that the Timeline has in view; `null` while it is closed. */
   range = $state.raw<FrameRange | null>(null);
   readonly #spec: FigureSpec;
-  readonly #onfailure: (notice: string) => void;
+  readonly #player: Player;
   readonly #loaded = new Map<ViewName, Promise<LoadedView>>();
 
-  constructor(spec: FigureSpec, onfailure: (notice: string) => void) {
+  constructor(spec: FigureSpec, player: Player) {
     this.names = listViews(spec);
     this.#spec = spec;
-    this.#onfailure = onfailure;
+    this.#player = player;
+  }
+
+  /** Whether the views can draw the current run. */
+  get areAvailable(): boolean {
+    return this.#player.scenario.engine !== this.#spec.typedEngine;
+  }
+  /** View whose tab is selected, even while it loads; `null` for the picture. */
+  get selected(): ViewName | null {
+    return this.areAvailable ? this.#selected : null;
+  }
+  /** View that is drawn; `null` for the picture. */
+  get current(): LoadedView | null {
+    return this.areAvailable ? this.#current : null;
   }
 
   #find(name: string | null | undefined): ViewName | null {
@@ -42,16 +54,16 @@ export class ViewState {
   /** Shows a view, or the picture for any name that is not one of this figure's views. */
   readonly show = async (requested: string | null | undefined): Promise<void> => {
     const name = this.#find(requested);
-    this.selected = name;
+    this.#selected = name;
     try {
       const view = name && (await this.#load(name));
-      if (name !== this.selected || view === this.current) return;
-      this.current = view;
+      if (name !== this.#selected || view === this.#current) return;
+      this.#current = view;
       this.range = null;
     } catch {
-      if (name !== this.selected) return;
-      this.selected = this.current?.name ?? null;
-      this.#onfailure(
+      if (name !== this.#selected) return;
+      this.#selected = this.#current?.name ?? null;
+      this.#player.showNotice(
         `The ${VIEW_TITLES[name!]} could not be loaded. Try again, and reload the page if that does not help.`,
       );
     }

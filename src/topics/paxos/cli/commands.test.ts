@@ -187,7 +187,7 @@ describe('play', () => {
   test('rejects an unparsable script as bad input', async () => {
     await expect(play('ask 0\nfetch the milk')).rejects.toMatchObject({
       name: 'BadInput',
-      message: expect.stringMatching(/^Line 2 .*“fetch the milk”.*A: prepare\(1\)$/),
+      message: expect.stringMatching(/^Line 2 .*“fetch the milk”.*A: prepare\(1\)/),
     });
   });
 });

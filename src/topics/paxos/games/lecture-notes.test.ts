@@ -184,8 +184,8 @@ test('a claim is false before a quorum has accepted', () => {
 test.each([
   ['S1: p5 a5X p7\nS2: p5 p6 a6Y\nS3: p6 a6Y p7', 'S1 accepts X in ballot 5'],
   ['S1: P 3.1, A 3.1 X\nS2: P 3.1, P 4.5\nS3: P 4.5 A 4.5 Y', 'S1 accepts X in ballot 3.1'],
-  ['S1: P3.1 A3.1 42 P4.5\nS2: P3.1', 'S1 accepts 42 in ballot 3.1'],
-])('rows of messages are refused, with first steps that run: %j', (rows, lastMove) => {
+  ['S1: P3.1 A3.1 42 P4.5\nS2: P3.1 P4.5', 'S1 accepts 42 in ballot 3.1'],
+])('rows that are not aligned are refused, with first steps that run: %j', (rows, lastMove) => {
   const errors = listErrors(rows);
   expect(errors).toEqual([expect.stringMatching(/^Line 1 .*order/)]);
   const { moves, refused } = play(getExample(errors[0]!));

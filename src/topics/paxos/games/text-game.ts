@@ -17,13 +17,16 @@ import { BROKEN_RULES, type BrokenRule } from '../engine/spec/types.ts';
 import { typedScenario } from '../scenarios/typed.ts';
 import { type Binding, bindNames } from './notation/binding.ts';
 import { completeMoves } from './notation/inference.ts';
+import { explainUnusedRule, listLostStates } from './notation/lost-state.ts';
 import { COLOURS, getOwnValue, type Move, parseMove } from './notation/moves.ts';
 import { judge, listNotes, listReadings } from './notation/outcome.ts';
 import { type PlayedMove, type PlayedRun, playMoves } from './notation/play.ts';
 import { listRepairs } from './notation/repairs.ts';
+import { assertNoRows } from './notation/rows.ts';
 import { findSpelling, quoteValue } from './notation/spelling.ts';
-import { assertNoRows, suggestStep, writeMessage } from './notation/suggestions.ts';
+import { suggestStep, writeMessage } from './notation/suggestions.ts';
 import { VERBS } from './notation/verbs.ts';
+import { assertValuesAsWritten } from './notation/written-values.ts';
 
 export interface PaxosGame extends Game {
   readonly moves: readonly PlayedMove[];
@@ -115,7 +118,9 @@ function play(lines: readonly Line[]): PaxosGame {
   assertNoRows(lines);
   const setup = parseSetup(lines, BROKEN_RULES, SETUP_LIMITS, { hasProposers: true });
   const spelling = findSpelling(lines);
-  const parsed = completeMoves(parseMoves(lines, VERBS, parseMove, spelling.rewrite), spelling);
+  const typed = parseMoves(lines, VERBS, parseMove, spelling.rewrite);
+  assertValuesAsWritten(typed, lines);
+  const parsed = completeMoves(typed, spelling);
   const script = listSteps(parsed);
   const { own, board, unclaimed } = bindNames(script, setup, spelling);
   assertQuorumsFit(lines, setup, own.acceptors);
@@ -134,9 +139,14 @@ function play(lines: readonly Line[]): PaxosGame {
     setup,
     members: own.nodes.slice(0, own.acceptors),
     repairs: refusedMove ? listRepairs(refusedMove, lines.find(isRefused)!.text, own, state) : [],
+    revisions: refusedMove ? listLostStates(script, refusedMove, setup.broken) : [],
     isClaimRefused: refusedMove?.verb === 'claim',
     outcome: judge(run),
-    notes: [...listReadings(parsed, run, spelling), ...listNotes(run, unclaimed)],
+    notes: [
+      ...listReadings(parsed, run, spelling),
+      ...listNotes(run, unclaimed),
+      ...(refused ? [] : explainUnusedRule(script, setup.broken)),
+    ],
     facts: { won: [...new Set(listChosen(state.spec).map(({ value }) => valueName(value)))] },
     report: () => ({
       ...playMoves(script, board, createConfig(script, setup, board, boardBallots)),

@@ -1,7 +1,7 @@
 <script lang="ts">
 import GameField from '#paste/games/GameField.svelte';
 import type { RunFieldProps } from '#player/stage.ts';
-import { anyGame } from '../scenarios/board.ts';
+import { anyGame } from '../scenarios/typed.ts';
 
 const props: RunFieldProps = $props();
 const EXAMPLE = `members: A, B, C

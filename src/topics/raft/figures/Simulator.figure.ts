@@ -1,12 +1,15 @@
 import type { FigureSpec } from '#player/stage.ts';
 import { networkScenarios } from '../scenarios/network.ts';
-import SimulatorStage from './SimulatorStage.svelte';
+import { anyGame } from '../scenarios/typed.ts';
+import SimulatorOrBoardStage from './SimulatorOrBoardStage.svelte';
 import { networkViews } from './views.ts';
 
 export default {
   title: 'Raft simulator',
   extraHeight: 120,
-  stage: SimulatorStage,
-  scenarios: networkScenarios,
+  stage: SimulatorOrBoardStage,
+  scenarios: [...networkScenarios, anyGame],
   ...networkViews,
+  loadRunField: () => import('./PastedGame.svelte'),
+  typedEngine: anyGame.engine,
 } satisfies FigureSpec;

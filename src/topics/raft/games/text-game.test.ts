@@ -6,7 +6,7 @@ import { getBranch } from '#core/timeline.ts';
 import { createGameLink } from '#paste/games/command.ts';
 import { cleanText } from '#paste/text.ts';
 import { becomeLeader, campaign, commit, replicate, vote, write } from '../engine/builders.ts';
-import { anyGame } from '../scenarios/board.ts';
+import { anyGame } from '../scenarios/typed.ts';
 import { notation, reading } from './text-game.ts';
 
 const play = (text: string) => notation.play(cleanText(text).lines);

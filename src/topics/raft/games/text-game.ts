@@ -12,7 +12,7 @@ import { createRaftConfig } from '../engine/builders.ts';
 import { formatIndexRange, formatServer, parseServer } from '../engine/format.ts';
 import { INVARIANTS } from '../engine/invariants.ts';
 import { BROKEN_RULES, type RaftAction, type RaftConfig, type RaftState } from '../engine/types.ts';
-import { anyGame } from '../scenarios/board.ts';
+import { anyGame } from '../scenarios/typed.ts';
 import { findRefusal, isNoOp, toActions } from './notation/actions.ts';
 import { type Move, parseMove, VERBS } from './notation/moves.ts';
 
@@ -153,10 +153,11 @@ function translateRun(
 function play(lines: readonly Line[]): RaftGame {
   const setup = parseSetup(lines, BROKEN_RULES);
   const script = parseMoves(lines, VERBS, parseMove);
-  const mentions = script.flatMap(({ actors, peers, line }) =>
-    [...actors, ...peers].map((name) => ({ name, line: line.number })),
-  );
-  const members = listMemberNames(mentions, setup.names, setup.counts.member);
+  const lists = script.flatMap(({ actors, peers, line }) => [
+    { names: actors, line, isSingle: true },
+    { names: peers, line },
+  ]);
+  const members = listMemberNames(lists, setup.names, setup.counts.member);
   const count = (verb: Move['verb']) =>
     script.flatMap((move) => (move.verb === verb ? resolveNames(members, move.actors) : [])).length;
   // The model's bounds exceed what the text needs, so that they refuse no move.

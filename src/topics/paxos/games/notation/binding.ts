@@ -1,12 +1,14 @@
+import { isNegation } from '#paste/games/meaning.ts';
 import {
   getSeries,
   indexOfName,
+  isGroup,
   isWildcard,
   listDistinctNames,
   listMemberNames,
 } from '#paste/games/members.ts';
 import type { Setup } from '#paste/games/setup.ts';
-import { NotationError } from '#paste/games/statements.ts';
+import { NotationError, StepError } from '#paste/games/statements.ts';
 import { MAX_MODEL_SIZE } from '../../engine/game/fields.ts';
 import type { RunNames } from '../../engine/game/types.ts';
 import { countLeaders } from '../../engine/spec/model-config.ts';
@@ -55,12 +57,45 @@ function listAcceptors(
       indexOfName(setup.proposers, name) >= 0 ||
       listDistinctNames(certain).length === setup.counts.member ||
       (series.length > 0 && !series.includes(getSeries(name))));
-  const mentions = moves.flatMap(({ actors, recipients, line }) =>
-    [...actors, ...recipients]
-      .filter((name) => !isExternal(name))
-      .map((name) => ({ name, line: line.number })),
-  );
-  return listMemberNames(mentions, setup.names, setup.counts.member);
+  const isAcceptor = (name: string): boolean => !isExternal(name);
+  const lists = moves.flatMap((move) => [
+    { names: move.actors.filter(isAcceptor), line: move.line, isSingle: isRequest(move) },
+    // Every request goes to all acceptors, so “to all, A” has only one reading.
+    {
+      names: move.recipients.filter((name) => isAcceptor(name) && !isWildcard(name)),
+      line: move.line,
+    },
+  ]);
+  return listMemberNames(lists, setup.names, setup.counts.member);
+}
+
+/** Throws `NotationError` for a group as a proposer, and for a range such as `promise 1: A to C`. */
+function assertRoles(
+  moves: readonly Move[],
+  proposers: readonly string[],
+  setup: Setup<BrokenRule>,
+): void {
+  const declared = [...(setup.names ?? []), ...setup.proposers];
+  const names = listDistinctNames(moves.flatMap(({ actors }) => actors));
+  for (const move of moves) {
+    const { line, actors, recipients } = move;
+    const [actor = ''] = actors;
+    if (isRequest(move)) {
+      const isWord = isWildcard(actor) || isNegation(actor) || isGroup(actor, names);
+      if (isWord && indexOfName(declared, actor) < 0)
+        throw new StepError(line.number, `has “${actor}” in the place of one proposer’s name.`);
+      continue;
+    }
+    const end = recipients.find(
+      (name) => getSeries(name) === getSeries(actor) && indexOfName(proposers, name) < 0,
+    );
+    if (
+      end &&
+      !isWildcard(end) &&
+      line.text.toLowerCase().includes(`${actors.at(-1)} to ${end}`.toLowerCase())
+    )
+      throw new StepError(line.number, `has a range that ends at “${end}”. Name each member.`);
+  }
 }
 
 function findProposer(moves: readonly Move[], ballot: string): string | undefined {
@@ -168,6 +203,7 @@ export function bindNames(
   spelling: Spelling,
 ): Bindings {
   const proposers = listProposers(moves, setup);
+  assertRoles(moves, proposers, setup);
   const acceptors = listAcceptors(moves, proposers, setup);
   const cast = createCast(moves, acceptors, proposers, setup);
   const keys = listBallots(moves);

@@ -1,5 +1,5 @@
 import { isName } from '#paste/games/members.ts';
-import type { Statement } from '#paste/games/statements.ts';
+import { FILLER, type Statement, splitWords } from '#paste/games/statements.ts';
 import type { Line } from '#paste/text.ts';
 import { isLabel } from '../../engine/game/typed-run.ts';
 import type { MessageKind } from '../../engine/game/types.ts';
@@ -18,6 +18,7 @@ export interface Claim {
 
 /** Move with the names, ballots and values of the text. */
 export interface Move {
+  /** Line after its rewriting. */
   readonly line: Line;
   readonly verb: Verb;
   /** Proposer of a request, if named; otherwise the acceptors that the move applies to. */
@@ -41,6 +42,14 @@ export interface Move {
 const isBallot = (word = ''): boolean =>
   /^\d{1,15}(?:\.[\p{L}\d][\p{L}\p{M}\d_-]{0,23})?$/u.test(word);
 const isEmptyReport = (word: string): boolean => /^(?:null|nil|none|[-_⊥∅])$/i.test(word);
+/** Word before an empty value, as in `promise(2, -1, null)` and `promise(2, ok, null)`. */
+const isEmptyBallot = (word: string): boolean =>
+  isBallot(word) || /^(?:-1|-?(?:inf|infinity|∞)|ok|ack|yes|true)$/i.test(word);
+/** Tests for a last operand that the parser reads as no word at all, as in `accept(2, [])`. */
+const hasBlankOperand = (text: string): boolean => {
+  const [, operand = ''] = /\d[)>]? ?, ?([^,]+)[)\]>](?:$| to )/.exec(text) ?? [];
+  return operand.trim() !== '' && splitWords(operand).every((word) => FILLER.test(word));
+};
 const trimZeros = (word: string): string => word.replace(/^0+(?=\d)/, '');
 /** A word such as “not” would change the meaning of its line, so as a value it needs quotes. */
 const isValue = (word: string): boolean =>
@@ -119,9 +128,12 @@ function parseOperands(move: Move, words: readonly string[]): Move | null {
   // A line for several acceptors may list an empty report for each.
   if (rest.every(isEmptyReport)) return { ...base, report: [] };
   if (rest.length > 2) return null;
-  if (isEmptyReport(rest.at(-1)!)) return { ...base, report: [] };
+  if (isEmptyReport(rest.at(-1)!)) return isEmptyBallot(rest[0]!) ? { ...base, report: [] } : null;
   return rest.length === 1 || isBallot(rest[0]) ? { ...base, report: rest.map(unquote) } : null;
 }
+
+const hasBlankValue = ({ verb, line }: Move): boolean =>
+  ['propose', 'accept', 'vote'].includes(verb) && hasBlankOperand(line.text);
 
 /** Parses `promise 1: A B`, `A -> B: prepare(1)` or `B votes x in ballot 1`; `null` if malformed. */
 export function parseMove({
@@ -142,7 +154,10 @@ export function parseMove({
   const allRecipients = [...recipients, ...addressees.flatMap((list) => list.split(' '))];
   const move = parseOperands({ line, verb, actors: subjects, recipients: allRecipients }, words);
   if (!move || ![...move.actors, ...move.recipients].every(isName)) return null;
-  if (move.value && !isValue(move.value)) return null;
+  if (move.value ? !isValue(move.value) : hasBlankValue(move)) return null;
+  // In `crash A to C`, C would be dropped.
+  const isLocal = ['crash', 'restart', 'prune', 'claim', 'wish'].includes(verb);
+  if (isLocal && allRecipients.length > 0) return null;
   const isComplete = isRequest(move)
     ? move.actors.length <= 1
     : move.actors.length > 0 || verb === 'accept' || verb === 'claim';

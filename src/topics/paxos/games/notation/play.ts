@@ -69,11 +69,8 @@ function toActions(
   const value = move.value ? indexOfName(binding.values, move.value) : proposals.at(-1);
   const acceptors = binding.nodes.slice(0, binding.acceptors);
   const isAboutNodes = type === 'crash' || type === 'restart';
-  const members = move.actors
-    .flatMap((name) =>
-      resolveNames(isAboutNodes && !isWildcard(name) ? binding.nodes : acceptors, [name]),
-    )
-    .filter((member) => member >= 0);
+  const nodes = isAboutNodes && !move.actors.some(isWildcard) ? binding.nodes : acceptors;
+  const members = resolveNames(nodes, move.actors).filter((member) => member >= 0);
   // The board broadcasts a request, so its copy to a further recipient is no action.
   const isAddressed = move.recipients.length > 0;
   switch (type) {

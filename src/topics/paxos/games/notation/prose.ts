@@ -1,3 +1,5 @@
+import { ALL_MEMBERS } from '#paste/games/setup.ts';
+
 /** Rewrites the sentences of lecture notes into the forms that the parser knows. */
 
 /** First character of the value that a prepare carries. */
@@ -12,12 +14,13 @@ const VALUE = '(?:the )?(?:value )?(\\S+)';
 const REPORTS = ',? (?:and reports?|reporting|with)';
 
 const REWRITES: readonly (readonly [pattern: string, replacement: string])[] = [
-  [`^(?:nothing|no value) ${IS} ${CHOSEN}(?: yet)?$`, '_unchosen'],
+  [`^(?:nothing|no value) (?:${IS} )?${CHOSEN}(?: yet)?$`, '_unchosen'],
   [`^${VALUE} ${IS} not(?: yet)? ${CHOSEN}${IN_BALLOT}(?: yet)?$`, '_unchosen $1 $2'],
   [`^(?:(?:so|thus|result),?:? )?${VALUE} (?:${IS} )?${CHOSEN}${IN_BALLOT}!?$`, '_chosen $1 $2'],
   [`^(?:${CHOSEN}(?: value)?(?: ?[:=]| is)|consensus (?:is )?reached on) ${VALUE}$`, '_chosen $1'],
   [`^(.+) (?:wants|wishes|would like)(?: to (?:propose|choose|write))? ${VALUE}$`, '$1 _wish $2'],
-  [`\\b(?:all (?:the |\\d |three |five )?${NODES}s|(?:every|each) ${NODES})\\b`, 'all'],
+  // `parseSetup` reads the number in “all 5 acceptors”.
+  [`${ALL_MEMBERS.source}|\\b(?:every|each) ${NODES}\\b`, 'all'],
   [`\\bto (?:the )?${NODES}s$`, 'to all'],
   [
     `(?<=\\S) (?:repl(?:y|ies)|responds?|answers?|returns?|sends?)(?: back)?(?: with)?:? (?:an? )?(?=${MESSAGE})`,
@@ -35,8 +38,8 @@ const REWRITES: readonly (readonly [pattern: string, replacement: string])[] = [
   ],
   [`(\\bpromise.*?)${REPORTS} (?:accepted )?(?:value )?`, '$1 '],
   [
-    '(\\bprepares?\\b.*?)(?:\\b(?:v|val|value) ?[=:] ?|\\b(?:with|for) value )"?',
-    `$1 ${WISH_MARK}`,
+    '(\\bprepares?\\b.*?)(?:\\b(?:v|val|value) ?[=:] ?|\\b(?:with|for) value )(?:"([^"]*)")?',
+    `$1 ${WISH_MARK}$2`,
   ],
 ];
 const PATTERNS = REWRITES.map(([pattern, by]) => [new RegExp(pattern, 'i'), by] as const);

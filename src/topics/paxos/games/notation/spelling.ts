@@ -56,7 +56,9 @@ const protectQuotes = (text: string): string =>
 
 function simplify(text: string): string {
   const plain = stripDecoration(protectQuotes(text.normalize('NFKC')));
-  return plain.length > MAX_LINE_LENGTH ? plain : rewriteProse(plain);
+  if (plain.length > MAX_LINE_LENGTH) return plain;
+  // In another place of the line, the end of `F#` would start a comment.
+  return rewriteProse(plain.replaceAll(/(?<=^|[ (,=])[\p{L}\d]+#+(?=$|[ ,:)])/gu, encode));
 }
 
 /**

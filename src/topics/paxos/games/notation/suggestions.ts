@@ -1,17 +1,18 @@
 import { isMoveLine } from '#paste/games/game.ts';
+import { findIntendedVerb, isNegated, mayBePassive } from '#paste/games/meaning.ts';
 import { getSeries, indexOfName, isName, listDistinctNames } from '#paste/games/members.ts';
 import { isSetupLine } from '#paste/games/setup.ts';
 import {
-  findSimilarVerb,
   MAX_LINE_LENGTH,
-  NotationError,
   parseStatement,
+  removeQuotes,
   splitWords,
   stripDecoration,
 } from '#paste/games/statements.ts';
 import type { Line } from '#paste/text.ts';
+import { writeLostState } from './lost-state.ts';
 import { type Move, parseMove } from './moves.ts';
-import { findSpelling, quoteValue } from './spelling.ts';
+import { findSpelling, quoteValue, unquote } from './spelling.ts';
 import { VERBS, type Verb } from './verbs.ts';
 
 /** Example lines for error messages, with the reader's names and in the syntax of the field's help. */
@@ -46,98 +47,88 @@ function listSubjects(text: string, declared: readonly string[]): readonly strin
   return listDistinctNames(end < 0 ? rest : rest.slice(0, end));
 }
 
-function guessVerb(text: string): Verb {
-  if (/\b(?:wants?|wish(?:es)?)\b/i.test(text)) return 'wish';
-  return /chosen|decided/i.test(text) ? 'claim' : findSimilarVerb(text, VERBS);
+function guessVerb(text: string): Verb | null {
+  if (/\b(?:wants?|wish(?:es)?)\b|_wish/i.test(text)) return 'wish';
+  if (!/chosen|decided/i.test(text)) return findIntendedVerb(text, VERBS);
+  return /accept|vote|propos/i.test(text) ? null : 'claim';
 }
 
-export function suggestStep(line: Line, lines: readonly Line[]): string {
+/** Finds the value of a line: its last operand, a quotation, or a value of the earlier lines. */
+function findValue(text: string, known: readonly string[]): string | undefined {
+  const [, operand, quoted] = /[([]\d[^,]*, ?([^,]+?) ?[)\]]|"([^"]+)"/.exec(text) ?? [];
+  const typed = removeQuotes(operand ?? quoted ?? '', '');
+  if (/^[^?"]+$/.test(typed)) return unquote(typed);
+  return splitWords(text)
+    .map(unquote)
+    .findLast((word) => indexOfName(known, word) >= 0 || /^[j-z]\d*'*$/i.test(word));
+}
+
+/** A restart that loses state, as in “B reboots and forgets its promise”. */
+const LOST_STATE =
+  /^(?=.*\b(?:re(?:boot|start|cover)|disk|memory|state))(?!.*(?:\b(?:not?|never|nothing|losing)\b|n't)).*\b(?:los[et]s?|forg[eo]ts?|amnesia|empty|wiped|without (?:its |a |any )?(?:disk|memory|state))\b/i;
+
+/** Writes the step that a malformed line means; `null` if the step or its actors are in doubt. */
+export function suggestStep(line: Line, lines: readonly Line[]): string | null {
   const { rewrite, nameBallot } = findSpelling(lines);
+  const text = rewrite(line.text).slice(0, MAX_LINE_LENGTH);
+  const setup = lines.filter(isSetupLine).map((each) => stripDecoration(each.text));
+  const declared = setup
+    .filter((each) => each.includes(':'))
+    .flatMap((each) => splitWords(each).slice(1).filter(isName));
+  const subjects = listSubjects(line.text, declared);
+  if (subjects.length > 0 && LOST_STATE.test(text))
+    return writeLostState(subjects, !setup.some((each) => /amnesia/i.test(each)));
+  const verb = guessVerb(text);
+  if (!verb || isNegated(text, VERBS) || (verb !== 'claim' && mayBePassive(text))) return null;
   const earlier = lines
     .filter((each) => each.number < line.number && isMoveLine(each))
     .flatMap((each): Move | [] => {
       const statement = parseStatement({ ...each, text: rewrite(each.text) }, VERBS);
       return (statement && parseMove(statement)) ?? [];
     });
-  const declared = lines
-    .filter((each) => isSetupLine(each) && each.text.includes(':'))
-    .flatMap(({ text }) => splitWords(stripDecoration(text)).slice(1).filter(isName));
-  const subjects = listSubjects(line.text, declared);
-  const verb = guessVerb(line.text);
   const prepare = earlier.findLast((move) => move.verb === 'ask');
-  const value = earlier.findLast((move) => move.value)?.value ?? SAMPLE_VALUE;
-  const [, typed] = /[([] ?(?:n ?= ?)?(\d{1,15}(?:\.\w{1,24})?)/.exec(rewrite(line.text)) ?? [];
-  const ballot = nameBallot(typed ?? prepare?.ballot ?? '1');
-  const [first = 'A'] = declared;
-  const [proposer = first] = [...subjects, ...(prepare?.actors ?? [])];
-  const promisers = listSubjects(
-    earlier.findLast((m) => m.verb === 'promise')?.line.text ?? '',
-    declared,
+  const known = earlier.flatMap(({ value }) => value ?? []);
+  const value = findValue(
+    subjects.reduce((rest, name) => rest.replace(name, ''), text),
+    known,
   );
-  const acceptors = [subjects, promisers].find((names) => names.length > 0) ?? [first];
-  const isProposed = earlier
-    .slice(prepare ? earlier.indexOf(prepare) : 0)
-    .some((move) => move.value);
+  const [, typed] = /(?:[([]|[a-z] ) ?(\d{1,15}(?:\.\w{1,24})?)\b/i.exec(text) ?? [];
+  const ballot = nameBallot(typed ?? prepare?.ballot ?? '1');
+  if (verb === 'claim') return value ? `${quoteValue(value)} is chosen` : null;
+  if (verb === 'ask') {
+    const next = Number.parseInt(prepare?.ballot ?? '0', 10) + 1;
+    return writeMessage(verb, subjects.slice(0, 1), typed ? ballot : String(next));
+  }
+  const [first] = subjects;
+  if (!first) return null;
   switch (verb) {
-    case 'ask': {
-      const next = Number.parseInt(prepare?.ballot ?? '0', 10) + 1;
-      return writeMessage(verb, [proposer], typed ? ballot : String(next));
-    }
     case 'propose':
     case 'accept':
     case 'vote': {
-      const isLeader = subjects.length <= 1 && (prepare?.actors[0] ?? proposer) === proposer;
-      return /propos/i.test(line.text) || (isLeader && !isProposed)
-        ? writeMessage('propose', [proposer], ballot, value)
-        : writeMessage('vote', acceptors, ballot, value);
+      // A word after the verb may be the value.
+      if (
+        !value &&
+        !findIntendedVerb(splitWords(text.replaceAll(/[\d.]/g, '')).at(-1) ?? '', VERBS)
+      )
+        return null;
+      const isProposed = earlier
+        .slice(prepare ? earlier.indexOf(prepare) : 0)
+        .some((move) => move.value);
+      const isLeader = subjects.length === 1 && (prepare?.actors[0] ?? first) === first;
+      if (verb === 'propose' || (isLeader && !isProposed))
+        return writeMessage('propose', [first], ballot, value);
+      return writeMessage('vote', subjects, ballot, value);
     }
     case 'promise':
     case 'reject':
-      return writeMessage(verb, acceptors, ballot);
-    case 'claim':
-      return `${quoteValue(value)} is chosen`;
+      return writeMessage(verb, subjects, ballot);
     case 'wish':
-      return `${proposer} wants ${quoteValue(value)}`;
+      return `${first} wants ${quoteValue(value ?? SAMPLE_VALUE)}`;
+    case 'crash':
+    case 'restart':
+    case 'prune':
+      return `${verb} ${subjects.join(', ')}`;
     default:
-      return VERBS[verb][1].replace(/[BC]$/, acceptors[0]!).replace(' 1:', ` ${ballot}:`);
+      return null;
   }
-}
-
-const ROW_CELL = /^([pa])(\d{1,15}(?:\.\d{1,15})?)(?:v(?=\w))?(\w{0,24})$/;
-/** A cell in capitals, such as `A 3.1 X`. Its space or point tells it from a name such as `A3`. */
-const CAPITAL_CELL = /\b([PA])(?: |(?=\d+\.\d))([\d.]*\d)(?: (?![PA] ?\d)(\w+))?/g;
-
-const toShortCell = (_: string, kind: string, ballot: string, value?: string): string =>
-  `${kind.toLowerCase()}${ballot}${value ? `v${value}` : ''}`;
-
-/** Throws `NotationError` for rows such as `S1: p10 a10A p12`, with their first ballot as steps. */
-export function assertNoRows(lines: readonly Line[]): void {
-  const rows = lines.flatMap(({ number, text }) => {
-    const row = stripDecoration(text).slice(0, MAX_LINE_LENGTH).replace(CAPITAL_CELL, toShortCell);
-    const [name = '', ...words] = splitWords(row);
-    const cells = words.flatMap((word) => {
-      const [, kind, ballot, value] = ROW_CELL.exec(word) ?? [];
-      return kind ? { name, kind, ballot: ballot!, value } : [];
-    });
-    const isRow = cells.length > 0 && cells.length === words.length && text.includes(':');
-    return isRow && !isSetupLine({ number, text }) && isName(name) ? { number, cells } : [];
-  });
-  if (rows.length === 0) return;
-  const { name, ballot } = rows[0]!.cells[0]!;
-  const cells = rows.flatMap((row) => row.cells).filter((cell) => cell.ballot === ballot);
-  const listNames = (kind: string): readonly string[] =>
-    listDistinctNames(cells.filter((cell) => cell.kind === kind).map((cell) => cell.name));
-  const value = cells.find(({ kind }) => kind === 'a')?.value || SAMPLE_VALUE;
-  const [promisers, voters] = [listNames('p'), listNames('a')];
-  const steps = [
-    writeMessage('ask', [], ballot),
-    promisers.length > 0 && writeMessage('promise', promisers, ballot),
-    voters.length > 0 && writeMessage('propose', [], ballot, value),
-    voters.length > 0 && writeMessage('vote', voters, ballot, value),
-  ];
-  throw new NotationError(
-    rows[0]!.number,
-    `lists the messages of ${name} as a row. Rows do not state the order of steps between acceptors. Write one step per line, in the order of time.`,
-    steps.filter(Boolean).join('\n'),
-  );
 }

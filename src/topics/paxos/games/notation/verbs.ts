@@ -6,7 +6,7 @@ export const VERBS = {
   accept: ['accept', 'A: accept(1, x)'],
   reject: ['reject rejects rejected nack nacks prepare_reject accept_reject', 'C: reject(1)'],
   crash: ['crash crashes crashed fails', 'crash B'],
-  restart: ['restart restarts restarted recovers', 'restart B'],
+  restart: ['restart restarts restarted recovers reboot reboots rebooted', 'restart B'],
   prune: ['prune prunes', 'prune B'],
   deliver: ['deliver', 'deliver 1a 1: C'],
   hold: ['hold', 'hold 1a 1: C'],

@@ -1,4 +1,4 @@
-import { isName, isWildcard } from '#paste/games/members.ts';
+import { getSeries, isName, isWildcard } from '#paste/games/members.ts';
 import type { Statement } from '#paste/games/statements.ts';
 import type { Line } from '#paste/text.ts';
 
@@ -17,7 +17,7 @@ export const VERBS = {
   announce: ['announce announces commit-index', 'A announces to B up to 1'],
   change: ['change changes change-members', 'A changes members to A, B'],
   crash: ['crash crashes crashed', 'A crashes'],
-  restart: ['restart restarts restarted recovers', 'A restarts'],
+  restart: ['restart restarts restarted recovers reboot reboots rebooted', 'A restarts'],
 } as const;
 type Verb = keyof typeof VERBS;
 
@@ -61,6 +61,28 @@ function assignRoles(
   return /^\d{1,3}$/.test(operand) ? { ...move, actors: [actor!], upTo: Number(operand) } : null;
 }
 
+const isFiller = (word: string): boolean => /^(?:|to|for|members|→)$/i.test(word);
+
+/**
+ * Tests whether dropping “to” or “for” would change a line's meaning, as in the range
+ * `crash A to C`, in `vote B for A` and in `A writes to B`.
+ */
+function needsPreposition(
+  { line, verb, subjects }: Statement<Verb>,
+  operands: readonly string[],
+): boolean {
+  const isRequest = ['request', 'copy', 'announce', 'change'].includes(verb);
+  return operands.some((word, i) => {
+    const next = operands[i + 1];
+    if (!/^(?:to|for)$/i.test(word) || !next) return false;
+    if (verb === 'write') return getSeries(next) !== 'word' || /^\p{Lu}/u.test(next);
+    const names = operands.slice(0, i).filter((each) => !isFiller(each));
+    const followsSender = subjects.length === 0 && names.length === 1;
+    if (names.length === 0 || (followsSender && (isRequest || verb === 'commit'))) return false;
+    return !/(?:,|\band) (?:to|for) /i.test(line.text);
+  });
+}
+
 /** Parses `vote A: B C`, `B votes for A in term 2` or `A -> B: AppendEntries`; `null` if malformed. */
 export function parseMove(statement: Statement<Verb>): Move | null {
   const { line, verb } = statement;
@@ -76,11 +98,16 @@ export function parseMove(statement: Statement<Verb>): Move | null {
     ? takeNumber('(?:up to )?(?:index|place|entry)|up ?to')
     : undefined;
   if (term !== undefined && (term < 1 || term > MAX_TERM)) return null;
-  const words = text.split(' ').filter((word) => !/^(?:|to|for|members|→)$/i.test(word));
+  const operands = text.split(' ').filter(Boolean);
+  if (needsPreposition(statement, operands)) return null;
+  const words = operands.filter((word) => !isFiller(word));
   const move = assignRoles(
     { line, verb, actors: [], peers: [], term, after, upTo },
     statement,
     words,
   );
-  return move && [...move.actors, ...move.peers, ...words].every(isName) ? move : null;
+  // The label of a write may be `x'` or `F#`.
+  const isWord = (word: string): boolean =>
+    isName(word.replace(/['#]+$/, '')) && !/^nothing$/i.test(word);
+  return move && [...move.actors, ...move.peers].every(isName) && words.every(isWord) ? move : null;
 }
