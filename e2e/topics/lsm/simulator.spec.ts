@@ -97,6 +97,14 @@ test('writes are compacted, also by another strategy', async ({ page }) => {
     await expect(figure.root.locator('.headings .title')).toContainText(['Tiered', 'Leveled']);
     await expect(figure.root.locator('.opposite .whole text.key')).toHaveText(['elk', 'owl']);
   });
+
+  await test.step('the list is kept after a reload, and shown as it is read', async () => {
+    await page.reload();
+    await figure.press('List…');
+    await expect(figure.root.getByLabel('List of operations')).toHaveValue('owl=1 elk=2');
+    const reading = figure.root.getByRole('group', { name: /^Read as/ }).getByRole('listitem');
+    await expect(reading).toHaveText(['put owl=1', 'put elk=2']);
+  });
 });
 
 test('on a phone, the axis moves to a key that is out of view, and a press selects it', async ({

@@ -1,3 +1,11 @@
+<script module lang="ts">
+import { restoreText, storeText } from '#paste/text-storage.ts';
+
+const LIST_NAME = 'list';
+// A link that is opened in this tab must not inherit the list of an earlier visit.
+if (!import.meta.env.SSR) storeText(LIST_NAME, restoreText(LIST_NAME));
+</script>
+
 <script lang="ts">
 import { MediaQuery } from 'svelte/reactivity';
 import Button from '#drawing/controls/Button.svelte';
@@ -47,10 +55,19 @@ const narrowWindow = new MediaQuery('width < 960px');
 const maxHeight = $derived(frames.at(-1)!.state.manual && !narrowWindow.current ? 384 : 332);
 const keyAction = { verb: 'Select', run: (pressed: number) => setKey(getKeyName(config, pressed)) };
 
-async function openList(text = listText, answer?: number): Promise<void> {
-  firstAnswer = answer;
+function setListText(text: string): void {
   listText = text;
-  OpenList = (await import('./list/ListForm.svelte')).default;
+  storeText(LIST_NAME, text);
+}
+
+async function openList(text?: string, answer?: number): Promise<void> {
+  const [form, { rebuildList }] = await Promise.all([
+    import('./list/ListForm.svelte'),
+    import('./list/rebuild.ts'),
+  ]);
+  firstAnswer = answer;
+  setListText(text ?? (listText || restoreText(LIST_NAME) || rebuildList(stage)));
+  OpenList = form.default;
 }
 
 function play(): void {
@@ -62,7 +79,11 @@ function play(): void {
 {#snippet panel()}
   {#if OpenList}
     <div class="by-hand">
-      <OpenList bind:text={listText} bind:firstAnswer onclose={() => (OpenList = undefined)} />
+      <OpenList
+        bind:text={() => listText, setListText}
+        bind:firstAnswer
+        onclose={() => (OpenList = undefined)}
+      />
     </div>
   {:else}
     <div class="parts">

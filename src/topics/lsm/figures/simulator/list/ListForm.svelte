@@ -6,9 +6,10 @@ import type { simEngine } from '../../../engine/sim/engine.ts';
 import { NAME_LIMITS } from '../../../engine/sim/names.ts';
 import AnswerList from './AnswerList.svelte';
 import { listAnswers } from './answers.ts';
+import OperationList from './OperationList.svelte';
 import { MAX_OPERATIONS } from './parse.ts';
 import type { Sizes } from './plan.ts';
-import { checkList, countAnswers, findFault, runList, summarizeList } from './run.ts';
+import { checkList, countAnswers, findFault, runList } from './run.ts';
 import { selectPlace } from './select-place.ts';
 
 /** The field for a list of operations, which says how it reads the text before anything runs. */
@@ -35,11 +36,7 @@ const list = $derived(typeof checked === 'string' ? null : checked);
 const sizes = $derived(list?.advice?.sizes);
 /** Error of the last press. Until then the status has it, since the text may be unfinished. */
 let error = $state<string | null>(null);
-const status = $derived(
-  typeof checked === 'string'
-    ? checked
-    : [summarizeList(checked.entries), checked.advice?.warning].filter(Boolean).join('. '),
-);
+const status = $derived(typeof checked === 'string' ? checked : (checked.advice?.warning ?? ''));
 
 function run(newSizes?: Sizes): void {
   const earlierAnswers = countAnswers(stage);
@@ -77,6 +74,7 @@ function run(newSizes?: Sizes): void {
       bind:value={text}
       oninput={() => (error = null)}
       {@attach (field) => field.focus()}></textarea>
+    {#if list?.entries.length}<OperationList operations={list.entries} />{/if}
     {#if error}<p role="alert">{error}</p>{:else if status}<p class="status">{status}</p>{/if}
     {#if sizes}
       <Button isMain onclick={() => run(sizes)}>

@@ -4,15 +4,19 @@ const QUOTE_OR_SIGN = /(?<![^\s|=:→↦>,;()[\]{}])(?:"[^"]*"|'[^']*')|(#+|\/{2
 const NEEDS_NAME =
   /(?:[=:→↦>]|[([][^()[\]]*|\b(?:put|set|get|del|delete)|\b(?:put|set|p)\s+[^\s=:,;]+)\s*$/i;
 
-/** Removes a comment that starts with `#`, `//` or `--`. Names such as `C#` and `#fff` remain. */
+/** Removes a comment that starts with `#`, `//` or `--`. Names such as `C#`, `i--` and `#fff` remain. */
 export function removeComment(line: string): string {
-  for (const { 1: sign, index } of line.matchAll(QUOTE_OR_SIGN)) {
-    if (!sign) continue;
-    const before = line.slice(0, index);
-    const isInWord = /[^\s,;)\]}"']$/.test(before);
-    const isName = /^\S/.test(line.slice(index + sign.length))
+  let quoteEnd = -1;
+  for (const { 0: match, 1: sign, index } of line.matchAll(QUOTE_OR_SIGN)) {
+    if (!sign) {
+      quoteEnd = index + match.length;
+      continue;
+    }
+    const [before, after] = [line.slice(0, index), line.slice(index + sign.length)];
+    const isInWord = index !== quoteEnd && /[^\s,;)\]}]$/.test(before);
+    const isName = /^\S/.test(after)
       ? isInWord || NEEDS_NAME.test(before)
-      : isInWord && sign.startsWith('#');
+      : isInWord && (sign.startsWith('#') || after.trim() === '');
     if (!isName) return before;
   }
   return line;

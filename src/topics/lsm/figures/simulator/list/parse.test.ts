@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { compareNames } from '../../../engine/sim/names.ts';
-import { type ListEntry, parseList } from './parse.ts';
+import type { ListEntry } from './entries.ts';
+import { parseList } from './parse.ts';
 
 function format(entry: ListEntry): string {
   if (entry.kind === 'scan')
@@ -57,6 +58,16 @@ test.each([
   ['c 3\nd 4\ng 7\np 1 r 2', 'c=3 d=4 g=7 p=1 r=2'],
   ['insert c 3, d 4', 'c=3 d=4'],
   ['a --> 1', 'a=1'],
+  ['get a b; delete 5 12; get cat dog', 'get:a get:b delete:5 delete:12 get:cat get:dog'],
+  ['to=1 cat=2 17=3; get cat to 17', 'to=1 cat=2 17=3 get:cat get:to get:17'],
+  ['insert a and b; put c and d and e', 'a b c d e'],
+  ['cat flush dog emu flush fox ?fox', 'cat flush dog emu flush fox get:fox'],
+  ['get yak elk=2', 'get:yak elk=2'],
+  ['cat 3 flush dog 5 get cat emu=2', 'cat=3 flush dog=5 get:cat emu=2'],
+  ['5 12 7 compact 8 9 3', '5 12 7 compact-all 8 9 3'],
+  ['a=read b=write, c: get, d: del', 'a=read b=write c=get delete:d'],
+  ['scan a then flush; scan and flush', '[a..] flush [..] flush'],
+  ["a=v' b=v'#\nc=i--", "a=v' b=v'# c=i--"],
 ])('%j is read as %j', (text, expected) => {
   expect(parseList(text).map(format).join(' ')).toBe(expected);
 });
@@ -90,11 +101,50 @@ test.each([
   ['scan (a, e]', 1, 'scan', /\[first, end\)/],
   ['scan cat-dog', 1, 'cat-dog', /first\.\.last/],
   ['scan 10 9', 1, '10', /after 9/],
+  ['put a 1\nput b 2\nput c 3\ndelete a to c\nget b', 4, 'to', /range/],
+  ['put door and red\nflush\nput lamp and blue\nscan', 1, 'door', /door=red.*door, red/],
+  ['put(a, 1)\nget(a) returns 1', 2, 'returns', /comment/],
+  ['t1: put a 1\nt2: put b 2', 1, 't1', /label/],
+  ['insert 5, 12, 7\nflush\ncompact 0', 3, '0', /no arguments/],
+  ['delete cat through dog', 1, 'through', /range/],
+  ['delete a - c', 1, '-', /range/],
+  ['delete 1-5', 1, '1-5', /range/],
+  ['range delete a c', 1, 'range', /range/],
+  ['insert a to e', 1, 'to', /range/],
+  ['set door to red', 1, 'to', /key=value/],
+  ['put key value', 1, 'value', /not an operation/],
+  ['put keys 1 2', 1, '1', /1=2.*1, 2/],
+  ['a=1; delete a 1', 1, '1', /commas/],
+  ['cat=1; get(cat) produces 1', 1, 'produces', /comment/],
+  ['a=1; get a result: 1', 1, 'result', /comment/],
+  ['scan a and c', 1, 'c', /first\.\.last/],
+  ['scan all keys', 1, 'keys', /not an operation/],
+  ['a=1; compact level 0', 1, 'level', /no arguments/],
+  ['a=1; merge a=2', 1, 'a', /no arguments/],
+  ['5 12 7 compact 0', 1, '0', /no arguments/],
+  ['a=1\nt2: flush', 2, 't2', /label/],
+  ['t1 -> put a=1', 1, 't1', /label/],
+  ['t1: -a', 1, 't1', /label/],
+  ['(1) insert 5', 1, '1', /not an operation/],
+  ['a=1 (overwrite)', 1, 'overwrite', /not an operation/],
+  ['a=v[]', 1, 'v', /quotes/],
+  ['"a b" "c d"', 1, 'a b', /"a b"="c d"/],
   ['abcdefghijklmnopq=1', 1, 'abcdefghijklmnopq', /16 characters/],
   [`${'a=1\n'.repeat(60)}b=2`, 61, 'b', /60 operations/],
 ])('%j is refused in line %i, at %j', (text, line, place, cause) => {
   expect(() => parseList(text)).toThrow(`Line ${line}, at “${place}”`);
   expect(() => parseList(text)).toThrow(cause);
+});
+
+test.each([
+  'do not flush',
+  'a=1; not a',
+  'a=1\nnever delete a',
+  'delete all except a',
+  '5, delete 5, not 8',
+  'a=1 without flush',
+])('%j is refused without a line that does what it excludes', (text) => {
+  expect(() => parseList(text)).toThrow(/^(?!.*(write|put \w+ for|=)).*Omit/);
 });
 
 test('numbers sort by value, and words after them by their UTF-8 bytes', () => {

@@ -18,7 +18,7 @@ import {
 } from '../../../engine/sim/types.ts';
 import type { SimFrame } from '../../sim-view.ts';
 import { getNextValue } from '../commands.ts';
-import type { ListEntry } from './parse.ts';
+import type { ListEntry } from './entries.ts';
 import { ListError } from './tokens.ts';
 
 /** From a list of operations to the names, sizes and actions that run it. */

@@ -11,6 +11,7 @@ import { findScan } from '../../store/scan.ts';
 import { getCosts } from '../costs.ts';
 import { Typist } from '../testing/typist.ts';
 import { listAnswers } from './answers.ts';
+import { rebuildList } from './rebuild.ts';
 import { checkList, countAnswers, findFault, passesAnswer, runField, runScan } from './run.ts';
 import { findOffsets } from './select-place.ts';
 
@@ -184,6 +185,27 @@ test.each([
   const text = marked.replace(/[«»]/g, '');
   const offsets = findOffsets(text, findFault(new Typist().stage, text)!);
   expect(offsets).toEqual([marked.indexOf('«'), marked.indexOf('»') - 1]);
+});
+
+describe('the list of a link', () => {
+  test('gives the same store and answers', async () => {
+    const [typist, again] = [new Typist(), new Typist()];
+    typist.type(`cat=3 "to"="del" 17=70000 flush; put(cat, 'a "b"'), -to, put émeu
+      get cat; scan [17, dog); scan ..cat; compact`);
+    const { frames } = await typist.openLink();
+    expect(again.type(rebuildList({ ...new Typist().stage, frames }))).toBeNull();
+    expect(again.state).toEqual(typist.state);
+    expect(listAnswers(again.stage.frames)).toEqual(listAnswers(typist.stage.frames));
+  });
+
+  test('omits the script of its preset, and has other commands as comments', () => {
+    const typist = new Typist('three-segments');
+    typist.player.send({ type: 'LAST' });
+    expect(rebuildList(typist.stage)).toBe('');
+    typist.type('seal=1');
+    typist.player.act({ type: 'manual', command: { kind: 'crash' } });
+    expect(rebuildList(typist.stage).split('\n')).toEqual(['put seal=1', '# crash']);
+  });
 });
 
 describe('a new name', () => {

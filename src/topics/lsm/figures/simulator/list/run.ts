@@ -1,12 +1,13 @@
 import { sum } from 'd3-array';
-import { formatCount } from '#core/format.ts';
 import { isSameValue } from '#core/timeline.ts';
 import type { StageContext } from '#player/stage.ts';
 import type { simEngine } from '../../../engine/sim/engine.ts';
+import { listKeyNames } from '../../../engine/sim/names.ts';
 import { applySettings, readSettings } from '../../../engine/sim/settings.ts';
 import { findLatestCommand, getDisplayMs, hasPendingFrame } from '../commands.ts';
 import { listAnswers } from './answers.ts';
-import { type ListEntry, parseList, parseScan } from './parse.ts';
+import type { ListEntry } from './entries.ts';
+import { parseList, parseScan } from './parse.ts';
 import {
   adviseSizes,
   chooseNames,
@@ -34,6 +35,9 @@ function findPlace({ frames, frame, scenario, controller }: Stage): ListPlace {
   return { base: scenario.configSchema ? scenario.config : null, frames, index };
 }
 
+const readList = ({ frame }: Stage, text: string): readonly ListEntry[] =>
+  parseList(text, frame.state.config.hasLetterKeys ? listKeyNames(frame.state.config) : []);
+
 /** Returns the result of `read`, or the message of its `ListError`. */
 function catchListError<T>(read: () => T): T | string {
   try {
@@ -52,7 +56,7 @@ export interface CheckedList {
 /** Parses a list, and checks that the store can take its names. Returns a message if not. */
 export const checkList = (stage: Stage, text: string): CheckedList | string =>
   catchListError(() => {
-    const [entries, place] = [parseList(text), findPlace(stage)];
+    const [entries, place] = [readList(stage, text), findPlace(stage)];
     chooseNames(entries, place);
     return { entries, advice: adviseSizes(entries, place) };
   });
@@ -60,7 +64,7 @@ export const checkList = (stage: Stage, text: string): CheckedList | string =>
 /** Returns the place of the error that `checkList` reports; `null` if there is none. */
 export function findFault(stage: Stage, text: string): Place | null {
   try {
-    chooseNames(parseList(text), findPlace(stage));
+    chooseNames(readList(stage, text), findPlace(stage));
     return null;
   } catch (error) {
     if (error instanceof ListError) return error.place;
@@ -75,29 +79,6 @@ export const countAnswers = (stage: Stage): number =>
 /** Whether playback passes over an answer, other than the first `skipped` ones. */
 export const passesAnswer = ({ frames }: Stage, skipped: number): boolean =>
   listAnswers(frames.slice(0, -1)).length > skipped;
-
-const NOUNS = {
-  put: 'put',
-  delete: 'delete',
-  get: 'get',
-  scan: 'scan',
-  flush: 'flush',
-  'compact-all': 'compaction',
-} as const;
-
-/** Counts a list's operations by kind: “6 puts, 2 flushes”. */
-export function summarizeList(entries: readonly ListEntry[]): string {
-  const hasValues = entries.some((entry) => 'value' in entry);
-  return Object.entries(NOUNS)
-    .flatMap(([kind, noun]) => {
-      const { length } = entries.filter((entry) => entry.kind === kind);
-      const count = formatCount(length, noun, kind === 'flush' ? 'flushes' : `${noun}s`);
-      return length === 0
-        ? []
-        : `${count}${kind === 'put' && !hasValues ? ' without a value' : ''}`;
-    })
-    .join(', ');
-}
 
 /** Plays one operation at reading pace, and a list as a time-lapse of its last frames. */
 function play({ frames, frame, controller }: Stage, to: number, isList: boolean): void {
@@ -164,7 +145,7 @@ export function runField(
   text: string,
   kind: 'put' | 'get' | 'delete',
 ): string | null {
-  const entries = catchListError(() => applyButton(parseList(text), kind));
+  const entries = catchListError(() => applyButton(readList(stage, text), kind));
   return runInField(stage, entries);
 }
 

@@ -1,4 +1,6 @@
 import { isNumeric } from '../../../engine/sim/names.ts';
+import { formatName } from './format.ts';
+import { isVerb } from './keywords.ts';
 import { isMark, ListError, type Token } from './tokens.ts';
 
 /** The verbs p, g, d and r. These letters are also common keys: “d 4” may be d=4. */
@@ -31,7 +33,7 @@ const hasNames = (item: Tokens, count: number): boolean =>
   item.length === count && item.every(({ kind }) => kind !== 'mark');
 
 /** Whether an item, such as “p 10 7” or “g(a)”, makes sense only with a verb at its start. */
-function isCertain(item: Tokens, isVerb: (token: Token) => boolean): boolean {
+function isCertain(item: Tokens): boolean {
   const [first, ...rest] = item;
   const verb = findLongForm(first);
   if (!verb) return false;
@@ -46,12 +48,9 @@ function isCertain(item: Tokens, isVerb: (token: Token) => boolean): boolean {
  * Replaces short forms by their verbs if one of them cannot be a key. Throws a `ListError` at a letter
  * that the rest of the list leaves open.
  */
-export function expandShortForms(
-  clauses: readonly Tokens[],
-  isVerb: (token: Token) => boolean,
-): readonly Tokens[] {
+export function expandShortForms(clauses: readonly Tokens[]): readonly Tokens[] {
   const items = clauses.filter(([first]) => !isVerb(first!)).flatMap(splitItems);
-  const certain = items.filter((item) => isCertain(item, isVerb));
+  const certain = items.filter(isCertain);
   const possible = items.filter(
     (item) => findLongForm(item[0]) && item[1] && item[1].kind !== 'mark',
   );
@@ -62,7 +61,7 @@ export function expandShortForms(
   const isTie = hasRows === certain.length > 0;
   const open = possible.find((item) => hasNames(item, 2) && /[gd]/i.test(item[0]!.text));
   if (isTie && open) {
-    const [letter, name] = open.map(({ text }) => text);
+    const [letter, name] = open.map(({ text }) => formatName(text));
     throw new ListError(
       open[0]!,
       `write ${findLongForm(open[0])} ${name}, or ${letter}=${name} for a key and its value.`,

@@ -10,7 +10,7 @@ export interface Token {
   readonly line: number;
   /** Offset in the line, from 0. Cleaning the text may shift it a little. */
   readonly column?: number;
-  /** The short form that `text` replaces. */
+  /** The short form or arrow that `text` replaces. */
   readonly typed?: string;
 }
 
@@ -19,6 +19,9 @@ export type Place = Omit<Token, 'kind'>;
 /** Whether a token is one of some marks, which spaces separate. */
 export const isMark = (token: Token | undefined, marks: string): boolean =>
   token?.kind === 'mark' && marks.split(' ').includes(token.text);
+
+export const isWord = (token: Token | undefined, pattern: RegExp): boolean =>
+  token?.kind === 'word' && pattern.test(token.text);
 
 /** Mistake in a list. Its message names the place and the cause. */
 export class ListError extends Error {
@@ -80,7 +83,8 @@ function readToken(match: RegExpExecArray, line: number): Token {
   if (quoted !== undefined)
     return { kind: 'quoted', text: quoted.replace(/\s+/g, ' ').trim(), ...position };
   if (mark) {
-    const plain = /^(->|=>|:=|→|↦)$/.test(mark) ? '=' : mark.startsWith('.') ? '..' : mark;
+    if (/^(->|=>|→|↦)$/.test(mark)) return { kind: 'mark', text: '=', typed: mark, ...position };
+    const plain = mark === ':=' ? '=' : mark.startsWith('.') ? '..' : mark;
     return { kind: 'mark', text: plain, ...position };
   }
   if (/^["']/.test(text))

@@ -8,6 +8,7 @@ import { getKeyName } from '../../../engine/sim/names.ts';
 import { getValueName } from '../../../engine/sim/phrases.ts';
 import { applySettings, readSettings, type StoreSettings } from '../../../engine/sim/settings.ts';
 import type { Entry, SimState } from '../../../engine/sim/types.ts';
+import type { SimFrame } from '../../sim-view.ts';
 import { checkList, runList } from '../list/run.ts';
 import { getScenario } from './session.ts';
 
@@ -75,12 +76,18 @@ export class Typist {
       );
   }
 
-  /** Returns the state that a link to the shown frame opens. Throws if the link has a notice. */
-  async followLink(): Promise<SimState> {
+  /** Opens a link to the shown frame. Throws if the link has a notice. */
+  async openLink(): Promise<{ readonly frames: readonly SimFrame[]; readonly index: number }> {
     const { branch, index } = this.player;
     const { scenario } = this.stage;
     const opened = await openLink(scenario, createLinkParameters(branch, index, scenario.seed));
     if (opened.notice) throw new Error(opened.notice);
-    return getBranch(opened.timeline, opened.branch).frames[opened.frame]!.state;
+    return { frames: getBranch(opened.timeline, opened.branch).frames, index: opened.frame };
+  }
+
+  /** Returns the state that a link to the shown frame opens. */
+  async followLink(): Promise<SimState> {
+    const { frames, index } = await this.openLink();
+    return frames[index]!.state;
   }
 }

@@ -1,0 +1,27 @@
+import { isWord, type Token } from './tokens.ts';
+
+/** The words of a list that are not names, unless they are in quotes. */
+
+export type Verb = 'put' | 'get' | 'delete' | 'scan' | 'flush' | 'compact-all';
+
+const VERB_WORDS: Readonly<Record<Verb, string>> = {
+  put: 'put|set|insert|add|write|update',
+  get: 'get|read|lookup|search|find',
+  delete: 'delete|del|remove',
+  scan: 'scan|range',
+  flush: 'flush',
+  'compact-all': 'compact|compaction|merge',
+};
+const VERB_PATTERNS = Object.entries(VERB_WORDS).map(
+  ([verb, words]) => [verb as Verb, new RegExp(`^(\\w+\\.)?(${words})$`, 'i')] as const,
+);
+/** Values that notes write for a tombstone. */
+export const TOMBSTONE = /^(<?(del|deleted?|tombstone)>?|⊥|†|🪦)$/i;
+export const JOINING_WORD = /^(and|then)$/i;
+/** Words between a verb and its keys. */
+export const KEY_NOUN = /^(the|following|keys?)$/i;
+
+export const findVerb = (token: Token | undefined): Verb | undefined =>
+  VERB_PATTERNS.find(([, pattern]) => isWord(token, pattern))?.[0];
+
+export const isVerb = (token: Token): boolean => findVerb(token) !== undefined;
