@@ -1,4 +1,5 @@
 import type { Player } from './player.svelte.ts';
+import { getShortcutKey } from './shortcut-key.ts';
 import { getSliderEnd } from './slider-end.ts';
 
 interface KeyActions {
@@ -44,7 +45,7 @@ export function handleKey(event: KeyboardEvent, player: Player, actions: KeyActi
   if (handlesKeyItself(event.target, event.key)) return;
   const step = getArrowStep(event);
   if (step) player.send(step);
-  else if (!runShortcut(event.key, player, actions)) return;
+  else if (!runShortcut(getShortcutKey(event), player, actions)) return;
   event.preventDefault();
   event.stopPropagation();
 }

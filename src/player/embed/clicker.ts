@@ -1,5 +1,6 @@
 import { resolveFrame } from '#core/timeline.ts';
 import { handlesKeyItself } from '../keys.ts';
+import { getShortcutKey } from '../shortcut-key.ts';
 import { type EmbedContext, isFramed, postToHost } from './context.ts';
 
 declare global {
@@ -87,7 +88,7 @@ function bindClicker(context: EmbedContext): void {
     const dir = shiftKey ? key === ' ' && 'prev' : KEY_DIRECTIONS[key];
     const isSlide = searchParams.has('stops') || searchParams.get('view') === 'slide';
     if (dir) goToAdjacentStop(context, dir);
-    else if (isSlide && FIGURE_SHORTCUTS.test(key)) forwardKey(event);
+    else if (isSlide && FIGURE_SHORTCUTS.test(getShortcutKey(event))) forwardKey(event);
     else return;
     event.preventDefault();
     event.stopPropagation();

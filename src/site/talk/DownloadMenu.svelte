@@ -1,6 +1,7 @@
 <!-- @component Content of the presenter's menu of downloads. Ctrl+P opens it and prints all slides. -->
 <script lang="ts">
 import { getSiteUrl, isOfflinePage } from '#player/page-url.ts';
+import { getShortcutKey } from '#player/shortcut-key.ts';
 import { EDITOR_PATH } from '#player/talk/my-talk.ts';
 import type { Talk } from '#player/talk/talk.ts';
 import Downloads from './Downloads.svelte';
@@ -11,8 +12,8 @@ let buttons: HTMLElement;
 let downloads: Downloads;
 
 function onkeydown(event: KeyboardEvent): void {
-  const { key, ctrlKey, metaKey, altKey } = event;
-  if (key.toLowerCase() !== 'p' || !(ctrlKey || metaKey) || altKey) return;
+  const { ctrlKey, metaKey, altKey } = event;
+  if (getShortcutKey(event).toLowerCase() !== 'p' || !(ctrlKey || metaKey) || altKey) return;
   event.preventDefault();
   buttons.closest<HTMLElement>('[popover]')!.togglePopover(true);
   void downloads.download('pdf');

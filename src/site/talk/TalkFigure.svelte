@@ -2,10 +2,10 @@
 <script lang="ts">
 import { untrack } from 'svelte';
 import type { FigureMessage, HostCommand } from '#player/embed/messages.ts';
+import type { KeyPress } from '#player/shortcut-key.ts';
 import type { Cue, PlaybackReport, TalkCommand, WidthReport } from '#player/talk/cue.ts';
 import { type SlideFigure, TALK_FRAME_NAME } from '#player/talk/talk.ts';
 import { getFigureSource, hasFailedToLoad } from './figure-source.ts';
-import type { KeyPress } from './keys.ts';
 import { theme } from './theme.svelte.ts';
 
 interface Props {

@@ -1,3 +1,5 @@
+import type { KeyPress } from '#player/shortcut-key.ts';
+
 /** The presenter's keys, which are those of PowerPoint and reveal.js where these agree. */
 
 export type Command =
@@ -45,11 +47,6 @@ export const BINDINGS: readonly Binding[] = [
   { command: 'leave', keys: ['escape'] },
   { command: 'help', keys: ['?'] },
 ];
-
-export interface KeyPress {
-  readonly key: string;
-  readonly shiftKey?: boolean;
-}
 
 export function findCommand({ key, shiftKey }: KeyPress): Command | undefined {
   const name = key === ' ' && shiftKey ? 'shift+ ' : key.toLowerCase();

@@ -1,5 +1,6 @@
+import { getShortcutKey, type KeyPress } from '#player/shortcut-key.ts';
 import type { Slide } from '#player/talk/talk.ts';
-import { type Command, editNumber, findCommand, type KeyPress } from './keys.ts';
+import { type Command, editNumber, findCommand } from './keys.ts';
 import { findPosition, listPositions, type Position } from './positions.ts';
 
 /** Commands that only the page can carry out. */
@@ -80,13 +81,14 @@ export class Presentation {
 
   /** Handles a key, and returns whether it has a meaning. */
   readonly press = (press: KeyPress): boolean => {
-    const edited = editNumber(this.typedNumber, press.key);
-    const command = findCommand(press);
+    const key = getShortcutKey(press);
+    const edited = editNumber(this.typedNumber, key);
+    const command = findCommand({ key, shiftKey: press.shiftKey === true });
     if (edited === undefined && !command) return false;
     const { typedNumber, isBlank } = this;
     [this.typedNumber, this.isBlank] = [edited ?? '', false];
     if (edited !== undefined) return true;
-    if (typedNumber && press.key === 'Enter') this.open(`#${typedNumber}`);
+    if (typedNumber && key === 'Enter') this.open(`#${typedNumber}`);
     // The key that ends a blank screen does not also leave the slide.
     else if (!(isBlank && ['next', 'previous', 'blank'].includes(command!))) this.#run(command!);
     return true;

@@ -56,6 +56,16 @@ test.each(['b', 'B', '.'])(
   },
 );
 
+test('letters and digits work in a non-Latin layout', () => {
+  const { talk, calls, press } = start();
+  talk.press({ key: 'щ', code: 'KeyO' });
+  talk.press({ key: 'а', code: 'KeyF' });
+  talk.press({ key: '۷', code: 'Digit7' });
+  expect([press('Enter'), calls]).toEqual([7, ['list', 'full-screen']]);
+  talk.press({ key: 'ю', code: 'Period' });
+  expect(talk.isBlank).toBe(true);
+});
+
 test('the clicker steps a what-if, and no key discards it', () => {
   const { talk, calls, press } = start();
   expect(press('w', 'PageDown', 'ArrowDown', 'ArrowUp', 'b', 'b', 'F5')).toBe(5);

@@ -2,6 +2,7 @@
 import { untrack } from 'svelte';
 import { on } from 'svelte/events';
 import { handlesKeyItself } from '#player/keys.ts';
+import { getShortcutKey } from '#player/shortcut-key.ts';
 import { getStage } from '#player/stage-context.ts';
 import { formatServer } from '../engine/format.ts';
 import type { NetworkAction } from '../engine/network/actions.ts';
@@ -56,9 +57,10 @@ function select(server: number): void {
   display?.choose('server', formatServer(server));
 }
 
-function onkeydown({ key, target, altKey, ctrlKey, metaKey }: KeyboardEvent): void {
+function onkeydown(event: KeyboardEvent): void {
+  const { key, target, altKey, ctrlKey, metaKey } = event;
   if (altKey || ctrlKey || metaKey || handlesKeyItself(target, key)) return;
-  for (const action of getShortcutActions(network, key)) act(action);
+  for (const action of getShortcutActions(network, getShortcutKey(event))) act(action);
 }
 </script>
 

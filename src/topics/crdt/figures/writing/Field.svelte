@@ -1,6 +1,7 @@
 <script lang="ts">
 import { tick, untrack } from 'svelte';
 import { hold } from '#player/motion/hold.svelte.ts';
+import { getShortcutKey } from '#player/shortcut-key.ts';
 import type { TextInput } from '../../engine/session/input.ts';
 import { type Author, getAuthorStyle } from '../tree/authors.ts';
 import type { Line } from './lines.ts';
@@ -137,7 +138,8 @@ function onfocus(): void {
 }
 
 function onkeydown(event: KeyboardEvent) {
-  const { key, ctrlKey, metaKey, shiftKey } = event;
+  const { ctrlKey, metaKey, shiftKey } = event;
+  const key = getShortcutKey(event);
   if (key === 'Escape') {
     field.closest<HTMLElement>('section[tabindex]')?.focus({ preventScroll: true });
     event.stopPropagation();
