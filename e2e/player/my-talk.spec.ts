@@ -70,6 +70,12 @@ test('a talk from two topics runs from one file, and markup in it stays text', a
     await expect(page.getByLabel('Title of slide 2')).toHaveValue(MARKUP);
     await press(page, 'Undo');
     await expect(page.getByLabel('Title of slide 3')).toHaveValue(MARKUP);
+    await press(page, 'Edit slide 3');
+    await expect(page.getByRole('link', { name: 'Open in the simulator' })).toHaveAttribute(
+      'href',
+      /^\/simulators\/paxos\/\?.*scenario=second-proposer&.*a=/,
+    );
+    await press(page, 'Edit slide 3');
   });
 
   const saved: string[] = [];

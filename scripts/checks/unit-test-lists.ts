@@ -17,6 +17,7 @@ export const VITE_TESTS: readonly string[] = [
   'src/embed/**/*.test.ts',
   'src/pieces/storage/b-tree/play-operation.test.ts',
   'src/player/player.test.ts',
+  'src/site/talk/editor/editor.test.ts',
   'src/site/talk/presentation.test.ts',
   'src/topics/crdt/engine/session/author-log.test.ts',
   'src/topics/crdt/engine/session/writing.test.ts',

@@ -1,6 +1,9 @@
 <!-- @component Slides as printed pages. `handout.ts` sets `--scale` where text is too long. -->
 <script lang="ts">
+import { getDirection } from '../talk/direction.ts';
+import Isolated from '../talk/Isolated.svelte';
 import Terms from '../talk/Terms.svelte';
+import { joinRuns } from '../talk/terms.ts';
 import {
   ADDRESS_LABEL,
   type ExportedSlide,
@@ -27,12 +30,13 @@ const clipPatterns = (svg: string): string =>
 </script>
 
 {#snippet picturePage(slide: RenderedSlide)}
-  <div class="heading">
+  {@const below = getTextBelow(slide)}
+  <div class="heading" dir={getDirection(slide.title)}>
     <h2>{slide.title}</h2>
-    {#if slide.flaw}<p class="flaw">{slide.flaw}</p>{/if}
+    {#if slide.flaw}<p class="flaw"><Isolated text={slide.flaw} /></p>{/if}
     {#if slide.choices?.length}
       <ol>
-        {#each slide.choices as choice, i (i)}<li>{choice}</li>{/each}
+        {#each slide.choices as choice, i (i)}<li><Isolated text={choice} /></li>{/each}
       </ol>
     {/if}
   </div>
@@ -43,35 +47,39 @@ const clipPatterns = (svg: string): string =>
     />
   </div>
   {#if slide.violation}<p class="violation">{slide.violation}</p>{/if}
-  <p><Terms runs={getTextBelow(slide)} /></p>
+  <p dir={getDirection(joinRuns(below))}><Terms runs={below} /></p>
 {/snippet}
 
 {#snippet textPage({ title, points, table = [], address, isCover, speaker }: TextSlide)}
   {@const [headings, ...rows] = table}
   <div class="text" class:cover={isCover}>
-    <h2>{title}</h2>
+    <h2 dir={getDirection(title)}>{title}</h2>
     {#if headings}
-      <table>
+      <table dir={getDirection(...table.flat())}>
         <thead>
           <tr>
-            {#each headings as heading, i (i)}<th scope="col">{heading}</th>{/each}
+            {#each headings as heading, i (i)}<th scope="col">
+                <Isolated text={heading} />
+              </th>{/each}
           </tr>
         </thead>
         <tbody>
           {#each rows as [name, ...cells], row (row)}
             <tr>
-              <th scope="row">{name}</th>
-              {#each cells as cell, i (i)}<td>{cell}</td>{/each}
+              <th scope="row"><Isolated text={name} /></th>
+              {#each cells as cell, i (i)}<td><Isolated text={cell} /></td>{/each}
             </tr>
           {/each}
         </tbody>
       </table>
     {/if}
     <ul class:plain={isCover || points.length < 2}>
-      {#each points as runs, i (i)}<li><Terms {runs} /></li>{/each}
+      {#each points as runs, i (i)}<li dir={getDirection(joinRuns(runs))}>
+          <Terms {runs} />
+        </li>{/each}
     </ul>
     {#if address}<p>{ADDRESS_LABEL}<a href={address}><b>{shortenAddress(address)}</b></a></p>{/if}
-    {#if speaker}<p><b>{speaker}</b></p>{/if}
+    {#if speaker}<p dir={getDirection(speaker)}><b>{speaker}</b></p>{/if}
   </div>
 {/snippet}
 
@@ -86,7 +94,7 @@ const clipPatterns = (svg: string): string =>
       {#if 'picture' in slide}{@render picturePage(slide)}{:else}{@render textPage(slide)}{/if}
       <div class="foot">
         {#if slide.place && slide.place.section !== slide.title}
-          <span>{slide.place.section}</span>
+          <Isolated text={slide.place.section} />
         {/if}
         {#if link}
           <a href={link}>{link.length > MAX_ADDRESS_LENGTH ? 'Run this figure' : link}</a>
@@ -201,10 +209,14 @@ img {
   font-size: 2.2em;
 }
 ul {
-  padding: 0.2em 0 0.2em 1em;
+  padding: 0.2em 0;
+
+  li {
+    margin-inline-start: 1em;
+  }
 }
-.plain {
-  padding-left: 0;
+.plain li {
+  margin-inline-start: 0;
   list-style: none;
 }
 table {
@@ -214,9 +226,10 @@ table {
 }
 th,
 td {
-  padding: 0.35em 0.8em 0.35em 0;
+  padding-block: 0.35em;
+  padding-inline: 0 0.8em;
   border-bottom: 1px solid var(--edge);
-  text-align: left;
+  text-align: start;
 }
 thead th {
   border-bottom: 2px solid;

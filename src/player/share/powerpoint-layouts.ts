@@ -1,6 +1,7 @@
 import type PptxGenJS from 'pptxgenjs';
+import { joinRuns } from '../talk/terms.ts';
 import type { Theme } from './off-screen.ts';
-import { type Box, FONT, getLineHeight, joinRuns, measureText } from './powerpoint-text.ts';
+import { type Box, FONT, getLineHeight, measureText } from './powerpoint-text.ts';
 import { getTextBelow, type RenderedSlide } from './slide-rendering.ts';
 
 /** The layouts of a PowerPoint file, whose placeholders are named `title` and `body`. */

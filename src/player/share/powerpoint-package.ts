@@ -1,5 +1,6 @@
 // PptxGenJS brings JSZip. The ZIP functions of fflate would join the chunk that all pages load.
 import JSZip from 'jszip';
+import { setDirections } from './powerpoint-direction.ts';
 
 /**
  * Corrections of the package that PptxGenJS 4.0.1 writes. PowerPoint offers to repair a file for
@@ -86,6 +87,7 @@ export async function correctPackage(file: Uint8Array, language: string): Promis
     editPart(parts, path, (xml) =>
       normalizeShapes(xml).replaceAll(' lang="en-US"', ` lang="${language}"`),
     );
+    if (/^ppt\/(slides|notesSlides)\//.test(path)) editPart(parts, path, setDirections);
   }
   const zip = new JSZip();
   for (const [path, bytes] of parts) zip.file(path, bytes, { createFolders: false });

@@ -1,10 +1,9 @@
 import type PptxGenJS from 'pptxgenjs';
-import type { TextRun } from '../talk/terms.ts';
+import { joinRuns, type TextRun } from '../talk/terms.ts';
 import { COVER_LAYOUT, TEXT_LAYOUT } from './powerpoint-layouts.ts';
 import {
   fitFontSize,
   getLineHeight,
-  joinRuns,
   measureText,
   toHeadline,
   toParagraph,

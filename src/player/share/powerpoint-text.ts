@@ -64,8 +64,6 @@ export function fitFontSize(
   return fontSize;
 }
 
-export const joinRuns = (runs: readonly TextRun[]): string => runs.map(({ text }) => text).join('');
-
 /** Converts runs into one paragraph. PptxGenJS would begin another at each run with a bullet. */
 export function toParagraph(
   runs: readonly TextRun[],

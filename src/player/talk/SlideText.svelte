@@ -1,7 +1,8 @@
 <!-- @component A slide's own text, in the place of its figure's caption. -->
 <script lang="ts">
+import { getDirection } from './direction.ts';
 import Terms from './Terms.svelte';
-import type { TextRun } from './terms.ts';
+import { joinRuns, type TextRun } from './terms.ts';
 
 interface Props {
   /** Without it, the figure's caption stays. */
@@ -13,7 +14,13 @@ const { runs, isNarrating }: Props = $props();
 </script>
 
 {#if runs}
-  <p class="slide-text" class:yields={isNarrating && runs.length === 0}><Terms {runs} /></p>
+  <p
+    class="slide-text"
+    dir={getDirection(joinRuns(runs))}
+    class:yields={isNarrating && runs.length === 0}
+  >
+    <Terms {runs} />
+  </p>
 {/if}
 
 <style>

@@ -112,6 +112,13 @@ test('without a mark, figures go before the closing section of a lecture', () =>
   expect(outline(loadMyTalk())).toBe('Xab12Summaryc');
 });
 
+test('a mark whose slide was removed counts as none', () => {
+  text = VERSION_2.replace('"title":"Y"', '"title":"Summary"');
+  editMyTalk((talk) => removeItem('a')({ ...talk, addsAfter: 'a' }));
+  addToMyTalk([{ ...FIGURE, title: '1' }]);
+  expect(outline(loadMyTalk())).toBe('Xb1Summaryc');
+});
+
 test('a lecture that is added to collected figures gives them its title slide', () => {
   text = null;
   expect(isEmpty(loadMyTalk())).toBe(true);

@@ -16,8 +16,8 @@ export const getEditorPath = (request: { slide: string } | { copy: string }): st
   EDITOR_PATH.replace('#', `?${new URLSearchParams(request)}#`);
 
 /** An ID identifies a slide or a section while another tab reorders the list. */
-const ItemSchema = v.object({ id: v.string(), ...SLIDE_ENTRIES });
-const SectionSchema = v.object({
+export const ItemSchema = v.object({ id: v.string(), ...SLIDE_ENTRIES });
+export const SectionSchema = v.object({
   id: v.string(),
   /** Without a title, each slide is a section of its own. */
   title: TextSchema,

@@ -140,13 +140,17 @@ function findClosingPlace(talk: MyTalk): string | undefined {
   return last?.title === 'Summary' ? findPlace(talk, last.id) : undefined;
 }
 
+/** Returns the marked place, unless its slide or section has been removed. */
+const findMarkedPlace = (talk: MyTalk): string | undefined =>
+  listPlaces(talk).find((id) => id === talk.addsAfter);
+
 /** Adds all of the figures or none: at the marked place, before the closing section, or at the end. */
 export function addToMyTalk(figures: readonly NewItem[]): AddResult {
   const added = figures.map(({ title, ...figure }) => ({ id: createId(), title, figure }));
   try {
     const items = listItems(
       editMyTalk((talk) => ({
-        ...insertItems(added, talk.addsAfter ?? findClosingPlace(talk))(talk),
+        ...insertItems(added, findMarkedPlace(talk) ?? findClosingPlace(talk))(talk),
         addsAfter: undefined,
       })),
     );

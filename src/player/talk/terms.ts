@@ -4,6 +4,8 @@ export interface TextRun {
   readonly isBold: boolean;
 }
 
+export const joinRuns = (runs: readonly TextRun[]): string => runs.map(({ text }) => text).join('');
+
 const LETTER = /[\p{L}\p{N}]/u;
 
 /** Returns the index at which a term first occurs as whole words; -1 if it does not. */

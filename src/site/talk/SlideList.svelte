@@ -1,5 +1,6 @@
 <!-- @component Links to all slides of a talk, by section. -->
 <script lang="ts">
+import Isolated from '#player/talk/Isolated.svelte';
 import type { Slide } from '#player/talk/talk.ts';
 import { formatHash } from './positions.ts';
 
@@ -13,7 +14,7 @@ const { slides, current, onchoose }: Props = $props();
 
 {#each slides as { title, section }, slide (slide)}
   {@const startsSection = section !== slides[slide - 1]?.section}
-  {#if startsSection && section !== title}<p>{section}</p>{/if}
+  {#if startsSection && section !== title}<p><Isolated text={section} /></p>{/if}
   <a
     href={formatHash({ slide, stop: 0 })}
     class:heading={startsSection && section === title}
@@ -21,7 +22,7 @@ const { slides, current, onchoose }: Props = $props();
     onclick={onchoose}
   >
     <span>{slide + 1}</span>
-    {title}
+    <Isolated text={title} />
   </a>
 {/each}
 

@@ -1,6 +1,8 @@
 <!-- @component The current slide. The figure of the next scene loads behind it. -->
 <script lang="ts">
 import type { Cue } from '#player/talk/cue.ts';
+import { getDirection } from '#player/talk/direction.ts';
+import Isolated from '#player/talk/Isolated.svelte';
 import { describeFlaw } from '#player/talk/talk.ts';
 import { markTerms } from '#player/talk/terms.ts';
 import { findStart, listScenes, type Scene } from './positions.ts';
@@ -42,16 +44,16 @@ function getCue(index: number): Cue {
 </script>
 
 <div class="slide">
-  <div class="words" aria-live="polite">
+  <div class="words" dir={slide.figure && getDirection(slide.title)} aria-live="polite">
     {#if slide.figure}
       <h1>
-        {#if startsSection}<small>{slide.section}</small>{/if}
+        {#if startsSection}<small><Isolated text={slide.section} /></small>{/if}
         {slide.title}
       </h1>
-      {#if slide.flaw}<p class="flaw">{describeFlaw(slide.flaw)}</p>{/if}
+      {#if slide.flaw}<p class="flaw"><Isolated text={describeFlaw(slide.flaw)} /></p>{/if}
       {#if slide.choices}
         <ol>
-          {#each slide.choices as choice, i (i)}<li>{choice}</li>{/each}
+          {#each slide.choices as choice, i (i)}<li><Isolated text={choice} /></li>{/each}
         </ol>
       {/if}
     {:else}

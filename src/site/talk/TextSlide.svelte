@@ -1,9 +1,11 @@
 <!-- @component A slide without a figure. Sizes are relative to the font size of its parent. -->
 <script lang="ts">
 import { getSiteUrl } from '#player/page-url.ts';
+import { getDirection } from '#player/talk/direction.ts';
+import Isolated from '#player/talk/Isolated.svelte';
 import Terms from '#player/talk/Terms.svelte';
 import type { Slide } from '#player/talk/talk.ts';
-import { markTerms } from '#player/talk/terms.ts';
+import { joinRuns, markTerms } from '#player/talk/terms.ts';
 
 interface Props {
   slide: Slide;
@@ -35,19 +37,19 @@ function fit(element: HTMLElement): () => void {
 </script>
 
 <div class={['text', { 'cover dark-band': isCover, sources: slide.link }]} {@attach fit}>
-  <h1>{slide.title}</h1>
+  <h1 dir={getDirection(slide.title)}>{slide.title}</h1>
   {#if headings}
-    <table>
+    <table dir={getDirection(...headings, ...rows.flat())}>
       <thead>
         <tr>
-          {#each headings as heading, i (i)}<th scope="col">{heading}</th>{/each}
+          {#each headings as heading, i (i)}<th scope="col"><Isolated text={heading} /></th>{/each}
         </tr>
       </thead>
       <tbody>
         {#each rows as [name, ...cells], row (row)}
           <tr>
-            <th scope="row">{name}</th>
-            {#each cells as cell, i (i)}<td>{cell}</td>{/each}
+            <th scope="row"><Isolated text={name} /></th>
+            {#each cells as cell, i (i)}<td><Isolated text={cell} /></td>{/each}
           </tr>
         {/each}
       </tbody>
@@ -55,11 +57,13 @@ function fit(element: HTMLElement): () => void {
   {/if}
   {#if points.length > 0}
     <ul>
-      {#each points as runs, i (i)}<li><Terms {runs} /></li>{/each}
+      {#each points as runs, i (i)}<li dir={getDirection(joinRuns(runs))}>
+          <Terms {runs} />
+        </li>{/each}
     </ul>
   {/if}
   {#if address}<p>Run the simulations: <b>{address}</b></p>{/if}
-  {#if isCover && speaker}<p><b>{speaker}</b></p>{/if}
+  {#if isCover && speaker}<p dir={getDirection(speaker)}><b>{speaker}</b></p>{/if}
 </div>
 
 <style>
@@ -89,14 +93,15 @@ p {
 }
 ul {
   margin: 0.4em 0 0;
-  padding-left: 1em;
+  padding: 0;
 }
 li {
   margin-top: 0.65em;
+  margin-inline-start: 1em;
 }
-.cover ul,
-ul:has(li:only-child) {
-  padding: 0;
+.cover li,
+li:only-child {
+  margin-inline-start: 0;
   list-style: none;
 }
 .cover li + li {
@@ -118,9 +123,10 @@ table {
 }
 th,
 td {
-  padding: 0.4em 0.8em 0.4em 0;
+  padding-block: 0.4em;
+  padding-inline: 0 0.8em;
   border-bottom: 1px solid var(--edge);
-  text-align: left;
+  text-align: start;
 }
 thead th {
   border-bottom: 2px solid var(--ink);

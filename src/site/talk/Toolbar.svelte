@@ -2,6 +2,7 @@
 <script lang="ts">
 import { withBase } from '#core/base-path.ts';
 import { isOfflinePage } from '#player/page-url.ts';
+import { getDirection } from '#player/talk/direction.ts';
 import { getEditorPath } from '#player/talk/my-talk.ts';
 import { TALK_ID, type Talk } from '#player/talk/talk.ts';
 import DownloadMenu from './DownloadMenu.svelte';
@@ -43,7 +44,9 @@ function revealCurrent({ newState }: ToggleEvent): void {
 >
   <button type="button" class="button section" title="Key: O" popovertarget="slide-list">
     <b>Slides</b>
-    {#if slide.section !== slide.title}<span>{slide.section}</span>{/if}
+    {#if slide.section !== slide.title}<span dir={getDirection(slide.section)}>
+        {slide.section}
+      </span>{/if}
   </button>
   <div id="slide-list" popover bind:this={list} ontoggle={revealCurrent}>
     <SlideList {slides} current={position.slide} onchoose={() => list.hidePopover()} />

@@ -1,3 +1,5 @@
+import { getDirection } from '#player/talk/direction.ts';
+
 /** Second window with the speaker's notes and a timer. */
 
 export interface Notes {
@@ -28,6 +30,9 @@ function formatElapsed(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
+
+const fill = (element: Element, text: string): Element =>
+  Object.assign(element, { textContent: text, dir: getDirection(text) });
 
 export class NotesWindow {
   #window = $state.raw<Window | null>(null);
@@ -70,10 +75,9 @@ export class NotesWindow {
     if (!this.#window || this.#window.closed) return;
     const { document } = this.#window;
     document.querySelector('#status')!.textContent = status;
-    document.querySelector('h1')!.textContent = headline;
-    document.querySelector('#next')!.textContent = nextHeadline;
-    const create = (textContent: string) =>
-      Object.assign(document.createElement('p'), { textContent });
+    fill(document.querySelector('h1')!, headline);
+    fill(document.querySelector('#next')!, nextHeadline);
+    const create = (text: string): Element => fill(document.createElement('p'), text);
     document.querySelector('main')!.replaceChildren(...paragraphs.map(create));
   }
 }

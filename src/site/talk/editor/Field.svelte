@@ -1,5 +1,7 @@
 <!-- @component A plain text field that grows with its text. -->
 <script lang="ts">
+import { getDirection } from '#player/talk/direction.ts';
+
 interface Props {
   value: string;
   /** Accessible name. It is visible if there is a `hint`, even an empty one. */
@@ -34,6 +36,7 @@ function onkeydown(event: KeyboardEvent): void {
       class="text-field"
       rows="1"
       aria-label={hint === undefined ? label : undefined}
+      dir={getDirection(text) === 'rtl' ? 'rtl' : 'auto'}
       value={text}
       {id}
       {placeholder}

@@ -3,6 +3,7 @@
 import { onMount, untrack } from 'svelte';
 import { withBase } from '#core/base-path.ts';
 import { formatCount } from '#core/format.ts';
+import { getShortcutKey } from '#player/shortcut-key.ts';
 import { isEmpty, toTalk, UnreadableTalk } from '#player/talk/my-talk.ts';
 import { TALK_PATH } from '#player/talk/talk.ts';
 import Downloads from '../Downloads.svelte';
@@ -37,7 +38,8 @@ onMount(() => {
 });
 
 function onkeydown(event: KeyboardEvent): void {
-  const { key, ctrlKey, metaKey, shiftKey, target } = event;
+  const { ctrlKey, metaKey, shiftKey, target } = event;
+  const key = getShortcutKey(event).toLowerCase();
   const isInList = (target as Element).matches('[data-my-talk] :not(textarea, dialog *)');
   if (key !== 'z' || !(ctrlKey || metaKey) || shiftKey || !isInList) return;
   // The browser would also undo the latest typing, in whichever field that was.
@@ -54,7 +56,7 @@ function onkeydown(event: KeyboardEvent): void {
   </div>
 {/snippet}
 
-<svelte:window onstorage={editor.reload} onpageshow={editor.reload} {onkeydown} />
+<svelte:window onstorage={editor.reload} onpageshow={editor.resume} {onkeydown} />
 <div class="editor small-controls">
   <TalkSource {editor} bind:this={source} />
   {#if hasList}

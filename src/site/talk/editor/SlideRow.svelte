@@ -9,6 +9,7 @@ import { type Editor, getControlId } from './editor.svelte.ts';
 import Field from './Field.svelte';
 import PlaceMenu from './PlaceMenu.svelte';
 import RowButtons from './RowButtons.svelte';
+import { getRunLink } from './run-link.ts';
 import SlideFields from './SlideFields.svelte';
 
 interface Props {
@@ -89,6 +90,10 @@ const kind = $derived.by(() => {
           <button type="button" class="button" onclick={() => editor.markPlace(id)}>
             Add a figure below
           </button>
+          {#if figure}
+            {@const { path, label } = getRunLink(figure, editor.simulators)}
+            <a class="button" href={withBase(path)}>{label}</a>
+          {/if}
         </div>
       {/if}
       <SlideFields {editor} {item} />

@@ -19,16 +19,11 @@ import {
   removeItem,
   removeSection,
 } from '#player/talk/talk-edits.ts';
+import { getRemovedId, loadRemovals, type Removal, restore, storeRemovals } from './removals.ts';
+import type { Simulators } from './run-link.ts';
 
 /** A longer talk opens with its sections folded. */
 const MAX_UNFOLDED_SLIDES = 15;
-
-interface Removal {
-  readonly id: string;
-  readonly name: string;
-  /** Restores only what was removed, so that later edits and those of other tabs stay. */
-  readonly restore: Edit;
-}
 
 export type Control = 'title' | 'remove' | 'up' | 'down' | 'place' | 'figure';
 
@@ -40,17 +35,16 @@ export class Editor {
   talk: MyTalk = $state.raw(EMPTY_TALK);
   failure: Error | null = $state.raw(null);
   /** The latest is last. */
-  removals: readonly Removal[] = $state.raw([]);
+  removals: readonly Removal[] = $state.raw(loadRemovals());
   /** IDs of the sections whose slides are hidden. */
   readonly folded: Set<string> = new SvelteSet();
   /** ID of the slide whose further fields are shown. */
   expanded: string | null = $state(null);
   readonly items: readonly TalkItem[] = $derived(listItems(this.talk));
 
-  /** Titles of the topics that have a simulator, by their IDs. */
-  readonly simulators: Readonly<Record<string, string>>;
+  readonly simulators: Simulators;
 
-  constructor(simulators: Editor['simulators']) {
+  constructor(simulators: Simulators) {
     this.simulators = simulators;
     this.reload();
     this.#foldLongTalk();
@@ -67,6 +61,17 @@ export class Editor {
 
   readonly reload = (): boolean => this.#show(loadMyTalk);
 
+  /** Catches up with later pages of this tab, when Back has restored this one. */
+  readonly resume = (): void => {
+    this.reload();
+    this.removals = loadRemovals();
+  };
+
+  #setRemovals(removals: readonly Removal[]): void {
+    this.removals = removals;
+    storeRemovals(removals);
+  }
+
   /** Stores an edit, and returns whether that worked. */
   apply(edit: Edit): boolean {
     return this.#show(() => editMyTalk(edit));
@@ -75,7 +80,8 @@ export class Editor {
   /** Stores an edit that brings in a whole talk. */
   load(edit: Edit): boolean {
     if (!this.apply(edit)) return false;
-    [this.removals, this.expanded] = [[], null];
+    this.#setRemovals([]);
+    this.expanded = null;
     this.#foldLongTalk();
     return true;
   }
@@ -142,9 +148,9 @@ export class Editor {
   removeItem(item: TalkItem, section: TalkSection): void {
     const index = section.items.findIndex(({ id }) => id === item.id);
     const next = section.items[index + 1] ?? section.items[index - 1] ?? section;
-    const restore = insertItems([item], findPlace(this.talk, item.id));
+    const place = findPlace(this.talk, item.id);
     const name = `slide ${this.getNumber(item.id)}`;
-    this.#remove(removeItem(item.id), { id: item.id, name, restore }, next.id);
+    this.#remove(removeItem(item.id), { name, item, place }, next.id);
   }
 
   removeSection(section: TalkSection): void {
@@ -152,21 +158,20 @@ export class Editor {
     const index = sections.findIndex(({ id }) => id === section.id);
     const next = sections[index + 1] ?? sections[index - 1] ?? cover;
     const name = section.title ? `“${section.title}”` : 'a section';
-    const restore = insertSection(section, index);
-    this.#remove(removeSection(section.id), { id: section.id, name, restore }, next.id);
+    this.#remove(removeSection(section.id), { name, section, index }, next.id);
   }
 
   /** The focus moves to the next row's Remove, so that one key removes several in a row. */
   #remove(edit: Edit, removal: Removal, nextId: string): void {
     if (!this.apply(edit)) return;
-    this.removals = [...this.removals, removal];
+    this.#setRemovals([...this.removals, removal]);
     void this.focus(nextId, 'remove');
   }
 
   undo(): void {
     const removal = this.removals.at(-1);
-    if (!removal || !this.apply(removal.restore)) return;
-    this.removals = this.removals.slice(0, -1);
-    void this.focus(removal.id, 'remove');
+    if (!removal || !this.apply(restore(removal))) return;
+    this.#setRemovals(this.removals.slice(0, -1));
+    void this.focus(getRemovedId(removal), 'remove');
   }
 }
