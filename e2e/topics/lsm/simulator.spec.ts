@@ -100,6 +100,7 @@ test('writes are compacted, also by another strategy', async ({ page }) => {
 
   await test.step('the list is kept after a reload, and shown as it is read', async () => {
     await page.reload();
+    await figure.waitUntilReady();
     await figure.press('List…');
     await expect(figure.root.getByLabel('List of operations')).toHaveValue('owl=1 elk=2');
     const reading = figure.root.getByRole('group', { name: /^Read as/ }).getByRole('listitem');

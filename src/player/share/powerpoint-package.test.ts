@@ -19,7 +19,7 @@ test('right-to-left paragraphs, tables and notes are marked, and no others', asy
   const zip = await JSZip.loadAsync(await (await correctPackage(file, 'en-GB')).arrayBuffer());
   const parts = zip.file(/^ppt\/(slides|notesSlides)\/\w+\.xml$/);
   const root = parse((await Promise.all(parts.map((part) => part.async('text')))).join(''));
-  const turned = root.querySelectorAll('[rtl="1"][algn="r"]').map((each) => each.parentNode.text);
+  const turned = root.querySelectorAll('[rtl="1"][algn="r"]').map((each) => each.parentNode!.text);
   expect(turned.toSorted()).toEqual(
     ['ما هو Paxos؟', 'Paxos בוחר ערך & אחד', 'מפתח', 'שאלו את הכיתה.'].toSorted(),
   );
