@@ -51,3 +51,21 @@ test.each(NETWORKS)('%s: advice is played, or has its condition', (_, found, pla
   const count = advice.filter((recommendation) => recommendation.simulation).length;
   expect([count, advice.length - count]).toEqual([played, unplayed]);
 });
+
+test.each([
+  ['tailscale', { udp: false }, /allow outbound UDP/],
+  ['browser', { udp: false }, /allow outbound UDP/],
+  ['tailscale', HARD, /Static Port/],
+] as const)(
+  'advice for %s with %o needs an easy peer only for a direct connection',
+  (program, findings, remedy) => {
+    const texts = runToEnd(recommendForNetwork(network(program, findings), null)).map(
+      ({ text }) => text,
+    );
+    const conditional = texts.filter((text) => text.includes('(easy) NAT'));
+    expect(conditional).toEqual([expect.stringMatching(remedy)]);
+    // A relay works through any NAT, and a remedy's cost applies with any peer.
+    expect(conditional[0]).not.toMatch(/relay/);
+    expect(conditional[0]!.split('. ').at(-1)).toContain('direct connection');
+  },
+);

@@ -47,9 +47,7 @@ const ADVICE_TEMPLATES: Partial<Record<RemedyId, AdviceTemplate>> = {
       ? 'Use IPv6 if the peer also has it.'
       : 'Use IPv6 on both sides, if both providers offer it.',
   'let-udp-out': ({ programs }) =>
-    programs.has('tailscale')
-      ? 'Repeat the test without any VPN or exit node, and check the host’s own firewall. If UDP still fails, ask the network’s administrator to allow outbound UDP to any port, including 3478. Until then, all traffic is relayed over TCP.'
-      : 'Repeat the test without any VPN or exit node, and check the host’s own firewall. If UDP still fails, ask the network’s administrator to allow outbound UDP. Until then, only a relay over TCP works.',
+    `Repeat the test without any VPN or exit node, and check the host’s own firewall. If UDP still fails, ask the network’s administrator to allow outbound UDP${programs.has('tailscale') ? ' to any port, including 3478' : ''}.`,
   'turn-tcp': () => TURN_ADVICE,
 };
 
@@ -66,7 +64,9 @@ function needsEasyPeer(before: PairConfig, after: PairConfig): boolean {
   );
   return !isBetter(is!, was!);
 }
-const EASY_PEER = ' This is enough only if the peer has an endpoint-independent (easy) NAT.';
+/** Follows any remedy's last sentence, so it names its own subject. */
+const EASY_PEER =
+  ' After this change, a direct connection may still fail unless the peer has an endpoint-independent (easy) NAT.';
 
 /** The engine orders remedies by cost, so the cheapest are kept. */
 const MAX_RECOMMENDATIONS = 4;
