@@ -90,6 +90,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/topics/isolation/paste/limits.test.ts',
   'src/topics/isolation/paste/mixed-values.test.ts',
   'src/topics/isolation/paste/model.test.ts',
+  'src/topics/isolation/paste/parent-locks.test.ts',
   'src/topics/isolation/paste/sql/compile.test.ts',
   'src/topics/isolation/paste/sql/fixes/patch.test.ts',
   'src/topics/lsm/engine/fast/leveldb-oracle.test.ts',

@@ -170,6 +170,8 @@ function listParameterFields(
   const labels = new Set(chosen.flatMap((values) => [...values.keys()]));
   const describeDefault = (label: string): string => {
     if (base.parameters.searched.includes(label)) return 'equal and different values are tried';
+    const lock = base.parameters.parentLocks.find(({ parent }) => parent.label === label);
+    if (lock) return `the same as ${lock.child.label}`;
     const [one, other = one] = base.parameters.chosen.flatMap((values) => values.get(label) ?? []);
     return one === other ? 'equal in both' : 'different in each';
   };

@@ -4,6 +4,19 @@ import type { Value } from '../../engine/values.ts';
 import { walkExpression } from '../../engine/walk.ts';
 import { type InferredTable, isColumnName } from './tables.ts';
 
+/** Column with the label of its parameter. */
+export interface ParameterColumn {
+  readonly table: string;
+  readonly column: string;
+  readonly label: string;
+}
+
+/** Two parameters that have one value: that of a locked row, and that which selects its children. */
+export interface ParentLock {
+  readonly parent: ParameterColumn;
+  readonly child: ParameterColumn;
+}
+
 /** Part of an expression that a query compares with a column, or inserts into it. */
 interface ColumnUse {
   /** `table.column` */
@@ -18,7 +31,7 @@ function getRole(test: Expression): ColumnUse['role'] | null {
   return test.sign === '=' ? 'equal' : /^[<>]=?$/.test(test.sign) ? 'bound' : null;
 }
 
-function listUses(query: Query): readonly ColumnUse[] {
+export function listUses(query: Query): readonly ColumnUse[] {
   if (query.kind === 'lock') return [];
   const toUse = (name: string, role: ColumnUse['role'], operand: Expression): ColumnUse => ({
     column: `${query.table}.${name}`,
@@ -46,6 +59,7 @@ export type ColumnLiterals = ReadonlyMap<string, readonly Value[]>;
 export function collectLiterals(
   queries: readonly Query[],
   tables: readonly InferredTable[],
+  parentLocks: readonly ParentLock[],
 ): ColumnLiterals {
   const parentKeys = new Map<string, string>();
   for (const { name, references = [], guessedReferences = [] } of tables)
@@ -54,6 +68,12 @@ export function collectLiterals(
       parentKeys.set(`${name}.${column}`, `${parent}.${key}`);
     }
   const resolve = (column: string): string => parentKeys.get(column) ?? column;
+  for (const { parent, child } of parentLocks) {
+    const from = resolve(`${child.table}.${child.column}`);
+    const to = resolve(`${parent.table}.${parent.column}`);
+    for (const column of [from, ...parentKeys.keys()].filter((each) => resolve(each) === from))
+      parentKeys.set(column, to);
+  }
   const uses = queries.flatMap(listUses).filter(({ role }) => role !== 'bound');
   const listLiterals = (column: string): readonly Value[] => {
     const related = uses.filter((use) => resolve(use.column) === resolve(column));

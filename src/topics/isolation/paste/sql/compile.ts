@@ -17,6 +17,7 @@ import { groupRows, identifyRows } from './given-rows.ts';
 import { findInitialRows, isBoundaryCase } from './initial-rows.ts';
 import { LineParseError } from './line-parse-error.ts';
 import { describeOtherText, separateSessions } from './other-texts.ts';
+import { listParentLocks } from './parent-locks.ts';
 import { ProgramBuilder, type ProgramLine } from './program.ts';
 import { type StatementSource, splitStatements } from './split-statements.ts';
 import { type InferredTable, inferTables, listQueries } from './tables.ts';
@@ -186,6 +187,7 @@ export function* compileVariant(
     corrections,
     variant.assumesForeignKeys,
   );
+  const parentLocks = both.map((each) => listParentLocks(each, foreignKeys));
   const assumptions = {
     notes: new Set<string>(),
     initialValues: new Map<string, Value>(),
@@ -194,7 +196,8 @@ export function* compileVariant(
       variant,
       findSystem(system)!.ignoresCase ?? false,
       corrections,
-      collectLiterals(listQueries(original?.transactions ?? both), tables),
+      collectLiterals(listQueries(original?.transactions ?? both), tables, parentLocks.flat()),
+      parentLocks,
     ),
     opaqueColumns: new Set<string>(),
     guessedLimits: new Set<string>(),

@@ -4,6 +4,7 @@ import type { InitialRow } from '../../engine/statements.ts';
 import { findSystem } from '../../engine/systems/levels.ts';
 import type { Value } from '../../engine/values.ts';
 import { isSplitByAutocommit } from './autocommit.ts';
+import type { ParentLock } from './column-values.ts';
 import type { CompiledSql, SqlInput } from './compile.ts';
 import type { VariantRun } from './explore.ts';
 import type { InferredTable } from './tables.ts';
@@ -59,6 +60,9 @@ function describeParameters({
     : [];
 }
 
+const describeParentLock = ({ parent, child }: ParentLock): string =>
+  `The parameter for ${parent.table}.${parent.column} has the same value as that for ${child.table}.${child.column}.`;
+
 export function describeBoundaries({ begin, statements }: SqlTransaction): string {
   const [from, to] = [statements[0]!.line, statements.at(-1)!.endLine];
   if (begin && statements[0]!.isAutocommit)
@@ -82,6 +86,7 @@ export function listAssumptions(
     `Schema: ${tables.map(describeTable).join('; ')}. Other constraints and indexes, their locks, and triggers are not simulated.`,
     `Rows at the start: ${tables.map((table) => describeRows(table, config.script!.rows)).join('; ')}.`,
     ...describeParameters(compiled),
+    ...new Set(compiled.parameters.parentLocks.map(describeParentLock)),
     `Boundaries: ${[...new Set(transactions.map(describeBoundaries))].join('; ')}.`,
     ...(secondRequest.length > 0
       ? ['Each statement occurs twice, so the text is the log of two requests.']

@@ -1,7 +1,7 @@
 import { toCanonicalText } from '../../engine/canonical-text.ts';
 import type { Query } from '../../engine/statements.ts';
 import type { Value } from '../../engine/values.ts';
-import type { ColumnLiterals } from './column-values.ts';
+import type { ColumnLiterals, ParentLock } from './column-values.ts';
 import type { SqlCorrections } from './corrections.ts';
 import type { SqlTransaction } from './transactions.ts';
 import type { Variant } from './variants.ts';
@@ -16,6 +16,8 @@ export interface ParameterSummary {
   readonly alternatives: ReadonlyMap<string, readonly Value[]>;
   /** Value of the parameters that are added or subtracted; `null` if there are none. */
   readonly amount: number | null;
+  /** Parameters with different labels that are taken to have one value. */
+  readonly parentLocks: readonly ParentLock[];
   /** Values of the other parameters in each transaction. */
   readonly chosen: readonly ReadonlyMap<string, Value>[];
 }
@@ -65,6 +67,9 @@ export class ValueChooser {
   readonly #corrections: SqlCorrections;
   readonly #literals: ColumnLiterals;
   readonly #alternatives = new Map<string, readonly Value[]>();
+  /** By transaction. */
+  readonly #parentLocks: readonly (readonly ParentLock[])[];
+  readonly #usedLocks = new Set<ParentLock>();
   #amount: number | null = null;
 
   constructor(
@@ -72,7 +77,13 @@ export class ValueChooser {
     ignoresCase: boolean,
     corrections: SqlCorrections,
     literals: ColumnLiterals,
+    parentLocks: readonly (readonly ParentLock[])[],
   ) {
+    // The reader can give the two parameters values of their own.
+    const isGiven = (label: string) => corrections.parameters?.has(label);
+    this.#parentLocks = parentLocks.map((locks) =>
+      locks.filter(({ parent, child }) => !isGiven(parent.label) || !isGiven(child.label)),
+    );
     this.#literals = literals;
     this.#corrections = corrections;
     this.#variant = variant;
@@ -84,6 +95,7 @@ export class ValueChooser {
       searched: [...this.#searched].filter((label) => this.#getGiven(label, 1) === undefined),
       alternatives: this.#alternatives,
       amount: this.#amount,
+      parentLocks: [...this.#usedLocks],
       canSwap: [...this.#labels.values()].some(
         (labels) =>
           labels.length > 1 && labels.some((label) => this.#getGiven(label, 1) === undefined),
@@ -93,7 +105,9 @@ export class ValueChooser {
   }
 
   #getGiven(label: string, txn: number): Value | undefined {
-    return this.#corrections.parameters?.get(label)?.[txn];
+    const { parameters } = this.#corrections;
+    const lock = this.#parentLocks.flat().find(({ child }) => child.label === label);
+    return (parameters?.get(label) ?? (lock && parameters?.get(lock.parent.label)))?.[txn];
   }
 
   chooseAmount(): number {
@@ -126,6 +140,15 @@ export class ValueChooser {
     hasSameText: boolean,
   ): Value {
     if (this.#rangeColumns.has(column)) return 2;
+    const lock = this.#parentLocks[txn]!.find(
+      ({ parent }) => parent.table === table && parent.column === column,
+    );
+    if (lock) {
+      const value = this.choose({ txn, ...lock.child }, lock.child.label, true, hasSameText);
+      if (label !== lock.child.label) this.#usedLocks.add(lock);
+      this.#chosen[txn]!.set(label, value);
+      return this.unify({ txn, table, column }, value);
+    }
     const labels = this.#labels.get(`${table}.${column}`) ?? [];
     if (!labels.includes(label)) labels.push(label);
     this.#labels.set(`${table}.${column}`, labels);
