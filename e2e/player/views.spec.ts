@@ -44,6 +44,14 @@ test('a page loads the code of a view only for its tab', async ({ page }) => {
   page.off('response', record);
   // The next test's navigation would reject a body that is still being read.
   await Promise.all(scripts);
+
+  await test.step('at frame 0, the Algorithm opens all blocks although they do not fit', async () => {
+    await figure.press('Algorithm');
+    const closed = getAlgorithm(figure).locator('section:not(.open)');
+    await expect(closed.first()).toBeVisible();
+    await page.keyboard.press('Home');
+    await expect(closed).toHaveCount(0);
+  });
 });
 
 test('a view that cannot be fetched leaves the picture and a notice', async ({
