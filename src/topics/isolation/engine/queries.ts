@@ -375,7 +375,9 @@ function storeColumns(
   if (getOuterStatement(draft, txnId)) return;
   variables.found = isAggregate ? 1 : rows.reduce((sum, { times }) => sum + times, 0);
   const formattedRows = resultRows.map((row) => Object.values(row).join(','));
-  execution!.results.push(formattedRows.join('|') || 'none');
+  // A row whose only column is NULL has an empty text, but is another result than no row.
+  const isFound = !isAggregate && rows.length > 0;
+  execution!.results.push(formattedRows.join('|') || (isFound ? 'null' : 'none'));
 }
 
 function hasAggregate(expression: Expression): boolean {

@@ -58,6 +58,7 @@ test.each([
   ['no lock is taken', BOOKING.replace(' FOR UPDATE', '')],
   ['the lock is shared', BOOKING.replace('FOR UPDATE', 'FOR SHARE')],
   ['the lock follows the check', inTransaction(CHECK.replace('id', '1'), LOCK, INSERT)],
+  ['the lock follows a check that selects a generated ID', inTransaction(CHECK, LOCK, INSERT)],
   ['another table is locked', BOOKING.replace('rooms', 'users')],
   ['the lock has another number', BOOKING.replace('$1', '$4')],
   ['the names differ', BOOKING.replace('$1', ':old').replaceAll('$1', ':new')],
