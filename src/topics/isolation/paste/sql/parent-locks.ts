@@ -1,3 +1,4 @@
+import { group } from 'd3-array';
 import type { Query } from '../../engine/statements.ts';
 import { listUses, type ParameterColumn, type ParentLock } from './column-values.ts';
 import type { ForeignKey } from './declared-keys.ts';
@@ -36,13 +37,13 @@ function listSoleParameters(transaction: SqlTransaction): readonly ParameterUse[
       }),
     ),
   );
-  const byColumn = Map.groupBy(uses, ({ table, column }) => `${table}.${column}`);
+  const byColumn = group(uses, ({ table, column }) => `${table}.${column}`);
   return [...byColumn.values()]
-    .filter((group) => group.every(({ label }) => label === group[0]!.label))
-    .map((group) => ({
-      ...group[0]!,
-      isSearch: group.some(({ isSearch }) => isSearch),
-      isLocking: group.some(({ isLocking }) => isLocking),
+    .filter((same) => same.every(({ label }) => label === same[0]!.label))
+    .map((same) => ({
+      ...same[0]!,
+      isSearch: same.some(({ isSearch }) => isSearch),
+      isLocking: same.some(({ isLocking }) => isLocking),
     }));
 }
 

@@ -1,3 +1,4 @@
+import { group } from 'd3-array';
 import { isNegation } from '#paste/games/meaning.ts';
 import { isGroup } from '#paste/games/members.ts';
 import { MAX_LINE_LENGTH, NotationError, removeQuotes } from '#paste/games/statements.ts';
@@ -84,7 +85,7 @@ export function assertValuesAsWritten(moves: readonly Move[], lines: readonly Li
     const line = lines.find(({ number }) => number === move.line.number)!;
     return value ? { line, value, isReport: move.report !== undefined } : [];
   });
-  for (const uses of Map.groupBy(occurrences, ({ value }) => fold(value)).values()) {
+  for (const uses of group(occurrences, ({ value }) => fold(value)).values()) {
     const first = uses[0]!;
     if (uses.every(isStrayWord)) {
       const predicate = `has “${first.value}” after its step. If that is a value, put it in double quotes.`;
