@@ -6,7 +6,7 @@ import { type Editor, getControlId } from './editor.svelte.ts';
 
 const { editor }: { editor: Editor } = $props();
 
-/** The simulators of the talk's topics. */
+/** IDs and titles of the talk's topics that have a simulator. */
 const simulators = $derived(
   Object.entries(editor.simulators).filter(([topic]) =>
     editor.items.some(({ figure }) => figure?.topic === topic),
@@ -25,7 +25,7 @@ const simulators = $derived(
     Play or type your own example in a simulator, and press <b>Embed</b> and then
     <b>Add to my talk</b>. Or take a prepared one from the gallery.
   </p>
-  {#each simulators as [topic, { title }] (topic)}
+  {#each simulators as [topic, title] (topic)}
     <a class="button main" href={withBase(getSimulatorPath(topic))}>Simulator: {title}</a>
   {:else}
     <a class="button main" href={withBase('/simulators/')}>Simulators</a>

@@ -9,7 +9,7 @@ import { type Editor, getControlId } from './editor.svelte.ts';
 import Field from './Field.svelte';
 import PlaceMenu from './PlaceMenu.svelte';
 import RowButtons from './RowButtons.svelte';
-import { getRunLink } from './run-link.ts';
+import { fetchSimulatorScenarios, getRunLink } from './run-link.ts';
 import SlideFields from './SlideFields.svelte';
 
 interface Props {
@@ -91,8 +91,10 @@ const kind = $derived.by(() => {
             Add a figure below
           </button>
           {#if figure}
-            {@const { path, label } = getRunLink(figure, editor.simulators)}
-            <a class="button" href={withBase(path)}>{label}</a>
+            {#await fetchSimulatorScenarios() then scenarios}
+              {@const { path, label } = getRunLink(figure, scenarios)}
+              <a class="button" href={withBase(path)}>{label}</a>
+            {/await}
           {/if}
         </div>
       {/if}

@@ -20,7 +20,6 @@ import {
   removeSection,
 } from '#player/talk/talk-edits.ts';
 import { getRemovedId, loadRemovals, type Removal, restore, storeRemovals } from './removals.ts';
-import type { Simulators } from './run-link.ts';
 
 /** A longer talk opens with its sections folded. */
 const MAX_UNFOLDED_SLIDES = 15;
@@ -42,9 +41,10 @@ export class Editor {
   expanded: string | null = $state(null);
   readonly items: readonly TalkItem[] = $derived(listItems(this.talk));
 
-  readonly simulators: Simulators;
+  /** Titles of the topics that have a simulator, by their IDs. */
+  readonly simulators: Readonly<Record<string, string>>;
 
-  constructor(simulators: Simulators) {
+  constructor(simulators: Editor['simulators']) {
     this.simulators = simulators;
     this.reload();
     this.#foldLongTalk();
