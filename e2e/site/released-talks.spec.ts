@@ -31,7 +31,7 @@ async function expectTextSlide(
   await page.keyboard.press('PageDown');
   await expect(page.getByRole('heading')).toHaveText(title);
   for (const text of [...points, ...table.flat()].filter(Boolean))
-    await expect(page.getByText(text, { exact: true })).toBeVisible();
+    await expect(page.getByRole('main').getByText(text, { exact: true })).toBeVisible();
 }
 
 // `compat/` checks the facts of each stop.
