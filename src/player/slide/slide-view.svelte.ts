@@ -2,6 +2,7 @@ import { flushSync, mount, tick } from 'svelte';
 import type { EmbedContext } from '../embed/context.ts';
 import { listDrawnEntries, listEntries, showEntries } from '../legend/drawn-entries.ts';
 import { waitForMotion } from '../legend/wait-for-motion.ts';
+import { reportFit } from '../talk/report-fit.ts';
 import { createFitter } from './fit.ts';
 import StateLine from './StateLine.svelte';
 
@@ -64,6 +65,7 @@ export function fillFrame(context: EmbedContext): void {
   window.addEventListener('resize', refit);
   matchMedia('print').addEventListener('change', refit);
   document.fonts.addEventListener('loadingdone', refit);
+  void reportFit(root, () => root.offsetHeight === fittedHeight);
   $effect.root(() => {
     $effect(() => {
       void player.frame;

@@ -35,3 +35,8 @@ export interface WidthReport {
   readonly type: 'talk:width';
   readonly width: number;
 }
+
+/** Sent once, when a slide or a what-if is laid out for its iframe, and will not jump if shown. */
+export interface FitReport {
+  readonly type: 'talk:fitted';
+}

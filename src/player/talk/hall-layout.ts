@@ -1,4 +1,5 @@
 import type { WidthReport } from './cue.ts';
+import { reportFit } from './report-fit.ts';
 
 /**
  * Layout of a what-if in a talk. The figure finds the narrowest width at which it fits its iframe's
@@ -29,13 +30,17 @@ function findWidth(root: HTMLElement, aspect: number): number {
 export function layOutForHall(root: HTMLElement): void {
   document.documentElement.dataset.hall = '';
   root.dataset.low = '';
+  let width = 0;
   const report = (): void => {
     if (innerHeight === 0) return;
-    const width = findWidth(root, innerWidth / innerHeight);
+    width = findWidth(root, innerWidth / innerHeight);
     window.parent.postMessage({ type: 'talk:width', width } satisfies WidthReport, '*');
   };
   report();
   addEventListener('resize', report);
+  document.fonts.addEventListener('loadingdone', report);
+  // The iframe's width is rounded after scaling.
+  void reportFit(root, () => 'ready' in root.dataset && Math.abs(innerWidth - width) <= 2);
   new MutationObserver(report).observe(root, { attributeFilter: ['data-scenario'] });
   // A step may only shrink the figure, so that its scale does not go back and forth.
   new ResizeObserver(() => {
