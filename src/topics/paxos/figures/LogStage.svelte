@@ -1,5 +1,4 @@
 <script lang="ts">
-import { attachArrowKeys } from '#drawing/arrow-keys.ts';
 import Button from '#drawing/controls/Button.svelte';
 import { describePicture } from '#drawing/description.svelte.ts';
 import Legend from '#drawing/Legend.svelte';
@@ -11,18 +10,17 @@ import Stage from '#drawing/Stage.svelte';
 import type { RefusedAction } from '#player/stage.ts';
 import { getStage } from '#player/stage-context.ts';
 import type { logEngine } from '../engine/log/engine.ts';
-import { memberName, slotName } from '../engine/log/names.ts';
+import { memberName } from '../engine/log/names.ts';
 import { rules } from '../engine/log/rules.ts';
 import type { Command } from '../engine/log/types.ts';
 import { describeLog, formatCommand } from './log/describe-log.ts';
 import FeedbackPanel from './log/FeedbackPanel.svelte';
+import LogButtons from './log/LogButtons.svelte';
+import { getRowY, layOutSlots, ROW_HEIGHT } from './log/layout.ts';
 import {
   createLogFeedback,
-  describeIntent,
   findHint,
-  getCellIntent,
   getHintTarget,
-  isIntentLegal,
   type LogIntent,
 } from './log/log-interaction.ts';
 import { createLogView, type LogFrame } from './log/log-view.ts';
@@ -68,15 +66,9 @@ const reasons = $derived(
   ),
 );
 
-/** CSS pixels: the slots' numbers, a row for each member, and what is to be done in each slot. */
-const HEADER_HEIGHT = 24;
-const ROW_HEIGHT = 50;
-const y = (member: number) => HEADER_HEIGHT + member * ROW_HEIGHT;
-const footerY = $derived(y(view.rows.length) + 4);
+const footerY = $derived(getRowY(view.rows.length) + 4);
 const slots = $derived(view.columns.length);
-const left = (slot: number) => `${(100 * slot) / slots}%`;
-const centre = (slot: number) => `${(100 * (slot + 0.49)) / slots}%`;
-const width = $derived(`${98 / slots}%`);
+const { left, centre, width } = $derived(layOutSlots(slots));
 
 function press(intent: LogIntent) {
   if (intent.type !== 'choose') return controller?.act(intent);
@@ -132,7 +124,7 @@ describePicture(() => describeLog(view));
         class="lane"
         class:picked={controller?.selection.member === member}
         x="-54"
-        y={y(member) + 19}
+        y={getRowY(member) + 19}
         text-anchor="end"
       >
         {name}
@@ -142,12 +134,12 @@ describePicture(() => describeLog(view));
         data-shared-id="role {member}"
         data-motion-phase="2"
         x="-54"
-        y={y(member) + 35}
+        y={getRowY(member) + 35}
         text-anchor="end"
       >
         {isUp ? (isLeader ? 'leader' : '') : 'crashed'}
       </text>
-      <svg x="-28" y={y(member) + 23} overflow="visible">
+      <svg x="-28" y={getRowY(member) + 23} overflow="visible">
         <Machine isHeadOnly width={34} isSilent={!isUp} {isLeader} gaze={[0.8, 0]} />
       </svg>
       {#each cells as { slot, isGap, isChosen } (slot)}
@@ -164,7 +156,7 @@ describePicture(() => describeLog(view));
           data-motion-phase="2"
           x={left(slot)}
           {width}
-          y={y(member)}
+          y={getRowY(member)}
           height={ROW_HEIGHT - 8}
           rx="3"
         />
@@ -172,7 +164,7 @@ describePicture(() => describeLog(view));
           <text
             class="small wrong"
             x={centre(slot)}
-            y={y(member) + 25}
+            y={getRowY(member) + 25}
             text-anchor="middle"
             data-part-of="slot {slot + 1}"
           >
@@ -187,8 +179,8 @@ describePicture(() => describeLog(view));
           class="applied"
           data-part=""
           x2="{(100 * appliedCount) / slots - 0.3}%"
-          y1={y(member) + ROW_HEIGHT - 5}
-          y2={y(member) + ROW_HEIGHT - 5}
+          y1={getRowY(member) + ROW_HEIGHT - 5}
+          y2={getRowY(member) + ROW_HEIGHT - 5}
         />
       {/if}
     {/each}
@@ -198,7 +190,7 @@ describePicture(() => describeLog(view));
           <svg
             x={left(slot)}
             {width}
-            y={y(member) + 8}
+            y={getRowY(member) + 8}
             height="26"
             overflow="visible"
             data-part-of="slot {slot + 1}, {name} slot {slot + 1}"
@@ -250,7 +242,7 @@ describePicture(() => describeLog(view));
       {/if}
     {/each}
     {#each reasons as { number, member, slot } (`${number} ${member} ${slot}`)}
-      <ReasonMark {number} x={left(slot)} y={y(member)} />
+      <ReasonMark {number} x={left(slot)} y={getRowY(member)} />
     {/each}
   {/snippet}
   {#snippet panel()}
@@ -290,34 +282,7 @@ describePicture(() => describeLog(view));
 </Stage>
 
 {#snippet presses()}
-  <div data-arrows="" {@attach attachArrowKeys(slots)}>
-    {#each view.rows as { member, name, cells } (member)}
-      {#each cells as { slot, value, isLearned } (slot)}
-        {@const intent = getCellIntent(logState, member, slot)}
-        <button
-          type="button"
-          class:open={isIntentLegal(logState, intent) && !isLearned}
-          data-name="cell-{member}-{slot}"
-          aria-label="{name}, {slotName(slot)}: {value ?? 'empty'}{isLearned
-            ? ', known to be chosen'
-            : ''}. {describeIntent(logState, intent)}."
-          style="left: {left(slot)}; width: {width}; top: {y(member)}px; height: {ROW_HEIGHT - 8}px"
-          onclick={() => press(intent)}
-        ></button>
-      {/each}
-    {/each}
-  </div>
-  <div>
-    {#each view.rows as { member, name, promiseText } (member)}
-      <button
-        type="button"
-        data-name="member-{member}"
-        aria-label="{name}, {promiseText}. Press for what it can do."
-        style="right: 100%; width: var(--names); top: {y(member)}px; height: {ROW_HEIGHT - 8}px"
-        onclick={() => pickMember(member)}
-      ></button>
-    {/each}
-  </div>
+  <LogButtons {logState} {view} {press} {pickMember} />
 {/snippet}
 
 <style>
