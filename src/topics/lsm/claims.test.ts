@@ -9,6 +9,7 @@ import {
 } from './engine/sim/compaction-facts.ts';
 import { simEngine } from './engine/sim/engine.ts';
 import { listWrongReads } from './engine/sim/invariants.ts';
+import { countLostWrites, logsWrites } from './engine/sim/log-facts.ts';
 import { applySettings, readSettings } from './engine/sim/settings.ts';
 import type {
   Command,
@@ -48,6 +49,8 @@ const chooseConfig = (config: SimConfig, { pick }: Chooser) =>
     rules: pick(RULES),
   });
 
+const RESTART: readonly SimAction[] = [{ type: 'crash' }, { type: 'recover' }];
+
 /** Mostly lets the store work, and uses few keys, so that their versions meet in compactions. */
 function chooseActions({ state }: SimFrame, { draw, pick }: Chooser): SimAction[] | null {
   const { config, snapshots, job } = state;
@@ -55,6 +58,7 @@ function chooseActions({ state }: SimFrame, { draw, pick }: Chooser): SimAction[
     return [{ type: 'release', seq: snapshots[0]! }];
   const pending = simEngine.pendingAction!(state);
   if (pending && draw(12) > 0) return [pending];
+  if (config.rules.skipLog && draw(8) === 0) return [...RESTART, ...RESTART];
   const key = pick([config.trackedKey ?? 0, 0, 1, 2, draw(config.keys)]);
   const put: Command = { kind: 'put', key, value: draw(100) };
   const commands: Command[] = [put, put, put, put, { kind: 'delete', key }, { kind: 'get', key }];
@@ -100,6 +104,19 @@ checkClaims<SimFrame, SimConfig>(
       );
       if (wrong.length === 0) return null;
       return [listWrongReads(state, state.acknowledged!, state.seq).map(({ key }) => key), wrong];
+    },
+    'writes go to the WAL exactly if the run’s first frame says so'(frame, { frames }) {
+      if (!findEvent(frame, 'acknowledged')) return null;
+      const [{ state: start }] = frames as [SimFrame];
+      return [logsWrites(start.config), frame.state.counters.walBytes > start.counters.walBytes];
+    },
+    'a crash loses the stored writes that recovery does not bring back'(frame, { frames }) {
+      const event = findEvent(frame, 'crashed');
+      if (!event) return null;
+      const recovered = simEngine.step(frame.state, { type: 'recover' }).state;
+      const kept = new Set(listEntries(recovered).map(({ seq }) => seq));
+      const lost = listEntries(frames[frame.index - 1]!.state).filter(({ seq }) => !kept.has(seq));
+      return [countLostWrites(event), lost.length];
     },
     'an entry that is kept for a snapshot is what an open snapshot sees'(frame) {
       const [entry, { state }] = [findKept(frame), frame];
@@ -165,18 +182,21 @@ checkClaims<SimFrame, SimConfig>(
   },
 );
 
-test('a crash without the WAL reports all three lost keys', () => {
+test('without the WAL, a crash loses all three keys, and a second crash no further one', () => {
   const { config, seed } = getScenario(lsm, 'empty-ratio-4');
-  const actions: SimAction[] = [
-    ...[0, 2, 3].map(
-      (key): SimAction => ({ type: 'manual', command: { kind: 'put', key, value: 1 } }),
-    ),
-    { type: 'crash' },
-    { type: 'recover' },
-  ];
-  const state = actions.reduce(
-    (before, action) => simEngine.step(before, action).state,
-    simEngine.init({ ...config, rules: { skipLog: true } }, seed),
+  const puts = [0, 2, 3].map(
+    (key): SimAction => ({ type: 'manual', command: { kind: 'put', key, value: 1 } }),
   );
-  expect(simEngine.invariants.durability!(state)).toMatch(/\ba\b.*\b2\b/);
+  let state = simEngine.init({ ...config, rules: { skipLog: true } }, seed);
+  const losses: number[] = [];
+  for (const action of [...puts, ...RESTART, ...RESTART]) {
+    const step = simEngine.step(state, action);
+    state = step.state;
+    for (const event of step.events)
+      if (event.kind === 'crashed') losses.push(countLostWrites(event));
+  }
+  expect(losses).toEqual([3, 0]);
+  expect(listWrongReads(state, state.acknowledged!, state.seq).map(({ key }) => key)).toEqual([
+    0, 2, 3,
+  ]);
 });

@@ -1,6 +1,7 @@
 import { RANDOM_WRITE_COUNT } from './actions.ts';
 import { isAtStopLimit, needsRotation, peekWrite, UNTIL_FULL } from './client.ts';
 import { describeBackgroundStep } from './compaction-captions.ts';
+import { countLostWrites, logsWrites } from './log-facts.ts';
 import {
   formatKey,
   formatMicros,
@@ -176,7 +177,7 @@ function describeInitialState({ seq, version, config }: SimState): string {
     seq === 0
       ? 'The store is empty.'
       : `After ${formatUngroupedCount(seq, 'write')}, the store has ${tables} on disk.`;
-  if (config.rules.skipLog) return `${contents} The WAL is off, so writes go only to the memtable.`;
+  if (!logsWrites(config)) return `${contents} The WAL is off, so writes go only to the memtable.`;
   return seq === 0
     ? `${contents} Each write will go to the write-ahead log (WAL) and to the memtable.`
     : `${contents} New writes go to the WAL and the memtable.`;
@@ -192,7 +193,7 @@ function countHiddenValues({ memtable, immutable, version }: SimState, entry: En
 /** Describes a write that takes one frame, from its log record to its acknowledgement. */
 function describeWholeWrite(state: SimState, entry: Entry): string {
   const call = formatWrite(state.config, entry);
-  if (state.config.rules.skipLog)
+  if (!logsWrites(state.config))
     return `${call} goes only to the memtable. The store acknowledges it without writing to the WAL.`;
   const hidden = countHiddenValues(state, entry);
   const older = formatUngroupedCount(hidden, 'older value');
@@ -260,11 +261,12 @@ function nameSource({ place, level }: ReadStep): string {
   return place === 'memtable' ? 'the memtable' : 'the immutable memtable';
 }
 
-function describeCrash({ lost, logged }: Event<'crashed'>): string {
-  if (logged > 0)
-    return `The process crashes and loses its memtable. The WAL on disk still holds ${formatUngroupedCount(logged, 'write')} for recovery.`;
-  return lost > 0
-    ? `The process crashes and loses ${formatUngroupedCount(lost, 'write')} in its memtable. The WAL has no copy.`
+function describeCrash(event: Event<'crashed'>): string {
+  const lost = countLostWrites(event);
+  if (lost > 0)
+    return `The process crashes and loses ${formatUngroupedCount(lost, 'write')} in its memtable. The WAL has no copy.`;
+  return event.logged > 0
+    ? `The process crashes and loses its memtable. The WAL on disk still holds ${formatUngroupedCount(event.logged, 'write')} for recovery.`
     : 'The process crashes while its memtable is empty, so this crash loses no write.';
 }
 
