@@ -1,19 +1,60 @@
+import { getCourse } from '#core/engine.ts';
 import { checkClaims } from '#core/testing/check-claims.ts';
 import type { Chooser, RandomRun } from '#core/testing/random-runs.ts';
-import { getText, type Id, type ListElement, listVisible, toKey } from './engine/algorithm.ts';
+import { getText, type ListElement, listVisible, toKey } from './engine/algorithm.ts';
 import { countAvoidableBrokenPairs } from './engine/broken-pairs.ts';
-import { findIntrusion } from './engine/interleaving.ts';
+import {
+  findIntrusion,
+  hasConcurrentInserts,
+  listConcurrentElements,
+} from './engine/interleaving.ts';
 import type { Replica } from './engine/replica.ts';
-import { getCaption } from './engine/session/captions.ts';
+import { getFirstReceiver, listReceivedChains } from './engine/session/facts.ts';
 import { createEditAction } from './engine/session/input.ts';
 import { getReplica, isFullySynced } from './engine/session/references.ts';
-import type { SessionAction, SessionConfig } from './engine/session/types.ts';
+import type { SessionAction, SessionConfig, SessionState } from './engine/session/types.ts';
+import { meetsDefinition, splitsPassage } from './engine/testing/interleaving-definitions.ts';
 import { createAlgorithmPanels, hasConverged } from './figures/sideways/panels.ts';
 import { scenarios } from './scenarios/index.ts';
 import type { SessionFrame } from './scenarios/scripted-session.ts';
 import { simulator } from './simulator.ts';
 
 type Run = RandomRun<SessionFrame, SessionConfig>;
+
+/** Deletes, from right to left, every character that is concurrent with no other. */
+function deleteSharedText(state: SessionState, author: number): readonly SessionAction[] {
+  const { doc, log } = getReplica(state, 0, author);
+  const contested = new Set(listConcurrentElements(doc, log));
+  const mask = listVisible(doc).map((each) =>
+    (contested.has(each) ? ' ' : '#').repeat(each.value.length),
+  );
+  return [...mask.join('').matchAll(/#+/g)]
+    .reverse()
+    .map(({ index, 0: { length } }) =>
+      createEditAction(state, 0, author, { from: index, to: index + length, text: '' }),
+    );
+}
+
+/** Lets one author put a character on both sides of the text, and another type inside it. */
+function encloseText(
+  state: SessionState,
+  author: number,
+  inside: number,
+): readonly SessionAction[] {
+  const other = (author + 1) % state.online.length;
+  const type = (who: number, at: number, text: string) =>
+    createEditAction(state, 0, who, { from: at, to: at, text });
+  const { length } = getText(getReplica(state, 0, author).doc);
+  const connect = (online: boolean): readonly SessionAction[] =>
+    state.online.map((_, each) => ({ type: 'online', author: each, online }));
+  return [
+    ...connect(false),
+    type(author, length, ')'),
+    type(author, 0, '('),
+    type(other, inside, '*'),
+    ...connect(true),
+  ];
+}
 
 /** Types and deletes in the editors, connects them, or leaves the choice to the What if menu. */
 function chooseActions(
@@ -28,16 +69,19 @@ function chooseActions(
   );
   if (queue.length > 0 && draw(8) > 0) return [...deliveries, { type: 'compare' }];
   const [author, choice] = [draw(online.length), draw(20)];
+  const { length } = getText(getReplica(state, 0, author).doc);
+  if (isFullySynced(state) && length > 1 && draw(3) === 0)
+    return hasConcurrentInserts(getReplica(state, 0, author))
+      ? deleteSharedText(state, author)
+      : encloseText(state, author, 1 + draw(length - 1));
   if (choice < 3) return null;
   if (choice < 4) return [draw(3) ? { type: 'undo', author } : { type: 'join' }];
   if (choice < 7) {
     const isApart = online.includes(false);
     return online.map((_, each) => ({ type: 'online', author: each, online: isApart }));
   }
-  const { length } = getText(getReplica(state, 0, author).doc);
   const from = [0, 0, length, draw(length + 1)][draw(4)]!;
   const to = Math.min(length, from + (choice < 12 ? 1 + draw(3) : 0));
-  // No character is typed twice, so a quotation identifies its characters.
   const codes = Array.from({ length: choice < 10 ? 0 : 1 + draw(3) }, (_, i) => 3 * index + i);
   const text = String.fromCodePoint(...codes.map((code) => 0x4e00 + code));
   return [createEditAction(state, 0, author, { from, to, text })];
@@ -56,35 +100,6 @@ function judgeEdit({ action, index, state }: SessionFrame, { frames }: Run) {
     each.networks.map((_, i) => isInterleaved(getReplica(each, i, action.author))),
   );
   return { action, old: old!, now: now! };
-}
-
-/** Returns a test of whether the author of one character had another when typing it. */
-function createSeenTest({ log }: Replica): (one: Id, other: Id) => boolean {
-  const vectors = new Map(log.map((each) => [toKey(each.operation.id), each.dependencies]));
-  return (one, other) => vectors.get(toKey(one))![other.replica]! >= other.counter;
-}
-
-/**
- * Interleaving between two authors, defined without origins: a visible character has concurrent visible
- * text on both sides, and no text that both authors had, not even a tombstone, lies in between.
- */
-function splitsPassage(replica: Replica): boolean {
-  const hadSeen = createSeenTest(replica);
-  const { doc } = replica;
-  return doc.some(({ id, deleted }, at) => {
-    const isConcurrent = (other: ListElement) => !hadSeen(id, other.id) && !hadSeen(other.id, id);
-    const findPassage = (side: readonly ListElement[]) => {
-      const end = side.find((other) => !other.deleted && isConcurrent(other));
-      return end && { end, gap: side.slice(0, side.indexOf(end)) };
-    };
-    const left = !deleted && findPassage(doc.slice(0, at).reverse());
-    const right = left && findPassage(doc.slice(at + 1));
-    if (!left || !right) return false;
-    const later = left.end.time > right.end.time ? left.end : right.end;
-    return ![...left.gap, ...right.gap].some(
-      (other) => hadSeen(id, other.id) && hadSeen(later.id, other.id),
-    );
-  });
 }
 
 /** Whether two authors have exchanged all operations whenever one of them has received any. */
@@ -109,27 +124,8 @@ function diffText({ state, index }: SessionFrame, { frames }: Run, algorithm: nu
   return { added: subtract(now!, old!), removed: subtract(old!, now!) };
 }
 
-const squeeze = (text: string): string => text.replace(/[\s/…]/g, '');
 const joinText = (elements: readonly ListElement[]): string =>
-  squeeze(elements.map(({ value }) => value).join(''));
-
-/** Lists a caption's quotations without whitespace. One with an ellipsis is completed from `texts`. */
-const listQuotations = (caption: string, texts: readonly string[]): readonly string[] =>
-  [...caption.matchAll(/“(.*?)”/g)].map(([, quoted]) => {
-    const start = squeeze(quoted!);
-    return (quoted!.includes('…') && texts.find((text) => text.startsWith(start))) || start;
-  });
-
-/** Returns the caption of a whole delivery that leaves the replicas apart, and the new characters. */
-function readDelivery(frame: SessionFrame, run: Run) {
-  const [{ state, events, index }, algorithm] = [frame, run.seed % 2];
-  if (events[0]?.kind !== 'delivered' || isFullySynced(state)) return null;
-  const old = getReplica(run.frames[index - 1]!.state, 0, state.focusedAuthor).versionVector;
-  const added = diffText(frame, run, algorithm).added.filter(
-    ({ id }) => id.counter > old[id.replica]!,
-  );
-  return { caption: getCaption(state, events, algorithm), added };
-}
+  elements.map(({ value }) => value).join('');
 
 checkClaims<SessionFrame, SessionConfig>(
   {
@@ -152,6 +148,11 @@ checkClaims<SessionFrame, SessionConfig>(
       const replicas = listReplicas(frame).filter((_, i) => i === 0 || i === 1 + (run.seed % 3));
       return [replicas.map(isInterleaved), replicas.map(splitsPassage)];
     },
+    'the verdict follows the written definition': (frame, { seed }) => {
+      if (frame.state.merging) return null;
+      const replicas = listReplicas(frame).filter((_, i) => i === 0 || i === 1 + (seed % 3));
+      return [replicas.map(isInterleaved), replicas.map(meetsDefinition)];
+    },
     'a text without tombstones that breaks Definition 4 of the Fugue paper is interleaved': (
       frame,
     ) => {
@@ -173,22 +174,45 @@ checkClaims<SessionFrame, SessionConfig>(
       const panels = createAlgorithmPanels(input, compared);
       return [panels.map(({ badge }) => badge?.tone === 'bad'), verdicts];
     },
-    'text that is quoted as received is the receiver’s new text': (frame, run) => {
-      const delivery = readDelivery(frame, run);
-      if (!delivery || /\d runs/.test(delivery.caption)) return null;
-      const text = joinText(delivery.added);
-      return [listQuotations(delivery.caption, [text])[0] ?? '', text];
+    'received text is the receiver’s new text': (frame, run) => {
+      const [
+        {
+          state,
+          events: [event],
+          index,
+        },
+        algorithm,
+      ] = [frame, run.seed % 2];
+      if (event?.kind !== 'delivered' || !event.count) return null;
+      const old = getReplica(run.frames[index - 1]!.state, 0, state.focusedAuthor).versionVector;
+      const added = diffText(frame, run, algorithm).added.filter(
+        ({ id }) => id.counter > old[id.replica]!,
+      );
+      const texts = listReceivedChains(state, algorithm, event.count).map(({ text }) => text);
+      // Several chains arrive in the order of typing, which need not be that of the text.
+      const normalize = (text: string) => (texts.length > 1 ? [...text].sort().join('') : text);
+      return [normalize(texts.join('')), normalize(joinText(added))];
     },
-    'an undo or redo quotes the text that it deletes and restores': (frame, run) => {
-      if (frame.action?.type !== 'undo' && frame.action?.type !== 'redo') return null;
+    'an undo or redo reports the text that it deletes and restores': (frame, run) => {
+      const [event] = frame.events;
+      if (event?.kind !== 'edit' || event.how === 'typed') return null;
       const { removed, added } = diffText(frame, run, 0);
-      const texts = [removed, added].map(joinText);
-      const quoted = listQuotations(getCaption(frame.state, frame.events), texts);
-      return [quoted.filter(Boolean), texts.filter(Boolean)];
+      return [[event.removed, event.text], [removed, added].map(joinText)];
     },
-    'the author who is said to receive first does so': ({ state, events }) => {
-      const name = /(\w+) receives first/.exec(getCaption(state, events))?.[1];
-      return name ? [name, state.config.authors[state.queue[0]![1]]] : null;
+    'the author who receives first has the first new operations': ({ state, events }, run) => {
+      if (events[0]?.kind !== 'sync') return null;
+      const { engine } = run.scenario;
+      const action = getCourse(run.scenario, run.config)(state, {
+        actionCount: 0,
+        hasDeviated: true,
+      });
+      const next: SessionState = engine.step(state, action).state;
+      const countOperations = (each: SessionState, author: number) =>
+        getReplica(each, 0, author).log.length;
+      const receiver = state.online.findIndex(
+        (_, i) => countOperations(next, i) > countOperations(state, i),
+      );
+      return [getFirstReceiver(state), receiver];
     },
   },
 );

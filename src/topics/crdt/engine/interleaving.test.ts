@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest';
-import { getText } from './algorithm.ts';
+import { createDraw } from '#core/random.ts';
+import { scaleRunsToTenth } from '#core/testing/thorough.ts';
+import { getText, listVisible } from './algorithm.ts';
 import { findIntrusion } from './interleaving.ts';
 import { ALGORITHMS } from './plain/index.ts';
 import { SCRIPTS } from './preset-scripts.ts';
 import { syncAll } from './replica.ts';
 import { runScript, type Script, type ScriptStep } from './script.ts';
+import { meetsDefinition } from './testing/interleaving-definitions.ts';
 
 const IDS = ['causal-tree', 'yata', 'fugue', 'fugue-max'];
 
@@ -91,4 +94,41 @@ test.each([
 ])('after %s, the text is %s and its verdict is right', (_, text, steps, expected) => {
   const replica = merge(toScript(...HEADINGS, ...steps), 'causal-tree');
   expect([getText(replica.doc), findIntrusion(replica) !== null]).toEqual([text, expected]);
+});
+
+test('a passage ends at shared text that its author has received in the meantime', () => {
+  const steps: ScriptStep[] = [
+    insert('Ben', 0, 'a'),
+    insert('Cleo', 0, 'b'),
+    { sync: ['Ben', 'Cleo'] },
+    ...[insert('Ada', 0, 'c'), insert('Ada', 0, 'd'), remove('Ada', 0, 1)],
+    { sync: ['Ada', 'Cleo'] },
+    // Both had “ba”, and they type at its two ends.
+    ...[insert('Ada', 0, 'f'), insert('Ben', 2, 'g')],
+  ];
+  const replica = merge({ replicas: ['Ada', 'Ben', 'Cleo'], steps }, 'causal-tree');
+  expect([getText(replica.doc), findIntrusion(replica)]).toEqual(['fbagc', null]);
+});
+
+test('while a merged text is deleted in any order, its verdict follows the written definition', () => {
+  const replicas = ['Ada', 'Ben', 'Cleo'];
+  const draw = createDraw(Number(process.env.SEED ?? 1));
+  for (let run = 0; run < scaleRunsToTenth(10_000); run += 1) {
+    const id = IDS[draw(2) * draw(IDS.length)]!;
+    const typed = [0, 0, 0];
+    const steps = Array.from({ length: 14 }, (): ScriptStep => {
+      const from = draw(3);
+      if (draw(4) === 0) return { send: [replicas[from]!, replicas[(from + 1 + draw(2)) % 3]!] };
+      typed[from]! += 1;
+      return insert(replicas[from]!, draw(2) * draw(typed[from]!), 'x');
+    });
+    let replica = merge({ replicas, steps }, id);
+    for (let count = replica.doc.length; count > 2; count -= 1) {
+      const target = listVisible(replica.doc)[draw(count)];
+      const doc = replica.doc.map((each) => (each === target ? { ...each, deleted: true } : each));
+      replica = { ...replica, doc };
+      if ((findIntrusion(replica) !== null) !== meetsDefinition(replica))
+        expect.fail(JSON.stringify({ id, steps, deleted: doc.map(({ deleted }) => deleted) }));
+    }
+  }
 });

@@ -162,12 +162,18 @@ function findSplit(
     // The last character of a run stands for all, which keeps the search linear in long pastes.
     if (!next.deleted && isTypedNext(intruder, next)) continue;
     const findPassage = ({ id }: ListElement, step: number): number | null => {
+      const known = doc.slice(start + 1, end).filter((each) => hadSeen(intruder, each));
       for (let i = at + step; doc[i]; i += step) {
         const each = doc[i]!;
         // A passage ends at text that both authors had.
-        if (hadSeen(intruder, each) && hadSeen(later, each)) return null;
-        if (!each.deleted && each.id.replica === id.replica && isConcurrent(each, intruder))
-          return i;
+        if (hadSeen(intruder, each)) {
+          if (hadSeen(later, each)) return null;
+          known.push(each);
+        }
+        if (each.deleted || each.id.replica !== id.replica || !isConcurrent(each, intruder))
+          continue;
+        // Its author may have received such text after typing the neighbours.
+        if (!known.some((other) => hadSeen(each, other))) return i;
       }
       return null;
     };

@@ -3,6 +3,7 @@ import { isSameId, listVisible } from '../algorithm.ts';
 import { findIntrusion } from '../interleaving.ts';
 import { splitGraphemes } from '../script.ts';
 import { getTextByRefs } from './editing.ts';
+import { getFirstReceiver } from './facts.ts';
 import { getStepAtBeat } from './merge.ts';
 import {
   type Compared,
@@ -82,7 +83,7 @@ function describeFrame(
       return `${getAuthorName(state, event.from)} starts to send operations to ${getAuthorName(state, event.to)}.`;
     case 'sync': {
       const subject = event.between.length > 2 ? 'All replicas' : formatList(state.config.authors);
-      return `${subject} start to exchange their operations. ${getAuthorName(state, state.queue[0]![1])} receives first.`;
+      return `${subject} start to exchange their operations. ${getAuthorName(state, getFirstReceiver(state))} receives first.`;
     }
     case 'batch':
       return 'From here on, each delivery is one step instead of one step per character.';

@@ -1,16 +1,14 @@
 import {
   type Doc,
   getElementIndex,
-  getText,
   type Id,
-  type Insert,
   isSameId,
   listVisible,
   type Operation,
 } from '../algorithm.ts';
-import { continuesBatch } from '../runs.ts';
 import { getStructure, splitIntoRuns } from '../structure.ts';
 import { findDecidingComparison } from './comparison.ts';
+import { listLatest, listReceivedChains } from './facts.ts';
 import { formatAuthors, getReplica } from './references.ts';
 import { describeReason, quoteStart, type StepContext } from './step-captions.ts';
 import type { SessionState } from './types.ts';
@@ -18,23 +16,6 @@ import type { SessionState } from './types.ts';
 /** Captions of whole runs: characters that were typed one after another. */
 
 const MAX_QUOTED_ELEMENTS = 60;
-
-/** Lists the last `count` operations of the focused replica. */
-const listLatest = (state: SessionState, algorithm: number, count: number): readonly Operation[] =>
-  getReplica(state, algorithm, state.focusedAuthor)
-    .log.slice(-count)
-    .map(({ operation }) => operation);
-
-/** Groups insertions into chains, in which each character was typed after the one before it. */
-function listChains(operations: readonly Operation[]): readonly (readonly Insert[])[] {
-  const chains: Insert[][] = [];
-  for (const [i, operation] of operations.entries()) {
-    if (operation.kind !== 'insert') continue;
-    if (i > 0 && continuesBatch(operations[i - 1]!, operation)) chains.at(-1)!.push(operation);
-    else chains.push([operation]);
-  }
-  return chains;
-}
 
 /** Quotes the run that starts at an element, up to where it changes between text and tombstones. */
 function quoteRun(doc: Doc, id: Id): string {
@@ -94,17 +75,20 @@ export function describeReceivedRuns(
   const [sender, receiver] = [from, state.focusedAuthor].map((i) => state.config.authors[i]!);
   const { doc } = getReplica(state, algorithm, state.focusedAuthor);
   const { indexOf } = getStructure(doc);
-  const received = listLatest(state, algorithm, count);
-  const chains = listChains(received).map((chain) => chain.map(({ id }) => doc[indexOf(id)]!));
-  const visibleChains = chains.filter((chain) => chain.some(({ deleted }) => !deleted));
-  if (visibleChains.length === 0) return describeDeletions(state, received);
+  const chains = listReceivedChains(state, algorithm, count);
+  const visibleChains = chains.filter(({ text }) => text !== '');
+  if (visibleChains.length === 0)
+    return describeDeletions(state, listLatest(state, algorithm, count));
   if (visibleChains.length === 1) {
-    const chain = visibleChains[0]!;
-    const receives = `${receiver} receives ${quoteStart(getText(chain))}.`;
-    if (chain[0]!.deleted) return `${receives} Its deleted start stays in the tree as tombstones.`;
-    return `${receives} ${describePlace(createContext(state, algorithm, chain[0]!))}`;
+    const {
+      elements: [first],
+      text,
+    } = visibleChains[0]!;
+    const receives = `${receiver} receives ${quoteStart(text)}.`;
+    if (first!.deleted) return `${receives} Its deleted start stays in the tree as tombstones.`;
+    return `${receives} ${describePlace(createContext(state, algorithm, first!))}`;
   }
-  const added = new Set(chains.flat());
+  const added = new Set(chains.flatMap(({ elements }) => elements));
   const isNew = (id: Id | null): boolean => added.has(doc[indexOf(id)]!);
   const starts = splitIntoRuns(doc).flatMap(
     ({ first, end }) =>
@@ -114,7 +98,7 @@ export function describeReceivedRuns(
     formatAuthors(state, starts) === sender
       ? `${sender}’s ${starts.length} runs reach ${receiver}.`
       : `${starts.length} runs reach ${receiver} through ${sender}.`;
-  if (chains.filter(([first]) => !isNew(first!.parent)).length === 1)
+  if (chains.filter(({ elements }) => !isNew(elements[0]!.parent)).length === 1)
     return `${runs} They form one subtree, so only its root is compared with ${receiver}’s text.`;
   const visible = listVisible(doc);
   const gaps = visible.filter((each, i) => added.has(each) && !added.has(visible[i - 1]!)).length;
