@@ -3,15 +3,15 @@ import type { FrameOf } from '#core/engine.ts';
 import { checkClaims } from '#core/testing/check-claims.ts';
 import type { Chooser } from '#core/testing/random-runs.ts';
 import { getScenario } from '#core/topic.ts';
-import { type BoardAction, boardEngine } from './engine/board.ts';
-import { type BoardConfig, getOutcome, listCases } from './engine/board-state.ts';
+import type { BoardAction, boardEngine } from './engine/board.ts';
+import { type BoardConfig, getOutcome, listCases, listOutcomes } from './engine/board-state.ts';
 import { applyEdit, findEditFault } from './engine/edits.ts';
 import { type Cut, isBad } from './engine/failures.ts';
 import { FIXES, findFixFault, hasFix, toggleFix } from './engine/fixes.ts';
 import { FAULTS, findBlocker } from './engine/handler.ts';
 import { checksKey, LINE_KINDS, toProgram } from './engine/program.ts';
 import { finishRun, getNextMove, startRun } from './engine/run.ts';
-import { isEmptyCommit, isReconnection, skipsAllWork } from './engine/step-facts.ts';
+import { hasRetried, isEmptyCommit, isReconnection, skipsAllWork } from './engine/step-facts.ts';
 import { createSequenceView } from './figures/sequence-view.ts';
 import { simulator } from './simulator.ts';
 import { once } from './topic.ts';
@@ -112,9 +112,11 @@ test('an outbox row without its order makes the count of orders red', () => {
   expect(lanes.filter(({ isWrong }) => isWrong).map(({ id }) => id)).toEqual(['database']);
 });
 
-test('a revealed result names a retry only if the failure precedes the response', () => {
-  const program = toProgram('answer charge');
-  const start = boardEngine.init({ program, client: 'repeats', faults: ['x'] }, 1);
-  const captions = [2, 4].map((revealStep) => boardEngine.caption({ ...start, revealStep }, []));
-  expect(captions.map((caption) => caption.includes('retry'))).toEqual([true, false]);
+test('the client retries only if the failure precedes the response', () => {
+  const subject = {
+    program: toProgram('answer charge'),
+    client: 'repeats',
+    faults: ['x'],
+  } as const;
+  expect(listOutcomes(subject).slice(0, 2).map(hasRetried)).toEqual([true, false]);
 });

@@ -10,6 +10,7 @@ import {
   getIgnoreReason,
   getPhase1Status,
   type Phase1Status,
+  previewPhase1Status,
 } from './engine/game/facts.ts';
 import { isCrashed } from './engine/game/messages.ts';
 import { parseScript } from './engine/game/script.ts';
@@ -19,7 +20,6 @@ import { isRuleOff } from './engine/spec/broken-rules.ts';
 import { createModelConfig, listMembers, type ModelOptions } from './engine/spec/model-config.ts';
 import { BROKEN_RULES, NONE } from './engine/spec/types.ts';
 import { findNextBallot, getNetworkAction } from './figures/board/card-actions.ts';
-import { describeEffect } from './figures/board/card-effects.ts';
 import { createGameView, type GameFrame } from './figures/board/game-view.ts';
 import { gameScenarios } from './scenarios/game.ts';
 import { simulator } from './simulator.ts';
@@ -178,19 +178,17 @@ checkClaims<GameFrame, GameConfig>(
     }) {
       const [event] = events;
       if (event?.kind !== 'ignore' || !event.message!.endsWith('a')) return null;
-      if (!gameEngine.caption(state, events).includes('because')) return null;
+      if (getIgnoreReason(state, { ...event, kind: event.message! }) === 'duplicate') return null;
       const { maxBal, maxVBal } = state.spec;
       return [true, Math.max(maxBal[event.member]!, maxVBal[event.member]!) >= event.ballot];
     },
-    'a promise’s preview has the count that its delivery gives'(frame, { frames }) {
+    'a promise’s preview has the status that its delivery gives'(frame, { frames }) {
       const { state, action, index, events } = frame;
       if (action?.type !== 'deliver' || action.kind !== '1b' || events[0]!.kind !== 'hear')
         return null;
       const before = frames[index - 1]!.state;
       if (getPhase1Status(before, action.ballot).kind !== 'waiting') return null;
-      const status = getPhase1Status(state, action.ballot);
-      const [, count] = /(\d+) of \d/.exec(describeEffect(before, action)) ?? [];
-      return [count && Number(count), status.kind === 'waiting' ? status.count : undefined];
+      return [previewPhase1Status(before, action), getPhase1Status(state, action.ballot)];
     },
     'the board marks a ballot as chosen if a quorum has accepted, and as blocked if none can'(
       { index, state },
@@ -249,5 +247,5 @@ test('an acceptor that has lost its state is not said to remember a request', ()
     `${PROPOSED}\nduplicate 2a 0: R1\nvote 0: R1\ncrash R1\nrestart R1 lost\ndeliver 2a 0: R1`,
   );
   expect([state.spec.maxVal[1], events[0]!.kind]).toEqual([NONE, 'ignore']);
-  expect(gameEngine.caption(state, events)).not.toContain('because');
+  expect(getIgnoreReason(state, { ...events[0]!, kind: '2a' })).toBe('duplicate');
 });

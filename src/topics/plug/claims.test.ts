@@ -163,10 +163,10 @@ test.each(['xfs', 'ext4-recorded'] as const)(
         for (const syncsDirectory of [true, false]) {
           const lines = buildLines({ usesTemporary, syncsFile, syncsDirectory });
           const { state, events } = runCalls({ ...withLines(stranger.config, lines), fileSystem });
-          const caption = saveEngine.caption(state, events);
-          expect(caption.includes('rename'), caption).toBe(usesTemporary && !syncsDirectory);
+          expect(hasSyncedRename(state)).toBe(usesTemporary && !syncsDirectory);
           expect(readDisk(state)).toBe(syncsFile ? NEW_CONTENT : '');
-          if (caption.includes('journal')) expect(caption).toContain(describeFinding(state));
+          if (fileSystem === 'xfs' && hasSyncedRename(state))
+            expect(saveEngine.caption(state, events)).toContain(describeFinding(state));
         }
   },
 );

@@ -4,11 +4,16 @@ import type { Chooser } from '#core/testing/random-runs.ts';
 import type { NetworkAction } from './engine/network/actions.ts';
 import { findSplitTerm } from './engine/network/election.ts';
 import { networkEngine } from './engine/network/engine.ts';
-import { getLateVoteReason, hasSteppedDown, needsTimeout } from './engine/network/facts.ts';
+import {
+  canElect,
+  getLateVoteReason,
+  hasSteppedDown,
+  isReachable,
+  needsTimeout,
+} from './engine/network/facts.ts';
 import { expandScript } from './engine/network/script.ts';
-import { listDeliverable } from './engine/network/state.ts';
+import { findObstacle, listDeliverable } from './engine/network/state.ts';
 import { NETWORK_RULES, type NetworkConfig, type NetworkState } from './engine/network/types.ts';
-import { suggestAction } from './figures/network/hint.ts';
 import type { NetworkFrame } from './figures/network/network-view.ts';
 import { scenarios } from './scenarios/index.ts';
 import { simulator } from './simulator.ts';
@@ -79,16 +84,18 @@ checkClaims<NetworkFrame, NetworkConfig>(
         [hasLeader, hasConnectedMajority(state)],
       ];
     },
-    'a hint or a refusal advises an election only if a majority is connected'({ state }) {
-      const advice = `${suggestAction(state)} ${networkEngine.refusalReason(state, { type: 'write', server: 0 })}`;
-      return /time out/i.test(advice) ? [true, hasConnectedMajority(state)] : null;
+    'an election can be advised exactly if a majority is connected'({ state }) {
+      return [canElect(state), hasConnectedMajority(state)];
     },
-    'a reconnected server can be reached only if it runs'({ state, events }) {
-      const [event] = events;
+    'a reconnected server can be reached if the network delivers to it'({
+      state,
+      events: [event],
+    }) {
       if (event?.kind !== 'reconnect') return null;
+      const to = event.server;
       return [
-        /can reach/.test(networkEngine.caption(state, events)),
-        !state.hosts[event.server]!.isCrashed,
+        isReachable(state, to),
+        state.hosts.some((_, from) => !findObstacle(state, { from, to })),
       ];
     },
     'a server that steps down for a leader is a follower'({ state, events: [event] }) {

@@ -1,13 +1,20 @@
 import { checkClaims } from '#core/testing/check-claims.ts';
 import type { Chooser, RandomRun } from '#core/testing/random-runs.ts';
-import { caption } from './engine/captions.ts';
 import type { SyncAction, SyncFrame } from './engine/engine.ts';
-import { listLostBookings } from './engine/lost-bookings.ts';
+import {
+  getKeeper,
+  getUpdateAuthor,
+  hasChangesOfBoth,
+  hasLogEntry,
+  listTakenSeats,
+  listVanishedSeats,
+} from './engine/facts.ts';
+import { listLostBookings, listNewLosses } from './engine/lost-bookings.ts';
+import { listReruns } from './engine/rebase.ts';
 import { runScript } from './engine/script.ts';
 import { getLastId, getScreen, getTable, predictPending } from './engine/state.ts';
 import { createConfig, hasRow, SYSTEM_TABLE } from './engine/systems.ts';
-import { type ClientId, PAYLOADS, SYSTEMS, type SyncConfig } from './engine/types.ts';
-import { deriveScreen } from './figures/panels/rebase-view.ts';
+import { PAYLOADS, SYSTEMS, type SyncConfig, type SyncState } from './engine/types.ts';
 import { scenarios } from './scenarios/index.ts';
 import { simulator } from './simulator.ts';
 
@@ -60,17 +67,7 @@ function countLost({ state, index }: SyncFrame, { frames }: Run): number {
   return [...wanted.values()].filter(Boolean).length;
 }
 
-const read = ({ state, events }: SyncFrame, pattern: RegExp): RegExpExecArray | null =>
-  pattern.exec(caption(state, events));
-
-const listHolders = (table: string, numbers: string): readonly string[] => [
-  ...new Set(numbers.match(/\d/g)!.map((seat) => table[Number(seat) - 1]!)),
-];
-
-const hasEntry = ({ state }: SyncFrame, client: ClientId, id: number): boolean =>
-  state.log
-    .slice(0, state.clients[client].cursor)
-    .some((each) => each.client === client && each.id === id);
+const getPrevious = ({ index }: SyncFrame, { frames }: Run): SyncState => frames[index - 1]!.state;
 
 checkClaims<SyncFrame, SyncConfig>(
   {
@@ -85,52 +82,105 @@ checkClaims<SyncFrame, SyncConfig>(
       ['append', 'commit'].includes(frame.events[0]?.kind ?? '')
         ? [listLostBookings(frame.state).length, countLost(frame, run)]
         : null,
-    'a user who is said to have a seat has it in the phone’s log': (frame) => {
-      const match = read(frame, /(A|B)(?:da|en) has (?:taken )?seats? ([\d, and]+)/);
-      if (!match) return null;
-      const { cursor } = frame.state.clients[frame.events[0]!.client];
-      return [[match[1]], listHolders(getTable(frame.state, cursor), match[2]!)];
+    'a seat that a rebase finds taken was predicted, and the other user has it': (frame, run) => {
+      const {
+        state,
+        events: [event],
+      } = frame;
+      if (event?.kind !== 'rebase' || state.config.sends === 'write') return null;
+      const taken = listTakenSeats(state, event);
+      const predicted = predictPending(getPrevious(frame, run), event.client);
+      const entries = state.log.slice(0, state.clients[event.client].cursor);
+      const isTaken = (seat: number): boolean =>
+        predicted.some(({ write }) => write?.seat === seat) &&
+        entries.findLast(({ write }) => write?.seat === seat)?.write?.value === 'BA'[event.client];
+      return taken.length > 0 ? [taken, taken.filter(isTaken)] : null;
     },
-    'a user whose booking is said to be kept has the seat': (frame) => {
-      const match = read(frame, /seat (\d).* keeps (?:only )?(A|B)/);
-      return match && [[match[2]], listHolders(getTable(frame.state), match[1]!)];
+    'the user whose booking a merge keeps has the seat': (frame, run) => {
+      const { state, events } = frame;
+      if (events[0]?.kind !== 'append' || !state.protocol.ordersByClock) return null;
+      const losses = listNewLosses(state, getPrevious(frame, run).log.length);
+      const loss = losses.find(({ winner }) => winner);
+      return loss
+        ? [getKeeper(state, loss) ?? -1, 'AB'.indexOf(getTable(state)[loss.seat]!)]
+        : null;
     },
-    'a row that is said to have the changes of both has them': (frame) =>
-      read(frame, /changes of both/) && [
-        2,
-        new Set(frame.state.log.at(-1)!.row!.map(({ client }) => client)).size,
-      ],
-    'caption and panel report the same result exactly if no prediction has changed': (
-      frame,
-      { frames },
-    ) => {
+    'a merged row has the changes of both once each phone has saved': (frame, { frames }) => {
       const { state, events, index } = frame;
-      if (events[0]?.kind !== 'rebase' || state.config.sends === 'write') return null;
-      const [before, after] = [frames[index - 1]!.state, state].map((each) =>
-        predictPending(each, events[0]!.client).map(({ write }) => write?.seat),
+      if (events[0]?.kind !== 'append' || state.config.variant !== 'row-merge') return null;
+      const savers = frames
+        .slice(0, index + 1)
+        .flatMap(({ events: [past] }) => (past?.kind === 'append' ? past.client : []));
+      return [hasChangesOfBoth(state), new Set(savers).size === 2];
+    },
+    'a rebase has the same result exactly if no prediction has changed': (frame, run) => {
+      const {
+        state,
+        events: [event],
+      } = frame;
+      if (event?.kind !== 'rebase' || state.config.sends === 'write') return null;
+      const [before, after] = [getPrevious(frame, run), state].map((each) =>
+        predictPending(each, event.client).map(({ write }) => write?.seat),
       );
       const isSame = `${before!.slice(-after!.length)}` === `${after}`;
-      const texts = [caption(state, events), deriveScreen(frames.slice(0, index + 1)).conclusion];
-      return [texts.map((text) => text.includes('same result')), [isSame, isSame]];
+      return [listReruns(state, event).length === 0, isSame];
     },
-    'a log entry that a phone is said to await has not arrived': (frame) => {
-      const [event] = frame.events;
-      if (event?.kind !== 'ack' || !read(frame, /until its log entry|before Electric/)) return null;
-      return [false, hasEntry(frame, event.client, event.id)];
+    'a phone has a log entry once it has the version that added it': (frame, { frames }) => {
+      const {
+        state,
+        events: [event],
+      } = frame;
+      if (event?.kind !== 'ack' || event.isRejected) return null;
+      const { client, id } = event;
+      const versions = frames.map((each) => each.state);
+      const added = versions.find((each) => getLastId(each, client) >= id)!;
+      return [hasLogEntry(state, client, id), state.clients[client].cursor >= added.log.length];
     },
-    'a phone that is said to receive log entries, or a user’s change, does so': (frame) => {
-      const [event] = frame.events;
-      if (event?.kind !== 'update' || !read(frame, /receives (a )?new log/)) return null;
-      const { log, clients } = frame.state;
-      const entries = log.slice(event.formerCursor, clients[event.client].cursor);
-      const author = read(frame, /shows (A|B)\w+’s change/)?.[1];
-      return [true, entries.some(({ client }) => !author || author === 'AB'[client])];
+    'a booking disappears only by new log entries, and not by its own cancellation': (
+      frame,
+      run,
+    ) => {
+      const {
+        state,
+        events: [event],
+      } = frame;
+      if (event?.kind !== 'update' || hasRow(state.config)) return null;
+      const seats = listVanishedSeats(state, event);
+      const [from, to] = [getPrevious(frame, run), state].map(
+        (each) => each.clients[event.client].cursor,
+      );
+      const isCancelled = (seat: number): boolean => {
+        const last = state.log.slice(from, to).findLast(({ write }) => write?.seat === seat);
+        return last?.client === event.client && last.op === 'cancel';
+      };
+      return seats.length > 0
+        ? [
+            [true, []],
+            [to! > from!, seats.filter(isCancelled)],
+          ]
+        : null;
     },
-    'a skipped duplicate is the change that was pushed': (frame, { frames }) => {
+    'the author of an update has more changes in the phone’s log than before': (frame, run) => {
+      const {
+        state,
+        events: [event],
+      } = frame;
+      if (event?.kind !== 'update') return null;
+      const [before, after] = [getPrevious(frame, run), state].map(({ log, clients }) =>
+        log.slice(0, clients[event.client].cursor),
+      );
+      if (before!.length === after!.length) return null;
+      const author = getUpdateAuthor(state, event);
+      const [old, now] = [before!, after!].map((log) =>
+        log.filter(({ client }) => client === author),
+      );
+      return [true, now!.length > old!.length];
+    },
+    'a skipped duplicate is the change that was pushed': (frame, run) => {
       const [event] = frame.events;
       if (event?.kind !== 'duplicate') return null;
-      const [push] = frames[frame.index - 1]!.state.clients[event.client].up;
-      return [Number(read(frame, /\d+/)![0]), push!.kind === 'push' && push!.changes.at(-1)!.id];
+      const [push] = getPrevious(frame, run).clients[event.client].up;
+      return [event.id, push!.kind === 'push' && push!.changes.at(-1)!.id];
     },
   },
 );

@@ -18,7 +18,7 @@ import {
 } from './handler.ts';
 import { checksKey, type Effect, type Line, listWantedEffects } from './program.ts';
 import { getNextMove, getTotals, type RunStep } from './run.ts';
-import { isEmptyCommit, isReconnection, skipsAllWork } from './step-facts.ts';
+import { hasRetried, isEmptyCommit, isReconnection, skipsAllWork } from './step-facts.ts';
 
 export const EFFECT_WORDS: Readonly<
   Record<Effect, { noun: string; subject: string; verb: string }>
@@ -143,10 +143,11 @@ function describeStep(subject: Subject, history: readonly RunStep[]): string {
 
 function describeReveal(subject: Subject, step: number): string {
   if (step === 0) return 'Each number marks a crash point, where the handler can crash or pause.';
-  const { cuts, handler } = listOutcomes(subject)[Math.floor((step - 1) / 2)]!;
+  const outcome = listOutcomes(subject)[Math.floor((step - 1) / 2)]!;
+  const { cuts, handler } = outcome;
   return step % 2 === 1
     ? `At crash point ${cuts[0]!.after + 1}, ${describeCut(subject, cuts[0]!)}.`
-    : `${handler.attempts.length > 1 ? 'After the client’s retry' : 'In the end'}, ${describeResult(handler)}.`;
+    : `${hasRetried(outcome) ? 'After the client’s retry' : 'In the end'}, ${describeResult(handler)}.`;
 }
 
 export function captionBoard(state: BoardState, [event]: readonly BoardEvent[]): string {

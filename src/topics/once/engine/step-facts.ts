@@ -1,9 +1,9 @@
-import { isRelayLine, type Subject } from './board-state.ts';
+import { isRelayLine, type Outcome, type Subject } from './board-state.ts';
 import { getPositionAfterDuplicate } from './handler.ts';
 import { LINE_KINDS, type Program } from './program.ts';
 import type { RunStep } from './run.ts';
 
-/** Facts about the latest step of a history, which its caption and its row in the diagram share. */
+/** Facts about a run and its latest step, which captions and the diagram's rows share. */
 
 /** Lists the earlier steps of the latest step's attempt. The relay starts anew with each row. */
 function listEarlierSteps(history: readonly RunStep[]): readonly RunStep[] {
@@ -33,6 +33,9 @@ export function isReconnection(subject: Subject, history: readonly RunStep[]): b
     )
   );
 }
+
+/** Tests whether the client has sent its request again in a failure case. */
+export const hasRetried = ({ handler }: Outcome): boolean => handler.attempts.length > 1;
 
 /** Tests whether a known key at `position` skips every other line that has an effect. */
 export function skipsAllWork(program: Program, position: number): boolean {

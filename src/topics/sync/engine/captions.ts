@@ -1,9 +1,15 @@
 import { formatCount } from '#core/format.ts';
+import {
+  getKeeper,
+  getUpdateAuthor,
+  hasLogEntry,
+  listTakenSeats,
+  listVanishedSeats,
+} from './facts.ts';
 import { listNewLosses } from './lost-bookings.ts';
 import { findNetworkAction } from './network.ts';
 import { compareScreens, listPendingOverwrites, listReruns, type UpdateEvent } from './rebase.ts';
-import { FREE, LETTERS } from './seats.ts';
-import { getScreen, getTable } from './state.ts';
+import { getScreen } from './state.ts';
 import type { Change, ClientId, SyncEvent, SyncState } from './types.ts';
 import {
   describeFreedSeat,
@@ -47,12 +53,13 @@ function describeAppend(state: SyncState, client: ClientId, count: number): stri
     const winner = lost.winner!;
     if (!protocol.ordersByClock)
       return `The server stores “${formatWrite(winner.write!)}” without a check, which overwrites ${NAMES[loser.client]}’s booking.`;
-    if (getTable(state)[seat] === FREE) return describeFreedSeat(lost);
+    const keeper = getKeeper(state, lost);
+    if (keeper === null) return describeFreedSeat(lost);
     const reason =
       winner.clock > loser.clock
         ? 'that write has the higher counter'
         : 'the authors’ IDs break the tie';
-    return `Both phones wrote ${formatSeat(seat)}. Automerge keeps ${NAMES[winner.client]}’s write, because ${reason}.`;
+    return `Both phones wrote ${formatSeat(seat)}. Automerge keeps ${NAMES[keeper]}’s write, because ${reason}.`;
   }
   if (count > 1)
     return `The server applies ${count} changes from ${name}, and appends them to its log.`;
@@ -76,17 +83,16 @@ function describeRerun(state: SyncState, event: UpdateEvent): string {
   const former = bookings.flatMap(({ formerSeat }) => formerSeat ?? []);
   const gained = bookings.flatMap(({ seat }) => seat ?? []);
   const failedCount = bookings.length - gained.length;
-  const table = getTable(state, state.clients[client].cursor);
-  const isTaken = former.length > 0 && former.every((seat) => table[seat] === LETTERS[other]);
+  const taken = listTakenSeats(state, event);
   if (bookings.length === 0)
     return `${phone} rebases: it reruns “${formatIntent(change)}”, which ${describeResult(change)}.`;
   if (gained.length === 0) {
     const failure = failedCount > 1 ? 'bookings fail when they are' : 'booking fails when it is';
-    const cause = isTaken ? `${NAMES[other]} has taken ${formatSeats(former)}, so ` : '';
+    const cause = taken.length > 0 ? `${NAMES[other]} has taken ${formatSeats(taken)}, so ` : '';
     return `${phone} rebases: ${cause}${NAMES[client]}’s pending ${failure} rerun.`;
   }
-  if (bookings.length === 1 && isTaken)
-    return `${phone} learns that ${NAMES[other]} has ${formatSeats(former)}. It reruns “${formatIntent(change)}” (a rebase), and now predicts ${formatSeats(gained)}.`;
+  if (bookings.length === 1 && taken.length > 0)
+    return `${phone} learns that ${NAMES[other]} has ${formatSeats(taken)}. It reruns “${formatIntent(change)}” (a rebase), and now predicts ${formatSeats(gained)}.`;
   const predicts = `${phone} rebases, and now predicts ${formatSeats(gained)}`;
   if (failedCount > 0)
     return `${predicts}. ${formatCount(failedCount, 'other booking fails', 'other bookings fail')}.`;
@@ -119,11 +125,8 @@ function describeUpdate(state: SyncState, event: UpdateEvent): string {
   const screen = getScreen(state, client);
   const entries = cursor > formerCursor + 1 ? 'new log entries' : 'a new log entry';
   const start = `${name}’s phone receives ${entries}`;
-  const added = state.log.slice(formerCursor, cursor);
-  const { lost: missing, gained } = compareScreens(state, event);
-  const isCancelled = (seat: number): boolean =>
-    added.findLast((each) => each.client === client && each.write?.seat === seat)?.op === 'cancel';
-  const lost = added.length > 0 ? missing.filter((seat) => !isCancelled(seat)) : [];
+  const { gained } = compareScreens(state, event);
+  const lost = listVanishedSeats(state, event);
   const [bookings, disappear] =
     lost.length > 1 ? ['bookings', 'disappear'] : ['booking', 'disappears'];
   if (lost.length > 0)
@@ -136,19 +139,18 @@ function describeUpdate(state: SyncState, event: UpdateEvent): string {
     return `${name}’s phone learns from the server that there are no new log entries.`;
   if (gained.length > 0) return `${start}, and ${name} appears in ${formatSeats(gained)}.`;
   if (screen === formerScreen) return `${start}, but the seats on its screen stay the same.`;
-  const author = added.find((each) => each.client !== client)?.client ?? client;
-  return `${start} from the server, and now shows ${NAMES[author]}’s change.`;
+  return `${start} from the server, and now shows ${NAMES[getUpdateAuthor(state, event)]}’s change.`;
 }
 
 function describeAck(state: SyncState, event: Extract<SyncEvent, { kind: 'ack' }>): string {
   const { client, id, isRejected } = event;
   const phone = `${NAMES[client]}’s phone`;
-  const { pending, cursor } = state.clients[client];
+  const { pending } = state.clients[client];
   if (isRejected)
     return `${phone} learns that its push was rejected, because the phone was missing the latest log entry.`;
   const isElectric = state.config.system === 'electric';
   const gets = `${phone} gets ${isElectric ? '“200 OK”' : 'an acknowledgement'}`;
-  if (!state.log.slice(0, cursor).some((each) => each.client === client && each.id === id))
+  if (!hasLogEntry(state, client, id))
     return state.config.dropOnAck
       ? `${gets}, and drops its pending change before Electric delivers it.`
       : `${gets}. The change stays pending until its log entry arrives.`;

@@ -1,8 +1,9 @@
+import { getKeeper, hasChangesOfBoth } from './facts.ts';
 import { formatVersion } from './http.ts';
 import { type Loss, listNewLosses } from './lost-bookings.ts';
 import { compareScreens } from './rebase.ts';
-import { FREE, getChangeName, LETTERS, listHeads } from './seats.ts';
-import { getScreen, getTable, listStoredChanges } from './state.ts';
+import { getChangeName, LETTERS, listHeads } from './seats.ts';
+import { getScreen } from './state.ts';
 import { hasRow } from './systems.ts';
 import type { ClientId, SyncEvent, SyncState, Variant } from './types.ts';
 import {
@@ -112,12 +113,13 @@ function describeRowUpdate(state: SyncState, client: ClientId): string {
   if (overwritten.length > 1)
     return `Both phones wrote ${formatSeats(overwritten.map(({ seat }) => seat))}. For each seat, the merged document keeps only one write.`;
   const [lost] = overwritten;
-  if (lost)
-    return getTable(state)[lost.seat] === FREE
+  if (lost) {
+    const keeper = getKeeper(state, lost);
+    return keeper === null
       ? describeFreedSeat(lost)
-      : `Both phones wrote ${formatSeat(lost.seat)}. The merged document keeps only ${NAMES[lost.winner!.client]}’s booking.`;
-  const hasBoth = listStoredChanges(state).some((change) => change.client !== client);
-  return state.config.variant === 'row-merge' && hasBoth
+      : `Both phones wrote ${formatSeat(lost.seat)}. The merged document keeps only ${NAMES[keeper]}’s booking.`;
+  }
+  return state.config.variant === 'row-merge' && hasChangesOfBoth(state)
     ? `${name}’s UPDATE merges ${POSSESSIVES[client]} document with the stored one, so the row has the changes of both.`
     : `${name}’s UPDATE writes a new row version, leaves the old one dead, and logs the whole document.`;
 }

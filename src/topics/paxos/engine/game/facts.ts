@@ -8,6 +8,7 @@ import {
   listReceivedPromises,
   listReports,
   type Promise1b,
+  withMessage,
 } from './messages.ts';
 import { listProposableValues } from './protocol.ts';
 import type { GameState, MessageKey } from './types.ts';
@@ -69,6 +70,12 @@ export function getIgnoreReason(
   const checksPromise = kind === '1a' || !isRuleOff(state.config.board, 'break-promise');
   if (checksPromise && state.spec.maxBal[member]! > ballot) return 'outdated';
   return kind === '2a' || findPromise(state, ballot, member) ? 'duplicate' : 'overtaken';
+}
+
+/** Returns the status that a promise's ballot will have once that promise is delivered. */
+export function previewPhase1Status(state: GameState, promise: MessageKey): Phase1Status {
+  const network = withMessage(state.network, promise, { deliveries: 1 });
+  return getPhase1Status({ ...state, network }, promise.ballot);
 }
 
 /**

@@ -1,11 +1,10 @@
-import { getIgnoreReason, getPhase1Status } from '../../engine/game/facts.ts';
+import { getIgnoreReason, getPhase1Status, previewPhase1Status } from '../../engine/game/facts.ts';
 import {
   findMessage,
   getLearnedValue,
   getRecipient,
   getReplySenders,
   isCrashed,
-  withMessage,
 } from '../../engine/game/messages.ts';
 import { nameBallot, nameMember, nameValue } from '../../engine/game/names.ts';
 import { getRequestedAction, protocolRules } from '../../engine/game/protocol.ts';
@@ -44,8 +43,7 @@ function describePromiseEffect(state: GameState, message: MessageKey): string {
   if (kind === 'proposed') return 'has already proposed';
   if (kind === 'skipped') return 'needs no promises';
   if (kind !== 'waiting') return 'already has a quorum';
-  const network = withMessage(state.network, message, { deliveries: 1 });
-  const after = getPhase1Status({ ...state, network }, message.ballot);
+  const after = previewPhase1Status(state, message);
   return after.kind === 'waiting'
     ? `has ${after.count} of ${getMinQuorumSize(state.config.board.quorums1)} promises`
     : 'has a quorum of promises';

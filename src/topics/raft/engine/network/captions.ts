@@ -3,7 +3,7 @@ import { countServers } from '../derived.ts';
 import { formatIndexRange, formatServer, formatServers, joinNames } from '../format.ts';
 import { NONE } from '../types.ts';
 import { findSplitTerm } from './election.ts';
-import { getLateVoteReason, hasSteppedDown, needsTimeout } from './facts.ts';
+import { getLateVoteReason, hasSteppedDown, isReachable, needsTimeout } from './facts.ts';
 import { countReplicas } from './replication.ts';
 import { findObstacle, getQuorum, getServer, listCommands, listPeers } from './state.ts';
 import type {
@@ -230,9 +230,9 @@ export function formatCaption(state: NetworkState, [event]: readonly NetworkEven
     case 'partition':
       return describePartition(state);
     case 'reconnect':
-      return state.hosts[event.server]!.isCrashed
-        ? `${name} is reconnected, but receives no messages until it restarts.`
-        : `${name} is reconnected, so messages can reach it again.`;
+      return isReachable(state, event.server)
+        ? `${name} is reconnected, so messages can reach it again.`
+        : `${name} is reconnected, but receives no messages until it restarts.`;
     case 'recover':
       return 'All servers are running and connected again.';
     case 'timers':

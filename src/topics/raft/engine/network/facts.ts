@@ -6,6 +6,10 @@ import type { DeliveryEvent, NetworkState } from './types.ts';
 
 export const NO_MAJORITY = 'No majority of the servers can communicate. Restart or reconnect some.';
 
+/** Whether a server runs on the main side of the network. */
+export const isReachable = ({ hosts }: NetworkState, server: number): boolean =>
+  !hosts[server]!.isCrashed && !hosts[server]!.isPartitioned;
+
 /** Whether a server runs, and forms a majority with the servers that it reaches. */
 export const reachesMajority = (state: NetworkState, server: number): boolean =>
   !state.hosts[server]!.isCrashed && listReachable(state, server).length + 1 >= getQuorum(state);
