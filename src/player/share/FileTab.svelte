@@ -24,7 +24,7 @@ interface Props {
 const { run, id, onstatus }: Props = $props();
 const { player } = $derived(run);
 
-const save = (suffix: string, create: (run: SharedRun) => Promise<Blob>): Promise<void> =>
+const save = (suffix: string, create: (run: SharedRun) => Promise<Blob>): Promise<boolean> =>
   saveFile(player.scenario.id + suffix, () => create(run), onstatus);
 
 const saveVideo = (format: 'mp4' | 'gif'): Promise<void> =>
@@ -43,7 +43,7 @@ async function print(): Promise<void> {
 }
 </script>
 
-{#snippet button(name: string, onclick: () => Promise<void>)}
+{#snippet button(name: string, onclick: () => Promise<unknown>)}
   <button type="button" class="button" {onclick}>{name}</button>
 {/snippet}
 

@@ -17,7 +17,7 @@ const { run, onstatus }: { run: SharedRun; onstatus: (message: string) => void }
 /** Chromium's `download_file_types.asciipb` lists `.js` as a dangerous type on Windows only. */
 const MAY_WARN = navigator.userAgent.includes('Windows');
 
-const savePowerPoint = (): Promise<void> =>
+const savePowerPoint = (): Promise<boolean> =>
   saveFile(`${run.player.scenario.id}.pptx`, () => createPowerPointFile(run), onstatus);
 </script>
 
@@ -47,6 +47,7 @@ const savePowerPoint = (): Promise<void> =>
   {@const tool = SLIDE_TOOLS[choices.tool]}
   {@const name = nameSlideFile(run)}
   <Steps
+    {run}
     file={{
       name: `${name}.js`,
       hint: 'Put it beside your deck.',
@@ -56,7 +57,7 @@ const savePowerPoint = (): Promise<void> =>
     text={tool.format(name, run.slideStops)}
     {onstatus}
   >
-    <p class="hint">Paste them below a heading.</p>
+    <p class="hint">Paste them where you would put an image.</p>
   </Steps>
   <p>
     {#each tool.hint.split('`') as part, i (i)}{#if i % 2}<code>

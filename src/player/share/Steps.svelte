@@ -3,9 +3,11 @@ import type { Snippet } from 'svelte';
 import { selectOnFocus } from '#drawing/controls/select-on-focus.ts';
 import { copyText } from '../clipboard.ts';
 import { saveFile } from './save-file.ts';
+import type { SharedRun } from './shared-run.svelte.ts';
 
 /** What the reader does: download a file if there is one, and copy the text that refers to it. */
 interface Props {
+  run: SharedRun;
   file?: { readonly name: string; readonly hint: string; create(): Promise<Blob> } | undefined;
   /** What the text is, such as `code`. */
   subject: string;
@@ -17,9 +19,27 @@ interface Props {
   children: Snippet;
   onstatus: (message: string) => void;
 }
-const { file, subject, text, label = `The ${subject}`, children, onstatus }: Props = $props();
+const { run, file, subject, text, label = `The ${subject}`, children, onstatus }: Props = $props();
 let field: HTMLTextAreaElement;
 let copiedText = $state<string>();
+
+const name = $derived(file?.name);
+/** Whether the reader has saved such a file for this run, but only with other content. */
+const isOutdated = $derived.by(() => {
+  const extension = name?.split('.').at(-1);
+  const earlier = run.selection.savedFiles.filter((saved) => saved.endsWith(`.${extension}`));
+  return earlier.length > 0 && !earlier.includes(name!);
+});
+
+// The status may say that the file with the previous name was saved.
+$effect(() => (name ? () => onstatus('') : undefined));
+
+async function download(): Promise<void> {
+  const { selection } = run;
+  const { name, create } = file!;
+  if (await saveFile(name, create, onstatus))
+    selection.savedFiles = [...selection.savedFiles, name];
+}
 
 async function copy(): Promise<void> {
   if (await copyText(text!)) {
@@ -35,14 +55,14 @@ async function copy(): Promise<void> {
 {#if file}
   <div class="step">
     <b>1</b>
-    <button
-      type="button"
-      class="button main"
-      onclick={() => saveFile(file.name, file.create, onstatus)}
-    >
-      Download the file
-    </button>
-    <p class="hint">{file.hint}</p>
+    <button type="button" class="button main" onclick={download}>Download the file</button>
+    <p class="hint" aria-live="polite">
+      {#if isOutdated}
+        <strong>Download it again: your saved file does not match the {subject} below.</strong>
+      {:else}
+        {file.hint}
+      {/if}
+    </p>
   </div>
 {/if}
 <div class="step">

@@ -62,7 +62,7 @@ const labelledFrames = $derived(
     For this frame, choose “iframe” above, and paste it into a Custom HTML block of WordPress.
   </p>
 {:else}
-  <Steps {file} subject={form === 'url' ? 'URL' : 'code'} text={code} {onstatus}>
+  <Steps {run} {file} subject={form === 'url' ? 'URL' : 'code'} text={code} {onstatus}>
     <p class="hint">{FORMS[form === 'page' ? 'iframe' : form].hint}</p>
   </Steps>
   {#if form !== 'page' && isLoopback(getPageUrl())}

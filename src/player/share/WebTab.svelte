@@ -61,7 +61,7 @@ const shown = $derived.by(() => {
   </div>
   <Stops {run} isSingle {onstatus} />
   {#if choices.form === 'link'}
-    <Steps subject="link" {...shown} {onstatus}>
+    <Steps {run} subject="link" {...shown} {onstatus}>
       {#if !isAsking && isInArticle()}
         <label class="tick">
           <input type="checkbox" bind:checked={isUnplayed} />

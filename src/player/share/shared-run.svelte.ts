@@ -34,6 +34,8 @@ class Selection {
   theme = $state<Theme>('auto');
   /** Text above the questions of the sheet. */
   introduction = $state('');
+  /** Names of the saved files that a pasted text refers to. */
+  savedFiles = $state.raw<readonly string[]>([]);
   /** Edited questions by frame index. */
   questions = $state.raw<Readonly<Record<number, PosedQuestion>>>({});
 }
