@@ -3,11 +3,12 @@ import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
 import sharp from 'sharp';
 import { createDeck, expectSlideFrame } from '../support/decks.ts';
-import { type CopiedSlide, copySlide, tickMoments } from '../support/embed-panel.ts';
+import { type CopiedSlide, copySlide, locateLines, tickMoments } from '../support/embed-panel.ts';
 import { extractPageTexts, normalizeSpaces } from '../support/pdf-text.ts';
 import { formatReleasedSlide } from '../support/released-slides.ts';
 import { loadRunAt } from '../support/runs.ts';
 import { expect, FigureView, test } from '../support/site.ts';
+import { checkLayouts, formatLayoutSlides } from '../support/slide-deck-checks.ts';
 
 /** Slide files from the Embed panel, in a stock deck of reveal.js that is opened from disk. */
 test.use({ viewport: { width: 1280, height: 720 } });
@@ -16,17 +17,59 @@ const NAT = '/embed/nat/two-cones/';
 const MARKUP = '</script><img src=x onerror="throw 1"> {{ y }} *z* 合意';
 
 /** Saves a deck with the files beside it, and returns its URL. */
-function saveDeck(files: readonly CopiedSlide[], slides: readonly string[]): string {
+function saveDeck(
+  files: readonly CopiedSlide[],
+  slides: readonly string[],
+  start?: string,
+): string {
   for (const { name, script } of files) writeFileSync(test.info().outputPath(name), script);
   const path = test.info().outputPath('deck.html');
-  writeFileSync(path, createDeck(slides.join('')));
+  writeFileSync(path, createDeck(slides.join(''), start));
   return pathToFileURL(path).href;
 }
 const toSlide = (...files: readonly CopiedSlide[]): string =>
   `<section><h3>A figure</h3>${files.map(({ lines }) => lines).join('')}</section>`;
 
 const locateFigure = (page: Page): Locator =>
-  page.frameLocator('section.present iframe.ready:not(.what-if)').locator('section.figure');
+  page.frameLocator('section.present button ~ iframe.ready').locator('section.figure');
+
+/** Prints two figures of two stops between numbered fragments, and two figures with mistakes. */
+async function checkPrintOrder(
+  page: Page,
+  { lines, name, script }: CopiedSlide,
+  captions: readonly string[],
+): Promise<void> {
+  const remark = (index: number, text: string): string =>
+    `<p class="fragment" data-fragment-index="${index}">${text}</p>`;
+  const tag = /lockstep-\w+/.exec(lines)![0];
+  const other = { name: 'other.js', lines, script: script.replaceAll(tag, 'lockstep-other') };
+  const slides = [
+    `<section>${remark(1, 'Premise')}${lines}${lines}${remark(9, 'Conclusion')}</section>`,
+    `<section>${lines.replace(/stops=".*"/, 'stops="never"')}</section>`,
+    `<section>${lines.replace(name, other.name).replaceAll(tag, 'lockstep-mine')}</section>`,
+  ];
+  const [start, stop] = captions.map(normalizeSpaces);
+  const onScreen = [
+    [start, start],
+    ['Premise', start, start],
+    ['Premise', stop, start],
+    ['Premise', stop, stop],
+    ['Premise', stop, stop, 'Conclusion'],
+  ];
+  // Without separate fragments, as in Quarto, only a stop makes a page.
+  for (const [isSeparate, expected] of [
+    [true, onScreen],
+    [false, [onScreen[1]!, onScreen[2]!, onScreen[4]!]],
+  ] as const) {
+    const config = `<script>Reveal.initialize({ pdfSeparateFragments: ${isSeparate} })</script>`;
+    await page.goto(`${saveDeck([other], slides, config)}?print-pdf`);
+    await expect(page.locator('.pdf-page')).toHaveCount(expected.length + 3);
+    const pages = await extractPageTexts(await page.pdf({ preferCSSPageSize: true }));
+    expect(pages.slice(0, -3)).toEqual(expected.map((texts) => texts.join(' ')));
+    expect(pages.at(-3)).toMatch(/“never”.*overtaken/);
+    expect(pages.at(-2)).toContain('<lockstep-other>');
+  }
+}
 
 test('two slide files play without the site, take a what-if, and print every stop', async ({
   page,
@@ -40,13 +83,33 @@ test('two slide files play without the site, take a what-if, and print every sto
   let figure = await FigureView.open(page, `${NAT}?f=2&share=1`);
   await tickMoments(figure, 'a-sends', 'dies', 'enters');
   const first = await copySlide(figure);
+  await test.step('the panel says when the lines no longer match the file', async () => {
+    const panel = figure.root.locator('.share');
+    const stop = panel.locator('[type=checkbox][value=dies]');
+    await stop.uncheck();
+    await expect(locateLines(figure)).not.toHaveValue(first.lines);
+    await expect(panel).toContainText('Download it again');
+    await expect(panel).not.toContainText(first.name);
+    await stop.check();
+    await expect(panel).not.toContainText('Download it again');
+  });
   figure = await FigureView.open(page, `${paxos.path}?f=7&share=1`);
   await figure.root.getByLabel('Theme').selectOption('dark');
   await tickMoments(figure);
   for (const frame of paxosStops)
     await figure.root.getByRole('checkbox', { name: new RegExp(`^${frame} `) }).check();
   const second = await copySlide(figure);
-  const deck = saveDeck([first, second], [toSlide(first), toSlide(second)]);
+  // A speaker may write labels as stops, and may rename a file throughout its lines.
+  const labelled = {
+    ...first,
+    lines: first.lines.replace(/stops=".*"/, 'stops="a-sends dies enters"'),
+  };
+  const renamed = {
+    ...second,
+    name: 'duel.js',
+    lines: second.lines.replaceAll(second.name.slice(0, -'.js'.length), 'duel'),
+  };
+  const deck = saveDeck([first, second, renamed], [toSlide(labelled), toSlide(renamed)]);
   const requests: string[] = [];
   page.on('request', (request) => /^http/.test(request.url()) && requests.push(request.url()));
   await page.goto(deck);
@@ -73,6 +136,17 @@ test('two slide files play without the site, take a what-if, and print every sto
     await expect(page.locator('section.present')).not.toContainText('Needs');
   });
 
+  await test.step('a label has its still, and its what-if', async () => {
+    await expect(page.locator('section.present figcaption')).toHaveText(
+      nat.captionAt(natStops[1]!),
+    );
+    await page.mouse.click(640, 400);
+    const whatIf = page.frameLocator('.what-if .ready').locator('section.figure');
+    await expect(whatIf).toHaveAttribute('data-frame', String(natStops[1]));
+    await page.mouse.click(10, 400);
+    await expect(page.locator('.what-if')).toHaveCount(0);
+  });
+
   await test.step('a press forwards plays the frames between two stops', async () => {
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     await page.keyboard.press('PageDown');
@@ -84,7 +158,7 @@ test('two slide files play without the site, take a what-if, and print every sto
     for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key);
     const words = locateFigure(page).locator('.words');
     await expect(words).toHaveText(paxos.captionAt(7));
-    const iframe = page.locator('section.present .what-if.ready');
+    const iframe = page.locator('section.present .what-if .ready');
     const whatIf = iframe.contentFrame().locator('section.figure');
     for (const [key, frame] of [
       ['Escape', 7],
@@ -115,17 +189,8 @@ test('two slide files play without the site, take a what-if, and print every sto
     await expect(html).toHaveAttribute('data-theme', 'dark');
   });
 
-  await test.step('figures that share a slide take their pages in turn', async () => {
-    await page.goto(`${saveDeck([], [toSlide(first), toSlide(second, second)])}?print-pdf`);
-    await expect(page.locator('.pdf-page')).toHaveCount(natStops.length + 3 + 1);
-    const pages = await extractPageTexts(await page.pdf({ preferCSSPageSize: true }));
-    for (const [i, frame] of natStops.entries())
-      expect(pages[i]).toContain(normalizeSpaces(nat.captionAt(frame)));
-    const steps = await page
-      .locator(second.name.replace(/(.*)\.js/, 'lockstep-$1'))
-      .evaluateAll((all) => all.map((each) => each.getAttribute('step')).join(''));
-    expect(steps).toBe('001011');
-  });
+  await test.step('the pages of a PDF follow the order on screen', () =>
+    checkPrintOrder(page, second, paxosStops.map(paxos.captionAt)));
   expect(requests).toEqual([]);
 
   await test.step('a released code steps in the same deck', async () => {
@@ -136,6 +201,9 @@ test('two slide files play without the site, take a what-if, and print every sto
       await page.keyboard.press('PageDown');
     }
   });
+
+  await test.step('the figure fits ordinary layouts, also at 4:3 and on a phone', () =>
+    checkLayouts(page, saveDeck([], formatLayoutSlides(second.lines))));
 });
 
 test('a slide file asks its question, and markup in it stays text', async ({ page }) => {

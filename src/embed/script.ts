@@ -1,10 +1,10 @@
 import { minify, transformWithOxc } from 'vite';
 
-/** Replaces the import of a sibling file by that file's source, without its `export` keywords. */
-export const inlineImport = (source: string, path: string, imported: string): string =>
-  source.replace(new RegExp(`^import .* from '${path}';`, 'm'), () =>
-    imported.replaceAll(/^export /gm, ''),
-  );
+/** Joins a file with the files that it imports, in their order and without their `export` keywords. */
+export const inlineImports = (source: string, imported: readonly string[]): string =>
+  [...imported.map((file) => file.replaceAll(/^export /gm, '')), source]
+    .join('\n')
+    .replaceAll(/^import [^;]*;/gm, '');
 
 /**
  * Compiles one TypeScript file to a minified module for third-party pages. Unlike a chunk of the

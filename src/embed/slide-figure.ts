@@ -7,17 +7,22 @@
  */
 
 import type { SlideFile } from './slide-file-data.ts';
-import { COPY, listStops, repeatSlide } from './slide-pages.ts';
+import { findSlide, fitFigures, isCentredByScript } from './slide-fit.ts';
+import { formatShadow, WHAT_IF_SHARE } from './slide-markup.ts';
+import { COPY, repeatSlide } from './slide-pages.ts';
+import {
+  addFragments,
+  afterParsing,
+  listFigures,
+  listStops,
+  numberFragments,
+  SHOWN_FRAGMENT,
+} from './slide-stops.ts';
 
 declare const slideFile: SlideFile;
-const { tag, title, page, hasQuestion, stills, colours } = slideFile;
+const { tag, title, page, hasQuestion, stills, labels, colours } = slideFile;
 
-/** One step, in the markup that both reveal.js and Marp count as a fragment. */
-const FRAGMENT = '<i class="fragment" data-marpit-fragment></i>';
-const SHOWN_FRAGMENT = '.visible, [data-bespoke-marp-fragment=active]';
 const MARP_SLIDE = 'svg[data-marpit-svg]';
-/** Heights of a slide in its own pixels. reveal.js states its height in `--slide-height`. */
-const SLIDE_HEIGHT_PX = { slidev: 552, other: 720 };
 const CLICKER_KEYS = {
   next: { key: 'PageDown', code: 'PageDown', keyCode: 34 },
   prev: { key: 'PageUp', code: 'PageUp', keyCode: 33 },
@@ -27,18 +32,23 @@ const isRevealPrint = /print-pdf|view=print/.test(location.search);
 const isSlidevExport = /[?&]print\b/.test(location.href);
 const printMedia = matchMedia('print');
 
-const formatShadow = (slideHeightPx: number): string => `<style>
-  :host { display: block; position: relative; width: 100%; height: calc(.75 * var(--slide-height, ${slideHeightPx}px)) }
-  figure, iframe, button { position: absolute; inset: 0; width: 100%; height: 100%; margin: 0; border: 0 }
-  figure { display: grid; grid: minmax(0, 1fr) auto / 100%; container-type: size; background: ${colours.sheet}; print-color-adjust: exact }
-  img { width: 100%; height: 100%; object-fit: contain }
-  figcaption { grid-row: 2; box-sizing: content-box; min-height: 2.5em; padding: .5cqw 2cqw; font: 2.2cqw / 1.25 sans-serif; text-align: left; background: ${colours.band}; color: ${colours.caption} }
-  iframe:not(.ready) { opacity: 0; pointer-events: none }
-  button { z-index: 1; background: none; cursor: pointer }
-  .what-if { z-index: 2; width: calc(100% / var(--scale, 1)); height: calc(100% / var(--scale, 1)); scale: var(--scale, 1); transform-origin: 0 0 }
-  @media screen { figure:has(~ .ready) { visibility: hidden } }
-  @media print { iframe, button { display: none } }
-</style><figure><img><figcaption></figcaption></figure><button title="Try something else in this figure"></button>`;
+/** Returns the number of a stop's frame, or `undefined` for a word that is no label. */
+function resolveStop(stop: string): number | undefined {
+  if (/^\d+$/.test(stop)) return Number(stop);
+  return Object.hasOwn(labels, stop) ? labels[stop] : undefined;
+}
+
+function explainMissingStill(stop: string): string {
+  if (resolveStop(stop) !== undefined)
+    return `This file has no picture of frame ${stop}. Download it with that stop.`;
+  const known = ['a frame’s number', ...Object.keys(labels)].join(', ');
+  return `No frame is called “${stop}”. A stop is one of: ${known}.`;
+}
+
+/** Removes the words that a figure shows until its file has loaded. Vue needs its empty texts. */
+function removeMessage({ lastChild }: Element): void {
+  if (lastChild instanceof Text && lastChild.data.trim()) lastChild.remove();
+}
 
 /** Creates an iframe with the Page. `query` overrides the parameters that it was saved with. */
 async function createIframe(query = ''): Promise<HTMLIFrameElement> {
@@ -53,7 +63,7 @@ async function createIframe(query = ''): Promise<HTMLIFrameElement> {
 }
 
 class SlideFigure extends HTMLElement {
-  /** `step` selects a stop from outside: by Slidev's `$clicks`, or for a page of a PDF. */
+  /** `step` fixes the stop for a page of a PDF. */
   static observedAttributes: readonly string[] = ['step', 'stops'];
   /** Printing does not wait for a picture that is first requested in `beforeprint`. */
   static pictures: readonly HTMLImageElement[] = Object.values(stills).map(({ source }) =>
@@ -64,80 +74,116 @@ class SlideFigure extends HTMLElement {
   #iframe?: HTMLIFrameElement;
   /** A second copy of the figure with all its controls, so that the slide stays as it is. */
   #whatIf: HTMLIFrameElement | undefined;
-  /** Position among the stops, and its frame. */
-  #shown?: { readonly step: number; readonly frame: string };
+  /** Position among the stops, and the stop as the speaker wrote it. */
+  #shown?: { readonly step: number; readonly stop: string };
 
   connectedCallback(): void {
-    addEventListener('message', this.#onMessage);
+    for (const [target, type, listener] of this.#listeners) target.addEventListener(type, listener);
     if (this.#root.firstChild) return;
     if (listStops(this).length === 0) this.setAttribute('stops', slideFile.stops.join(' '));
-    const tool = this.closest('.slidev-page') ? 'slidev' : 'other';
-    this.#root.innerHTML = formatShadow(SLIDE_HEIGHT_PX[tool]);
+    this.#root.innerHTML = formatShadow(colours);
     this.#root.querySelector('button')!.onclick = () => this.#openWhatIf();
-    if (!this.hasAttribute('step')) this.#joinDeck();
+    // Slidev counts its clicks while it builds the slide, so its lines bring their own fragments.
+    if (!this.closest('.slidev-page')) addFragments(this);
+    new MutationObserver(() => this.#update()).observe(this, {
+      subtree: true,
+      attributes: true,
+      childList: true,
+    });
     this.#update();
-    if (!isRevealPrint && !isSlidevExport && !this.closest(`[${COPY}]`)) void this.#load();
+    if (this.closest(`[${COPY}], .pdf-page`)) return;
+    afterParsing(this, () => this.#joinSlide());
+    if (!isRevealPrint && !isSlidevExport) void this.#load();
   }
 
   disconnectedCallback(): void {
-    removeEventListener('message', this.#onMessage);
+    for (const [target, type, listener] of this.#listeners)
+      target.removeEventListener(type, listener);
+    // An iframe reloads when its slide is moved, as into the scroll view of reveal.js.
+    this.#iframe?.classList.remove('ready');
+    this.#closeWhatIf();
   }
 
   attributeChangedCallback(): void {
     if (this.#root.firstChild) this.#update();
   }
 
-  #joinDeck(): void {
-    const repeat = (selector: string): (() => void) | undefined => {
-      const slide = this.closest(selector);
-      // Another figure of the slide may have done it.
-      return slide && !this.hasAttribute('step') ? repeatSlide(slide) : undefined;
-    };
-    if (isRevealPrint) {
-      // Quarto prints only a slide's last fragment, so each stop gets a slide instead.
-      if (document.readyState !== 'loading') queueMicrotask(() => repeat('section'));
-      else document.addEventListener('DOMContentLoaded', () => repeat('section'));
-      return;
-    }
-    this.innerHTML = FRAGMENT.repeat(listStops(this).length - 1);
-    new MutationObserver(() => {
-      // The parser adds the words about a missing file later, and a deck would read them aloud.
-      if (this.lastChild instanceof Text) this.lastChild.remove();
-      this.#update();
-    }).observe(this, { subtree: true, attributes: true, childList: true });
-    printMedia.addEventListener('change', () => this.#update());
-    addEventListener('beforeprint', () => {
-      const undo = repeat(MARP_SLIDE);
-      if (undo) addEventListener('afterprint', undo, { once: true });
+  #joinSlide(): void {
+    const slide = findSlide(this);
+    if (!slide) return;
+    numberFragments(slide);
+    this.#fit();
+    // The slide gets its size when the deck shows it, and its text changes with fonts and images.
+    let width = this.offsetWidth;
+    const observer = new ResizeObserver(() => {
+      const isStepping = width === this.offsetWidth && slide.querySelector(SHOWN_FRAGMENT);
+      width = this.offsetWidth;
+      // A resize within an observer's callback would raise a loop error.
+      if (!isStepping) requestAnimationFrame(this.#fit);
     });
+    for (const each of [this, ...slide.querySelectorAll(':scope > *, .slidev-layout > *')])
+      observer.observe(each);
   }
+
+  readonly #fit = (): void => {
+    const slide = findSlide(this);
+    const hasChanged = slide && fitFigures(slide, listFigures(slide));
+    // This makes reveal.js centre the slide again.
+    if (hasChanged && isCentredByScript(slide)) dispatchEvent(new Event('resize'));
+  };
+
+  /** Marp prints each slide once. */
+  readonly #printMarp = (): void => {
+    const slide = this.closest(MARP_SLIDE);
+    // Another figure of the slide may have done it.
+    if (!slide || this.hasAttribute('step')) return;
+    this.#fit();
+    addEventListener('afterprint', repeatSlide(slide), { once: true });
+  };
+
+  /** reveal.js prints a page for each fragment, unless Quarto or the speaker has turned that off. */
+  readonly #printReveal = (): void => {
+    const slide = this.closest('.pdf-page');
+    const isSeparated = listFigures(document).some(
+      (figure) => !figure.hasAttribute('step') && figure.querySelector(':not(.visible)'),
+    );
+    if (slide && !isSeparated && !this.hasAttribute('step')) repeatSlide(slide);
+  };
 
   #getWantedStep(): number {
     if (this.hasAttribute('step')) return Number(this.getAttribute('step')) || 0;
     // An export with one picture of the slide shows how the run ends.
-    return printMedia.matches ? Infinity : this.querySelectorAll(SHOWN_FRAGMENT).length;
+    if (printMedia.matches && !isRevealPrint && !isSlidevExport) return Infinity;
+    return this.querySelectorAll(SHOWN_FRAGMENT).length;
   }
 
-  #update(): void {
+  readonly #update = (): void => {
+    // The parser adds the words about a missing file later, and a deck would read them aloud.
+    removeMessage(this);
+    // A file of an earlier release may have repeated this slide, which reveal.js must not do again.
+    if (isRevealPrint && this.hasAttribute('step')) this.replaceChildren();
     const stops = listStops(this);
     const step = Math.min(this.#getWantedStep(), stops.length - 1);
-    const [before, frame] = [this.#shown, stops[step]];
-    if (frame === undefined || (step === before?.step && frame === before.frame)) return;
-    this.#shown = { step, frame };
+    const [before, stop] = [this.#shown, stops[step]];
+    if (stop === undefined || (step === before?.step && stop === before.stop)) return;
+    this.#shown = { step, stop };
     this.#closeWhatIf();
-    this.#root.querySelector('button')!.hidden = hasQuestion && step === 0;
-    const still = Object.hasOwn(stills, frame) ? stills[frame] : undefined;
+    const frame = resolveStop(stop);
+    this.#root.querySelector('figure')!.classList.toggle('unknown', frame === undefined);
+    this.#root.querySelector('button')!.hidden = frame === undefined || (hasQuestion && step === 0);
+    const still = stills[frame ?? -1];
     const image = Object.assign(this.#root.querySelector('img')!, { alt: title, hidden: !still });
     if (still) image.src = still.source;
     this.#root.querySelector('figcaption')!.textContent =
-      still?.caption ?? `This file has no picture of frame ${frame}. Download it with that stop.`;
+      still?.caption ?? explainMissingStill(stop);
     // Only a press forwards plays. Every other change jumps.
-    this.#cue(before?.step === step - 1 ? before.frame : undefined);
-  }
+    this.#cue(before?.step === step - 1 ? before.stop : undefined);
+  };
 
   #cue(from?: string): void {
-    const cue = { frame: this.#shown?.frame, from };
-    this.#iframe?.contentWindow?.postMessage({ type: 'talk:cue', cue }, '*');
+    const frame = this.#shown!.stop;
+    if (resolveStop(frame) === undefined) return;
+    this.#iframe?.contentWindow?.postMessage({ type: 'talk:cue', cue: { frame, from } }, '*');
   }
 
   async #load(): Promise<void> {
@@ -148,15 +194,21 @@ class SlideFigure extends HTMLElement {
     const shown = this.#shown!;
     // The button would take the next Space for itself.
     this.#root.querySelector('button')!.blur();
-    const iframe = await createIframe(`view=hall&ask=0&f=${Number(shown.frame)}`);
+    const iframe = await createIframe(`view=hall&ask=0&f=${resolveStop(shown.stop)}`);
     if (this.#whatIf || shown !== this.#shown) return;
-    iframe.className = 'what-if';
-    this.#whatIf = this.#root.appendChild(iframe);
+    // The controls need more room than a column has, so a popover puts them over the whole window.
+    const cover = Object.assign(document.createElement('div'), {
+      className: 'what-if',
+      popover: 'manual',
+      onclick: this.#closeWhatIf,
+    });
+    this.#whatIf = this.#root.appendChild(cover).appendChild(iframe);
+    cover.showPopover?.();
   }
 
   readonly #closeWhatIf = (): void => {
     removeEventListener('focus', this.#closeWhatIf);
-    this.#whatIf?.remove();
+    this.#whatIf?.parentElement?.remove();
     this.#whatIf = undefined;
   };
 
@@ -177,17 +229,42 @@ class SlideFigure extends HTMLElement {
     const { type, dir, key, code, keyCode, shiftKey, width } = data ?? {};
     if (type === 'key') this.#pressKey({ key, code, keyCode, shiftKey });
     if (type === 'edge') this.#pressKey(CLICKER_KEYS[dir as 'next' | 'prev']);
-    if (type === 'talk:width') iframe.style.setProperty('--scale', `${this.clientWidth / width}`);
-    if (type !== 'ready') return;
-    iframe.classList.add('ready');
-    if (iframe === this.#iframe) this.#cue();
-    else {
+    if (type === 'talk:width') {
+      const scale = (WHAT_IF_SHARE * iframe.parentElement!.clientWidth) / width;
+      iframe.style.setProperty('--scale', String(scale));
+    }
+    if (type === 'ready' && iframe === this.#iframe) this.#cue();
+    if (type === 'talk:fitted') iframe.classList.add('ready');
+    if (type === 'ready' && iframe === this.#whatIf) {
       iframe.focus();
       // Escape and a click beside the figure both return the focus to the deck.
       addEventListener('focus', this.#closeWhatIf);
     }
   };
+
+  readonly #listeners: readonly (readonly [EventTarget, string, EventListener])[] = [
+    [window, 'message', this.#onMessage as EventListener],
+    [window, 'resize', this.#fit],
+    [window, 'beforeprint', this.#printMarp],
+    [window, 'pdf-ready', this.#printReveal],
+    [printMedia, 'change', this.#update],
+  ];
+}
+
+/** If no slide uses this file's tag, it may have been renamed. Each undefined figure then says so. */
+function reportUnusedFile(): void {
+  if (document.querySelector(tag)) return;
+  const advice = `A file has loaded that defines <${tag}>. If it is this figure’s, use that tag here.`;
+  for (const figure of listFigures(document).filter((each) => each.matches(':not(:defined)'))) {
+    removeMessage(figure);
+    figure.append(advice);
+  }
 }
 
 // A deck may use one file on several slides.
-if (!customElements.get(tag)) customElements.define(tag, SlideFigure);
+if (!customElements.get(tag)) {
+  customElements.define(tag, SlideFigure);
+  // Slidev loads the file after its slide, and reveal.js is ready once it has read its Markdown.
+  if (document.readyState === 'complete') reportUnusedFile();
+  for (const type of ['load', 'ready']) addEventListener(type, reportUnusedFile);
+}

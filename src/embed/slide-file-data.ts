@@ -12,5 +12,7 @@ export interface SlideFile {
   readonly stops: readonly number[];
   /** Data URLs of pictures with their captions, by frame number. */
   readonly stills: Readonly<Record<string, { readonly source: string; readonly caption: string }>>;
+  /** Frame numbers by label, so that `stops` can have labels too. */
+  readonly labels: Readonly<Record<string, number>>;
   readonly colours: Readonly<Record<'sheet' | 'band' | 'caption', string>>;
 }

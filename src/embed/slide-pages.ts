@@ -1,42 +1,47 @@
-/** Turns the stops of slide files into pages of a PDF, by repeating their slide. */
+import { FRAGMENT, isFigure, listFigures } from './slide-stops.ts';
+
+/** Turns the stops of slide files into pages of a PDF, for tools that print each slide only once. */
 
 /** Marks a slide that exists only for print. */
 export const COPY = 'data-lockstep-copy';
 
-export const listStops = (figure: Element): readonly string[] =>
-  figure.getAttribute('stops')?.match(/\S+/g) ?? [];
+/** Lists a slide's fragments in the order of the presses that show them. */
+function listInOrder(slide: Element): readonly HTMLElement[] {
+  const getIndex = (fragment: HTMLElement): number => Number(fragment.dataset.fragmentIndex ?? 0);
+  const fragments = [...slide.querySelectorAll<HTMLElement>(FRAGMENT)];
+  return fragments.sort((a, b) => getIndex(a) - getIndex(b));
+}
 
-/** Lists a slide's figures. Each slide file defines an element with its own name. */
-const listFigures = (slide: Element): readonly Element[] =>
-  [...slide.querySelectorAll('[stops]')].filter(({ localName }) =>
-    /^lockstep-(?!figure$)/.test(localName),
-  );
-
-/** Fixes a slide's figures as they are after some presses. They take the presses in turn. */
-function pinFigures(slide: Element, presses: number): void {
-  let left = presses;
+/** Fixes a slide as it is before the fragment at a position is shown. */
+function pinSlide(slide: Element, position: number): void {
+  const fragments = listInOrder(slide);
+  for (const fragment of fragments.slice(position)) {
+    if (fragment.matches('.fragment')) fragment.classList.remove('visible');
+    else fragment.style.visibility = 'hidden';
+  }
   for (const figure of listFigures(slide)) {
-    const step = Math.min(left, listStops(figure).length - 1);
-    figure.setAttribute('step', String(step));
-    left -= step;
+    const shown = fragments.slice(0, position).filter((each) => each.parentElement === figure);
+    figure.setAttribute('step', String(shown.length));
   }
 }
 
-/** Repeats a slide for each press that its figures take. Returns the function that undoes this. */
+/**
+ * Puts a copy before a slide for each stop but the last. The slide's own fragments appear on the
+ * page of the stop at which they appear on screen. Returns the function that undoes this.
+ */
 export function repeatSlide(slide: Element): () => void {
-  const figures = listFigures(slide);
-  const presses = figures.reduce((sum, figure) => sum + listStops(figure).length - 1, 0);
-  pinFigures(slide, 0);
-  const copies = Array.from({ length: presses }, (_, i) => {
+  const copies = listInOrder(slide).flatMap((fragment, position) => {
+    if (!isFigure(fragment.parentElement)) return [];
     const copy = slide.cloneNode(true) as Element;
     copy.removeAttribute('id');
     copy.toggleAttribute(COPY, true);
-    pinFigures(copy, i + 1);
-    return copy;
+    pinSlide(copy, position);
+    return [copy];
   });
-  slide.after(...copies);
+  pinSlide(slide, Infinity);
+  slide.before(...copies);
   return () => {
     for (const copy of copies) copy.remove();
-    for (const figure of figures) figure.removeAttribute('step');
+    for (const figure of listFigures(slide)) figure.removeAttribute('step');
   };
 }

@@ -1,6 +1,6 @@
 import source from '../../embed/host.ts?raw';
-import { compileScript, inlineImport } from '../../embed/script.ts';
+import { compileScript, inlineImports } from '../../embed/script.ts';
 import siteSource from '../../embed/site.ts?raw';
 
 /** The custom element `<lockstep-figure>`, at a stable URL. */
-export const GET = () => compileScript('host.ts', inlineImport(source, './site.ts', siteSource));
+export const GET = () => compileScript('host.ts', inlineImports(source, [siteSource]));

@@ -1,7 +1,10 @@
-import { compileScript, inlineImport } from '../../embed/script.ts';
+import { compileScript, inlineImports } from '../../embed/script.ts';
 import source from '../../embed/slide-figure.ts?raw';
-import pagesSource from '../../embed/slide-pages.ts?raw';
+import fit from '../../embed/slide-fit.ts?raw';
+import markup from '../../embed/slide-markup.ts?raw';
+import pages from '../../embed/slide-pages.ts?raw';
+import stops from '../../embed/slide-stops.ts?raw';
 
 /** The script that the Embed panel packs into each slide file. It does not run by itself. */
 export const GET = () =>
-  compileScript('slide-figure.ts', inlineImport(source, './slide-pages.ts', pagesSource));
+  compileScript('slide-figure.ts', inlineImports(source, [fit, markup, stops, pages]));

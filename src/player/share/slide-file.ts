@@ -42,14 +42,17 @@ export async function createSlideFile(run: SharedRun): Promise<Blob> {
     readSiteText(withBase('/embed/slide-figure.js')),
   ]);
   // With these pictures, a speaker can add a labelled frame to the pasted stops.
-  const labelled = Object.values(player.labels).filter((frame) => frame <= run.last);
+  const labels = Object.fromEntries(
+    Object.entries(player.labels).filter(([, frame]) => frame <= run.last),
+  );
   const stills: Record<number, { source: string; caption: string }> = {};
-  for (const frame of new Set([...stops, ...(selection.isAsking ? [] : labelled)])) {
+  for (const frame of new Set([...stops, ...(selection.isAsking ? [] : Object.values(labels))])) {
     const source = await encodeStill(await run.getStill(frame, 'slide'));
     stills[frame] = { source, caption: run.getStopText(frame) };
   }
   const { colours } = await run.getStill(stops[0]!, 'slide');
   const page = await compress(html);
-  const data = { tag, title, page, hasQuestion: selection.isAsking, stops, stills, colours };
+  const hasQuestion = selection.isAsking;
+  const data = { tag, title, page, hasQuestion, stops, stills, labels, colours };
   return new Blob([formatSlideScript(runtime, html, data)], { type: 'text/javascript' });
 }

@@ -13,14 +13,15 @@ const data = {
   hasQuestion: false,
   stops: [1],
   stills: { 1: { source: 'data:,', caption: TEXT } },
+  labels: {},
   colours: { sheet: 'red', band: 'red', caption: 'red' },
 };
 
 test('a slide file is a classic script in ASCII, which passes any text on unchanged', () => {
-  const script = formatSlideScript('receive(slideFile);export{};', PAGE, data);
+  const script = formatSlideScript('receive(slideFile, `“`);export{};', PAGE, data);
   const receive = vi.fn();
   runInNewContext(script, { receive });
-  expect(receive.mock.calls).toEqual([[data]]);
+  expect(receive.mock.calls).toEqual([[data, '“']]);
   expect(script).toMatch(/^[\n -~]*$/);
   expect(script).not.toContain('<');
   expect(script).toMatch(/^\/\*!.*MIT.*licence/s);
@@ -41,12 +42,12 @@ test('a name changes with the content, and is part of a valid element name', () 
 test.each(Object.entries(SLIDE_TOOLS))('%s gets three short lines', (_, { format }) => {
   // A slide file has at most 200 stops.
   const stops = Array.from({ length: 200 }, (_, i) => 10_000 + i);
-  const lines = format('x'.repeat(60), stops);
+  const lines = format(`${'x'.repeat(54)}-5440c`, stops);
   expect(lines.split('\n')).toHaveLength(3);
   expect(lines.length).toBeLessThan(2000);
 });
 
 test('Slidev gets a click for each stop after the first', () => {
-  expect(SLIDE_TOOLS.slidev.format('a', [0, 7, 8])).toContain('v-click="2"');
-  expect(SLIDE_TOOLS.slidev.format('a', [7])).not.toContain('v-click');
+  expect(SLIDE_TOOLS.slidev.format('a', [0, 7, 8])).toContain(' in 2" v-click');
+  expect(SLIDE_TOOLS.slidev.format('a', [7])).toContain(' in 0" v-click');
 });

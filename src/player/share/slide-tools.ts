@@ -9,20 +9,19 @@ interface SlideTool {
   format(name: string, stops: readonly number[]): string;
 }
 
-export const getSlideTag = (name: string): string => `lockstep-${name}`;
+/** The tag has only the hash that ends a file's name, so that the file can be renamed. */
+export const getSlideTag = (name: string): string => `lockstep-${name.split('-').at(-1)}`;
 
 /** The start tag has a line to itself, so that Markdown takes the element as a block of HTML. */
 const formatHtml: SlideTool['format'] = (name, stops) => `<script src="${name}.js"></script>
 <${getSlideTag(name)} stops="${stops.join(' ')}">
-Needs ${name}.js</${getSlideTag(name)}>`;
+Needs ${name}.js beside the deck, under that name</${getSlideTag(name)}>`;
 
-/** Slidev counts a slide's clicks up to its highest `v-click`. */
+/** A slide of Slidev can have only one `<script setup>`, so each figure imports its file itself. */
 const formatVue: SlideTool['format'] = (name, stops) =>
-  [
-    `<script setup>import './${name}.js'</script>`,
-    `<component is="${getSlideTag(name)}" stops="${stops.join(' ')}" :step="$clicks" />`,
-    ...(stops.length > 1 ? [`<i v-click="${stops.length - 1}" />`] : []),
-  ].join('\n');
+  `<component is="${getSlideTag(name)}" stops="${stops.join(' ')}" @vue:mounted="import('./${name}.js')">
+<i v-for="stop in ${stops.length - 1}" v-click />
+</component>`;
 
 export const SLIDE_TOOLS = {
   reveal: {
@@ -37,7 +36,7 @@ export const SLIDE_TOOLS = {
   },
   marp: {
     title: 'Marp',
-    hint: 'Build with `marp --html`, or the lines show as text. For a PDF with a page for each stop, add `--pdf --allow-local-files`.',
+    hint: 'Build with `marp --html`, or the lines show as text. In VS Code, set `markdown.marp.html` to `all` and export as HTML, since its preview blocks scripts. For a PDF with a page for each stop, add `--pdf --allow-local-files`.',
     format: formatHtml,
   },
   slidev: {
