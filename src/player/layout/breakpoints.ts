@@ -9,6 +9,8 @@ export const TWO_COLUMN_WIDTH_PX = 1000;
 export const TWO_COLUMNS = `((width >= ${TWO_COLUMN_WIDTH_PX}px) and (height >= 500px))`;
 /** Windows in which caption and bar share one row. */
 export const LOW_WINDOW = '(height < 500px)';
+/** Aspect ratio below which a figure on a slide is a column. A whole 4:3 slide is none. */
+export const MAX_COLUMN_ASPECT = 1.3;
 
 export const listBreakpoints = (): Readonly<Record<string, string>> => {
   const [medium, wide] = ['600px', '900px'];

@@ -1,16 +1,28 @@
+import { MAX_COLUMN_ASPECT } from '../layout/breakpoints.ts';
 import { TALK_FRAME_NAME } from '../talk/talk.ts';
 import { observeMinFont } from './min-font.ts';
 
 /**
  * Layout of `view=slide`: the figure gets the narrowest layout width at which it fits the aspect
  * ratio of the viewport, and is scaled to it. Lengths are in layout pixels, before that scale.
+ * `data-shape` marks a `column`, which may have a phone's layout, and a `row`, which is so low that
+ * its caption is beside the picture.
  */
 
 /** Narrowest layout widths. At 640 px the smallest text of a figure, 12 px, equals 18 pt. */
-const MIN_WIDTH_PX = { landscape: 640, portrait: 390 } as const;
+const MIN_WIDTH_PX = { slide: 640, column: 364 } as const;
 const MAX_WIDTH_PX = 1600;
 /** Largest step of the search, which must not skip a width at which a stage gets lower. */
 const WIDTH_STEP_PX = 24;
+
+/** Factor by which a column's state may widen its layout, and so shrink the picture. */
+const MAX_STATE_COST = 1.02;
+/** Layout width up to which a column has text to spare for its state: that of a phone. */
+const ROOMY_COLUMN_PX = 391;
+/** Layout width from which a low viewport has room for the caption beside the picture. */
+const ROW_LAYOUT_PX = 1060;
+/** Share of the width that the picture then has. */
+const ROW_PICTURE_SHARE = 0.76;
 
 /** Width of a 16:9 slide in points. */
 const SLIDE_WIDTH_PT = 960;
@@ -23,21 +35,22 @@ const STATE_FORMS = ['panel', 'line', 'shared-line'] as const;
 type StateForm = (typeof STATE_FORMS)[number];
 /** Layout width up to which a slide makes room for each form. */
 const MAX_STATE_LAYOUT_PX = { panel: 800, line: 880, 'shared-line': WIDE_LAYOUT_PX } as const;
-/** Minimum font size of a wide layout, which only a low frame needs. */
-const WIDE_MIN_FONT_PX = 13;
+/** Largest minimum font size of a layout that is wider still. */
+const WIDE_MIN_FONT_PX = 16;
 const MIN_CAPTION_PX = 15;
 const MAX_CAPTION_PX = 20;
 
-function getMinFont(width: number): number {
-  const points = MIN_TEXT_PT[window.name === TALK_FRAME_NAME ? 'talk' : 'slide'];
-  return width < WIDE_LAYOUT_PX ? (width * points) / SLIDE_WIDTH_PT : WIDE_MIN_FONT_PX;
+function getMinFont(root: HTMLElement, width: number): number {
+  const isRow = root.dataset.shape === 'row';
+  const points = MIN_TEXT_PT[window.name === TALK_FRAME_NAME && !isRow ? 'talk' : 'slide'];
+  const size = ((isRow ? width * ROW_PICTURE_SHARE : width) * points) / SLIDE_WIDTH_PT;
+  return width < WIDE_LAYOUT_PX ? size : Math.min(size, WIDE_MIN_FONT_PX);
 }
 
-/** Returns the narrowest layout width, which a figure may raise by `--min-slide-width`. */
-function getMinWidth(root: HTMLElement, aspect: number): number {
-  if (aspect < 1) return MIN_WIDTH_PX.portrait;
-  const ownWidth = getComputedStyle(root).getPropertyValue('--min-slide-width');
-  return Number.parseFloat(ownWidth) || MIN_WIDTH_PX.landscape;
+/** Returns the narrowest layout width, which a figure may raise by a CSS property. */
+function getMinWidth(root: HTMLElement, place: keyof typeof MIN_WIDTH_PX): number {
+  const ownWidth = getComputedStyle(root).getPropertyValue(`--min-${place}-width`);
+  return Number.parseFloat(ownWidth) || MIN_WIDTH_PX[place];
 }
 
 /** Lays the figure out at a width, with the smallest caption, and returns its height. */
@@ -89,32 +102,51 @@ function listStateForms(root: HTMLElement): readonly StateForm[] {
   return STATE_FORMS.filter((form) => isPossible[form]);
 }
 
-/** Applies the most complete form of the state that fits at 18 pt, and returns the layout width. */
-function findWidthAndState(root: HTMLElement, layOut: LayOut, aspect: number): number {
-  const minWidth = getMinWidth(root, aspect);
+/** Applies the most complete form of the state for which `find` returns a layout width. */
+function findState(root: HTMLElement, find: (form: StateForm) => number | null): number | null {
   for (const form of listStateForms(root)) {
     root.dataset.state = form;
-    // A portrait layout must stay narrow, or its text would shrink.
-    const maxWidth = aspect < 1 ? minWidth + 1 : MAX_STATE_LAYOUT_PX[form];
-    const width = findLegibleWidth(layOut, minWidth, maxWidth, aspect);
+    const width = find(form);
     if (width !== null) return width;
   }
   delete root.dataset.state;
-  return (
-    findLegibleWidth(layOut, minWidth, WIDE_LAYOUT_PX, aspect) ??
-    findWidth(layOut, minWidth, aspect)
-  );
+  return null;
+}
+
+/** Gives a column the largest picture, and the state that then still fits. Returns the width. */
+function arrangeColumn(root: HTMLElement, layOut: LayOut, aspect: number): number {
+  root.dataset.shape = 'column';
+  delete root.dataset.state;
+  const width = findWidth(layOut, getMinWidth(root, 'column'), aspect);
+  const maxWidth = Math.max(width * MAX_STATE_COST, ROOMY_COLUMN_PX);
+  return findState(root, () => findLegibleWidth(layOut, width, maxWidth, aspect)) ?? width;
+}
+
+/** Gives a landscape viewport the most complete state that fits at 18 pt. Returns the width. */
+function arrangeLandscape(root: HTMLElement, layOut: LayOut, aspect: number): number {
+  delete root.dataset.shape;
+  const minWidth = getMinWidth(root, 'slide');
+  const findUnder = (maxWidth: number, share = 1): number | null =>
+    findLegibleWidth(layOut, Math.ceil(minWidth / share), maxWidth, aspect);
+  const width =
+    findState(root, (form) => findUnder(MAX_STATE_LAYOUT_PX[form])) ?? findUnder(ROW_LAYOUT_PX);
+  if (width !== null) return width;
+  // A question needs the whole width.
+  if (document.documentElement.dataset.ask) return findUnder(MAX_WIDTH_PX) ?? MAX_WIDTH_PX;
+  root.dataset.shape = 'row';
+  return findUnder(MAX_WIDTH_PX, ROW_PICTURE_SHARE) ?? MAX_WIDTH_PX;
 }
 
 /** Sets the size on the caption itself, since on the figure it would restyle the whole picture. */
 function setCaptionSize(root: HTMLElement, width: number, size: number): void {
   const caption = root.querySelector<HTMLElement>(':scope > .caption')!;
-  caption.style.setProperty('--caption-size', `${Math.max(size, getMinFont(width))}px`);
+  caption.style.setProperty('--caption-size', `${Math.max(size, getMinFont(root, width))}px`);
 }
 
 /** Applies the largest caption size at which the figure is at most `maxHeight` high. */
 function enlargeCaption(root: HTMLElement, width: number, maxHeight: number): void {
-  for (let size = MAX_CAPTION_PX; size >= MIN_CAPTION_PX; size -= 1) {
+  const maxSize = Math.round(MAX_CAPTION_PX * Math.max(1, width / WIDE_LAYOUT_PX));
+  for (let size = maxSize; size >= MIN_CAPTION_PX; size -= 1) {
     setCaptionSize(root, width, size);
     if (root.offsetHeight <= maxHeight) return;
   }
@@ -126,22 +158,25 @@ export function createFitter(root: HTMLElement): () => void {
     observeMinFont,
   );
   const layOut: LayOut = (width) => {
-    const minFont = getMinFont(width);
+    const minFont = getMinFont(root, width);
     root.style.width = `${width}px`;
-    root.toggleAttribute('data-enlarged', width < WIDE_LAYOUT_PX);
     setCaptionSize(root, width, MIN_CAPTION_PX);
     root.style.setProperty('--min-font', `${minFont}px`);
     for (const part of minFonts) part.set(minFont);
     return root.offsetHeight;
   };
+  root.style.setProperty('--picture-share', `${100 * ROW_PICTURE_SHARE}%`);
   return () => {
     const { clientWidth, clientHeight } = document.documentElement;
     // The iframe of a hidden slide has no size.
     if (clientWidth === 0 || clientHeight === 0) return;
     const aspect = clientWidth / clientHeight;
-    const width = findWidthAndState(root, layOut, aspect);
+    const arrange = aspect < MAX_COLUMN_ASPECT ? arrangeColumn : arrangeLandscape;
+    root.style.removeProperty('--slack');
+    const width = arrange(root, layOut, aspect);
     layOut(width);
     enlargeCaption(root, width, width / aspect);
+    root.style.setProperty('--slack', `${Math.max(0, width / aspect - root.offsetHeight)}px`);
     const height = root.offsetHeight;
     root.style.setProperty('--layout-width', `${width}px`);
     root.style.setProperty('--layout-height', `${height}px`);

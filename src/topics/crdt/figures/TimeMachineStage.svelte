@@ -277,6 +277,12 @@ describePicture(() => ({
     box-shadow: inset 0 3px var(--accent);
   }
 }
+/* A slide has no tabs, so a column shows all three methods unless it is as narrow as a phone. */
+@media (aspect-ratio > 0.8) {
+  :global([data-view='slide'] .figure):has(.slide) {
+    --min-column-width: 600px;
+  }
+}
 @container (min-width: 560px) {
   :global([data-min-font] .sheet):has(.slide) {
     --picture-height: var(--slide-height);

@@ -296,4 +296,10 @@ describePicture(() => ({
     display: none;
   }
 }
+/* The two legends need the same height, or a step would change the scale of a slide's column. */
+@container (--narrow) {
+  :global([data-view='slide'] .figure):has(.sum) :global(.side > .legend li) {
+    width: 100%;
+  }
+}
 </style>
