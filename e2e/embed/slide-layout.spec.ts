@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test';
+import type { FrameLocator, Page } from '@playwright/test';
 import { kinds, loadRun, type ScenarioPage, sampledKinds, scenarioPages } from '../support/runs.ts';
 import { expect, FigureView, sharedPageTest } from '../support/site.ts';
 import {
@@ -22,6 +22,9 @@ const FULL_SLIDE: Size = { width: 960, height: 540 };
 /** What the title of a reveal.js slide leaves of it. */
 const BELOW_TITLE: Size = { width: 960, height: 483 };
 const LOW_FRAME: Size = { width: 960, height: 380 };
+/** One of two figures above each other, and the half of a Marp slide. */
+const STRIP: Size = { width: 960, height: 270 };
+const COLUMN: Size = { width: 550, height: 540 };
 const PHONE: Size = { width: 390, height: 760 };
 /** 18 pt, less a tolerance for rounding. */
 const MIN_TEXT_PT = 17.95;
@@ -45,6 +48,11 @@ async function expectFitted(page: Page): Promise<void> {
 
 async function resize(page: Page, size: Size): Promise<void> {
   await page.setViewportSize(size);
+  // A stage redraws itself in the animation frame of the resize, after that frame's callbacks.
+  await page.evaluate(async () => {
+    await new Promise(requestAnimationFrame);
+    await new Promise(requestAnimationFrame);
+  });
   await expectFitted(page);
 }
 
@@ -152,8 +160,10 @@ for (const measured of scenarioPages) {
       sharedPageTest(`${id} is legible on a slide`, tagPage(measured.path), async ({ page }) => {
         await expectLegible(page, measured);
         if (!shouldCheck('more window sizes', isExtreme || sampledKinds.includes(measured))) return;
-        await resize(page, LOW_FRAME);
-        expectWhole(await listWords(page));
+        for (const size of [LOW_FRAME, COLUMN]) {
+          await resize(page, size);
+          expectWhole(await listWords(page));
+        }
       });
     },
     isExtreme || kinds.includes(measured),
@@ -222,12 +232,16 @@ sharedPageTest(
 sharedPageTest('a slide follows changes of its viewport and of its content', async ({ page }) => {
   const figure = await openSlide(page, '/embed/nat/two-cones/', 'dies');
   const box = await figure.root.boundingBox();
-  for (const size of [PHONE, { width: 960, height: 720 }, LOW_FRAME, FULL_SLIDE]) {
+  for (const size of [PHONE, { width: 960, height: 720 }, LOW_FRAME, STRIP, COLUMN]) {
     await resize(page, size);
     const words = await listWords(page);
     expectWhole(words);
     expect(Math.min(...words.map(({ size }) => size))).toBeGreaterThan(11.95);
   }
+  // A column has no empty bands, and no tables that would shrink its picture.
+  expect((await figure.root.boundingBox())!.height).toBeGreaterThan(COLUMN.height - 2);
+  await expect(figure.root.locator('.side > .state')).toBeHidden();
+  await resize(page, FULL_SLIDE);
   expect(await figure.root.boundingBox()).toEqual(box);
   await figure.root.evaluate((root) => {
     root.appendChild(document.createElement('div')).style.height = '130px';
@@ -235,19 +249,41 @@ sharedPageTest('a slide follows changes of its viewport and of its content', asy
   await expectFitted(page);
 });
 
-sharedPageTest(
-  'a slide that loads in a hidden iframe is laid out when it is shown',
-  async ({ page }) => {
-    const body = `<!doctype html><link rel="icon" href="data:,"><title>Deck</title>
-    <iframe src="/embed/nat/two-cones/?view=slide&f=dies" width="0" height="0" style="border: 0"></iframe>`;
-    await page.route('/deck.html', (route) => route.fulfill({ contentType: 'text/html', body }));
-    await page.goto('/deck.html', { waitUntil: 'networkidle' });
-    await page
-      .locator('iframe')
-      .evaluate((iframe, size) => void Object.assign(iframe, size), FULL_SLIDE);
-    const figure = page.frameLocator('iframe').locator('.figure');
-    await expect(figure.locator('.stage')).toHaveAttribute('data-min-font');
-    await expect(figure).toBeInViewport({ ratio: 0.99 });
-    expect((await figure.boundingBox())!.width).toBeCloseTo(FULL_SLIDE.width, 0);
-  },
-);
+/** A deck that hides its iframes, scales the what-if as a talk does, and marks those that have fitted. */
+const HIDDEN_DECK = `<!doctype html><link rel="icon" href="data:,"><title>Deck</title>
+<style>
+  div { display: none; position: fixed; inset: 0; width: ${FULL_SLIDE.width}px; height: ${FULL_SLIDE.height}px }
+  iframe { width: calc(100% / var(--scale, 1)); height: calc(100% / var(--scale, 1)); border: 0; scale: var(--scale, 1); transform-origin: 0 0 }
+</style>
+<div><iframe id="slide" name="lockstep-talk" src="/embed/nat/two-cones/?view=slide&f=dies"></iframe></div>
+<div><iframe id="hall" name="lockstep-talk" src="/embed/lsm/empty/?view=hall"></iframe></div>
+<script>
+  onmessage = ({ source: { frameElement: iframe }, data }) => {
+    if (data.type === 'talk:width') iframe.style.setProperty('--scale', iframe.parentElement.clientWidth / data.width);
+    if (data.type === 'talk:fitted') iframe.className = 'fitted';
+  };
+</script>`;
+
+sharedPageTest('figures in hidden iframes are laid out when they are shown', async ({ page }) => {
+  await page.route('/deck.html', (route) =>
+    route.fulfill({ contentType: 'text/html', body: HIDDEN_DECK }),
+  );
+  await page.setViewportSize(FULL_SLIDE);
+  await page.goto('/deck.html', { waitUntil: 'networkidle' });
+  await expect(page.locator('.fitted')).toHaveCount(0);
+  const show = async (id: string): Promise<FrameLocator> => {
+    await page.addStyleTag({ content: `div:has(#${id}) { display: block }` });
+    await expect(page.locator(`#${id}`)).toHaveClass('fitted');
+    return page.frameLocator(`#${id}`);
+  };
+  const figure = (await show('slide')).locator('.figure');
+  expect((await figure.boundingBox())!.width).toBeCloseTo(FULL_SLIDE.width, 0);
+  await expect(figure).toBeInViewport({ ratio: 0.99 });
+
+  const whatIf = await show('hall');
+  const buttons = ['Put', 'Get', 'Back'].map((name) =>
+    whatIf.getByRole('button', { name, exact: true }),
+  );
+  for (const part of [whatIf.locator('.stage'), ...buttons])
+    await expect(part).toBeInViewport({ ratio: 0.99 });
+});

@@ -1,27 +1,48 @@
+import { MAX_COLUMN_ASPECT } from '../layout/breakpoints.ts';
 import type { WidthReport } from './cue.ts';
 import { reportFit } from './report-fit.ts';
 
 /**
- * Layout of a what-if in a talk. The figure finds the narrowest width at which it fits its iframe's
- * shape down to the bar, and the talk enlarges that width to the screen. The rest scrolls below.
+ * Layout of a what-if in a talk. The figure finds the narrowest width at which its picture, its bar
+ * and the main controls of its panel fit its iframe's shape, and the talk scales that width to the
+ * screen. The rest scrolls below.
  */
 
-/** About the width of a slide's own figure. */
-const MIN_WIDTH_PX = 720;
-const MAX_WIDTH_PX = 1300;
+/** About the widths of a slide's own figure. */
+const MIN_WIDTH_PX = { landscape: 720, column: 440 } as const;
+const MAX_WIDTH_PX = 2000;
 const WIDTH_STEP_PX = 20;
+/** Difference from the reported width that scaling the iframe can cause. */
+const ROUNDING_PX = 2;
+/** Distance from a panel's first control within which its main controls start: three rows. */
+const MAIN_CONTROLS_PX = 100;
 
-function measureToBar(root: HTMLElement): number {
-  const ends = [...root.querySelectorAll(':scope > :is(.caption, footer), .transport')];
-  const bottom = Math.max(...ends.map((end) => end.getBoundingClientRect().bottom));
-  return bottom - root.getBoundingClientRect().top;
+const measure = (root: HTMLElement, selector: string): readonly DOMRect[] =>
+  Array.from(root.querySelectorAll(selector), (part) => part.getBoundingClientRect());
+
+function measureControls(root: HTMLElement): readonly DOMRect[] {
+  const selector =
+    ':scope > .side > :is(.field, .state) :is(button:not(.has-content), input, select, textarea)';
+  const boxes = measure(root, selector).filter(({ height }) => height > 0);
+  return boxes.filter(({ top }) => top < boxes[0]!.top + MAIN_CONTROLS_PX);
+}
+
+/** Returns the height of what has to be in view. */
+function measureHeight(root: HTMLElement): number {
+  const ends = [
+    ...measure(root, ':scope > :is(.caption, footer), .transport'),
+    ...measureControls(root),
+  ];
+  return Math.max(...ends.map(({ bottom }) => bottom)) - root.getBoundingClientRect().top;
 }
 
 function findWidth(root: HTMLElement, aspect: number): number {
-  let width = MIN_WIDTH_PX;
+  // A panel that only shows values leaves its room to the picture.
+  root.toggleAttribute('data-low', measureControls(root).length === 0);
+  let width: number = MIN_WIDTH_PX[aspect < MAX_COLUMN_ASPECT ? 'column' : 'landscape'];
   for (; width < MAX_WIDTH_PX; width += WIDTH_STEP_PX) {
     root.style.width = `${width}px`;
-    if (measureToBar(root) * aspect <= width) break;
+    if (measureHeight(root) * aspect <= width) break;
   }
   root.style.removeProperty('width');
   return width;
@@ -29,21 +50,24 @@ function findWidth(root: HTMLElement, aspect: number): number {
 
 export function layOutForHall(root: HTMLElement): void {
   document.documentElement.dataset.hall = '';
-  root.dataset.low = '';
   let width = 0;
   const report = (): void => {
     if (innerHeight === 0) return;
     width = findWidth(root, innerWidth / innerHeight);
+    // A talk does not shrink a figure, so on a small screen the bar comes before the panel.
+    if (innerWidth < width - ROUNDING_PX) root.dataset.low = '';
     window.parent.postMessage({ type: 'talk:width', width } satisfies WidthReport, '*');
   };
   report();
   addEventListener('resize', report);
   document.fonts.addEventListener('loadingdone', report);
-  // The iframe's width is rounded after scaling.
-  void reportFit(root, () => 'ready' in root.dataset && Math.abs(innerWidth - width) <= 2);
-  new MutationObserver(report).observe(root, { attributeFilter: ['data-scenario'] });
+  void reportFit(
+    root,
+    () => 'ready' in root.dataset && Math.abs(innerWidth - width) <= ROUNDING_PX,
+  );
+  new MutationObserver(report).observe(root, { attributeFilter: ['data-scenario', 'data-ready'] });
   // A step may only shrink the figure, so that its scale does not go back and forth.
   new ResizeObserver(() => {
-    if (measureToBar(root) > innerHeight + 1) requestAnimationFrame(report);
+    if (measureHeight(root) > innerHeight + 1) requestAnimationFrame(report);
   }).observe(root);
 }
