@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../support/axe.ts';
 import { look, openArticle, read } from '../support/reading-probe.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
+import { captureBackground, listWords, measureContrast } from '../support/slide-probe.ts';
 import { describeThorough } from '../support/thorough.ts';
 import { LAPTOP, LARGE, PHONE } from '../support/windows.ts';
 
@@ -82,6 +83,21 @@ test('marks appear after the motion, and leave when the reader takes over', asyn
   const other = root.locator(`[data-part="${name}"]`).first();
   const ownFill = await other.evaluate(({ style }) => style.getPropertyValue('--own-fill'));
   await expect(other).not.toHaveCSS('fill', ownFill);
+  await test.step('all text keeps the contrast that WCAG AA asks for', async () => {
+    for (const colorScheme of ['dark', 'light'] as const) {
+      await page.emulateMedia({ colorScheme });
+      await expect(async () => {
+        const words = await listWords(page, 'punch');
+        const background = await captureBackground(page);
+        expect(words.map(({ text }) => text)).toContain('said');
+        const faint = words.filter((word) => measureContrast(word, background) < 4.5);
+        expect(
+          faint.map(({ text }) => text),
+          colorScheme,
+        ).toEqual([]);
+      }).toPass({ timeout: 15_000 });
+    }
+  });
   for (const media of [{ contrast: 'more' }, { forcedColors: 'active' }] as const) {
     await page.emulateMedia(media);
     await expect(other).toHaveCSS('fill', ownFill);

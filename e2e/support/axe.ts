@@ -7,13 +7,10 @@ import { expect } from './site.ts';
 const AXE_SOURCE = readFileSync(new URL(import.meta.resolve('axe-core/axe.min.js')), 'utf8');
 /**
  * axe cannot judge the contrast of SVG text, because it reads `color` and not `fill`.
- * `slide-layout.spec.ts` measures that contrast. A part that recedes is faint on purpose, until
- * the reader points into its figure or asks the system for more contrast.
+ * `slide-layout.spec.ts` measures that contrast.
  */
 const CONFIGURATION: axe.Spec = {
-  rules: [
-    { id: 'color-contrast', selector: ':not(text, tspan, [data-recedes], [data-recedes] *)' },
-  ],
+  rules: [{ id: 'color-contrast', selector: ':not(text, tspan)' }],
 };
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 

@@ -142,8 +142,10 @@ interface Bitmap {
 
 /** Takes a screenshot in which text is transparent. A text's halo stays. */
 export async function captureBackground(page: Page): Promise<Bitmap> {
-  const style = `text, tspan { fill: transparent !important }
-    * { -webkit-text-fill-color: transparent !important }`;
+  // The layer outranks the important paints of parts that recede.
+  const style = `@layer { text, tspan { fill: transparent !important; transition: none !important } }
+    * { -webkit-text-fill-color: transparent !important }
+    .view-tabs * { text-shadow: none !important }`;
   const image = sharp(
     await page.screenshot({ style, type: 'jpeg', quality: 95, caret: 'initial' }),
   );
@@ -159,7 +161,7 @@ function getLuminance(colour: readonly number[]): number {
   return 0.2126 * red! + 0.7152 * green! + 0.0722 * blue!;
 }
 
-/** Returns an opaque word's median contrast ratio (WCAG 2) over a grid of the pixels behind it. */
+/** Returns a word's median contrast ratio (WCAG 2) over a grid of the pixels behind it. */
 export function measureContrast(word: Word, { data, width, height }: Bitmap): number {
   const shares = [0.1, 0.3, 0.5, 0.7, 0.9];
   const interpolate = (from: number, to: number, share: number): number =>
@@ -171,7 +173,8 @@ export function measureContrast(word: Word, { data, width, height }: Bitmap): nu
       const x = clamp(interpolate(word.left, word.right, across), width);
       const y = clamp(interpolate(word.top, word.bottom, down), height);
       const background = [...data.subarray(3 * (y * width + x), 3 * (y * width + x + 1))];
-      const ratio = (getLuminance(word.colour) + 0.05) / (getLuminance(background) + 0.05);
+      const colour = word.colour.map((byte, i) => interpolate(background[i]!, byte, word.opacity));
+      const ratio = (getLuminance(colour) + 0.05) / (getLuminance(background) + 0.05);
       return Math.max(ratio, 1 / ratio);
     }),
   );

@@ -109,7 +109,7 @@ export function drawMarks(
     if (note) drawTag(layer, note, { rings, obstacles, bounds: survey.bounds });
     layer.classList.toggle('entering', isGradual);
   }
-  recede(root, receding, isGradual);
+  recede(root, hosts, receding, isGradual);
 }
 
 /** Removes a figure's rings and tag, and lets its parts return. */
