@@ -8,6 +8,7 @@ import {
   type KeepReason,
   takesOnlyOverlaps,
 } from './compaction-facts.ts';
+import { logsWrites } from './log-facts.ts';
 import { listInputTables, mayRemainElsewhere } from './merge.ts';
 import {
   formatKey,
@@ -34,7 +35,7 @@ export function describeBackgroundStep(state: SimState, events: readonly SimEven
       return `The flush writes the immutable memtable to disk as ${nameTable(config, event.table)}, a file sorted by key.`;
     case 'flushed':
       return event.level === 0
-        ? `The memtable has been flushed to L0 as ${nameTable(config, event.table)}${config.rules.skipLog ? '' : ', so the store deletes its WAL'}.`
+        ? `The memtable has been flushed to L0 as ${nameTable(config, event.table)}${logsWrites(config) ? ', so the store deletes its WAL' : ''}.`
         : `The flush puts ${nameTable(config, event.table)} directly into L${event.level}, because it overlaps no SSTable there or above.`;
     case 'picked':
       return describePick(state, event);
@@ -45,7 +46,7 @@ export function describeBackgroundStep(state: SimState, events: readonly SimEven
     case 'installed':
       return describeTrackedKey(state, event) ?? describeInstall(config, event);
     default:
-      return `Before it is flushed, the memtable becomes immutable, and a new memtable ${config.rules.skipLog ? 'takes' : 'and WAL take'} the next writes.`;
+      return `Before it is flushed, the memtable becomes immutable, and a new memtable ${logsWrites(config) ? 'and WAL take' : 'takes'} the next writes.`;
   }
 }
 
