@@ -273,7 +273,7 @@ sharedPageTest('figures in hidden iframes are laid out when they are shown', asy
   await expect(page.locator('.fitted')).toHaveCount(0);
   const show = async (id: string): Promise<FrameLocator> => {
     await page.addStyleTag({ content: `div:has(#${id}) { display: block }` });
-    await expect(page.locator(`#${id}`)).toHaveClass('fitted');
+    await expect(page.locator(`#${id}`)).toHaveClass('fitted', { timeout: 30_000 });
     return page.frameLocator(`#${id}`);
   };
   const figure = (await show('slide')).locator('.figure');

@@ -1,4 +1,4 @@
-import { MAX_COLUMN_ASPECT } from '../layout/breakpoints.ts';
+import { MAX_COLUMN_ASPECT, TWO_COLUMN_WIDTH_PX } from '../layout/breakpoints.ts';
 import type { WidthReport } from './cue.ts';
 import { reportFit } from './report-fit.ts';
 
@@ -40,9 +40,13 @@ function findWidth(root: HTMLElement, aspect: number): number {
   // A panel that only shows values leaves its room to the picture.
   root.toggleAttribute('data-low', measureControls(root).length === 0);
   let width: number = MIN_WIDTH_PX[aspect < MAX_COLUMN_ASPECT ? 'column' : 'landscape'];
-  for (; width < MAX_WIDTH_PX; width += WIDTH_STEP_PX) {
+  while (width < MAX_WIDTH_PX) {
     root.style.width = `${width}px`;
-    if (measureHeight(root) * aspect <= width) break;
+    const missing = measureHeight(root) * aspect - width;
+    if (missing <= 0) break;
+    // Each trial costs a layout, and a wide figure hardly gets lower any more.
+    const steps = width < TWO_COLUMN_WIDTH_PX ? 1 : Math.ceil((0.75 * missing) / WIDTH_STEP_PX);
+    width = Math.min(MAX_WIDTH_PX, width + steps * WIDTH_STEP_PX);
   }
   root.style.removeProperty('width');
   return width;
