@@ -3,6 +3,7 @@ import { isDrawn } from './survey.ts';
 
 /** Layer, with the element that paints it and the one with which it recedes, if any. */
 interface Fill extends Layer {
+  readonly element: Element;
   readonly box: DOMRect;
   readonly owner: Element | undefined;
 }
@@ -30,6 +31,18 @@ function parsePaint(paint: string): Colour {
 const hasText = ({ childNodes }: Element): boolean =>
   [...childNodes].some((node) => node instanceof Text && node.data.trim());
 
+function covers({ element, box }: Fill, x: number, y: number): boolean {
+  const [across, down] = [(x - box.x) / box.width, (y - box.y) / box.height];
+  if (!(across > 0 && across < 1 && down > 0 && down < 1)) return false;
+  if (!(element instanceof SVGPathElement)) return true;
+  // A grid of lines has a fill too, but no area.
+  const own = element.getBBox();
+  const point = element.ownerSVGElement!.createSVGPoint();
+  return element.isPointInFill(
+    Object.assign(point, { x: own.x + across * own.width, y: own.y + down * own.height }),
+  );
+}
+
 /** Lists each text of a host as the last of the fills that lie at its centre, from the back. */
 function listStacks(host: Element, ways: Ways): readonly (readonly Fill[])[] {
   const areas: Fill[] = [];
@@ -46,7 +59,15 @@ function listStacks(host: Element, ways: Ways): readonly (readonly Fill[])[] {
       if (!alpha || !isDrawn(element)) return [];
       const box = element.getBoundingClientRect();
       return [
-        { colour: rgba.slice(0, 3), alpha, isFaded, isMixed: !!owner && !isFaded, box, owner },
+        {
+          colour: rgba.slice(0, 3),
+          alpha,
+          isFaded,
+          isMixed: !!owner && !isFaded,
+          element,
+          box,
+          owner,
+        },
       ];
     };
     if (isHtml) areas.push(...createFill(style.backgroundColor));
@@ -54,9 +75,7 @@ function listStacks(host: Element, ways: Ways): readonly (readonly Fill[])[] {
       areas.push(...createFill(style.fill));
     for (const text of hasText(element) ? createFill(isHtml ? style.color : style.fill) : []) {
       const [x, y] = [text.box.x + text.box.width / 2, text.box.y + text.box.height / 2];
-      const behind = areas.filter(
-        ({ box }) => box.left < x && x < box.right && box.top < y && y < box.bottom,
-      );
+      const behind = areas.filter((area) => covers(area, x, y));
       const halo = isHtml ? [] : createFill(style.stroke);
       stacks.push([...behind, ...halo, text]);
     }

@@ -55,7 +55,7 @@ const width = $derived(kind === 'wal' ? tape.slots * tape.unit : 1);
       <text class="note {noteTone}" x="-9" y={height / 2 + 13}>{@render label(note)}</text>
     {/if}
   </g>
-  {#if isEmpty && hint}<text class="small" x="9" y={height / 2 + 4.5}>{hint}</text>{/if}
+  {#if isEmpty && hint}<text class="small hint" x="9" y={height / 2 + 4.5}>{hint}</text>{/if}
   {#if row.folded > 0}
     <text class="small" x="6" y={height / 2 + 4.5}>
       {row.cellWidth > 0.16 ? `${row.folded} older` : `+${row.folded}`}
@@ -105,6 +105,10 @@ tspan.name {
 .note {
   font-size: 12px;
   fill: var(--soft);
+}
+/* The current key’s column may lie over it. */
+text.small.hint {
+  fill: var(--ink);
 }
 .full,
 .found {

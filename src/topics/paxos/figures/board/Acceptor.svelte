@@ -69,7 +69,7 @@ svg {
   overflow: visible;
 }
 .down svg {
-  opacity: 0.6;
+  opacity: 0.76;
 }
 rect {
   fill: var(--tile);
