@@ -259,7 +259,7 @@ lecture:
           notes: Collect suggestions. Finding and rewriting all three SSTables would make a delete far more expensive than a put.
         - at: store/deleted
           title: A delete writes a tombstone, an entry that marks the key as deleted.
-          marks: { at: "Mem d=del", keep: "d=del, d=36, d=30, d=10, column", note: tombstone }
+          marks: { at: "Mem d=del", note: tombstone }
           notes: Writing is cheap, because the store never looks for the old values. A lookup that meets the tombstone first returns “not found”.
         - at: store/picked
           title: A flush fills L0, so compaction takes its SSTables and those of L1 that they overlap.
@@ -268,13 +268,13 @@ lecture:
           title: Compaction copies the newest version of each key, and drops older ones such as c = 31.
         - at: store/first-dropped
           title: The cursors have reached the deleted key d. Which of its entries may be dropped?
-          marks: { at: "d=del, d=36, d=30", keep: "d=10, cursors" }
+          marks: { at: "d=del, d=36, d=30" }
           choices: [The two values and the tombstone, Only the two values, None]
           notes: The answer is only the two values, 36 and 30. Ask what a lookup of d would return if the tombstone were dropped too. L2 is not part of this compaction.
         - at: store/12
           title: "Only the two values: without the tombstone, d = 10 in L2 would come back."
           marks:
-            { at: "d=10, New d=del", keep: "d=del, d=36, d=30, column", note: must stay hidden }
+            { at: "d=10, New d=del", note: must stay hidden }
           notes: Compaction copies the tombstone like any other entry, because an SSTable outside this compaction may hold an older value of its key.
         - at: store/mid-merge
           title: Reads use the inputs until the merge ends, so compaction needs free space for its output.
@@ -323,7 +323,7 @@ lecture:
           title: The entry moves down by being copied, so it reaches L2 with its fourth write.
         - at: kilobyte/last-write
           title: Even there, it is rewritten whenever other keys move down into its key range.
-          marks: { at: "write 6, entry", keep: "writes, compaction, tables", note: rewritten in L2 }
+          marks: { at: "write 6, entry", note: rewritten in L2 }
           notes: These rewrites continue until the key is overwritten and compaction drops the entry. By then, the store has written this entry six times.
         - at: kilobyte/end
           title: In this store of 500 keys, the average is six writes too, so 10 MB per second become 60.

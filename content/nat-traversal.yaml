@@ -260,7 +260,7 @@ lecture:
           choices: [host → host, host → srflx, host → relay]
           notes: The answer is host → srflx, in which A sends from its own address to B’s STUN result. The pairs are listed in order of priority. ICE stands for Interactive Connectivity Establishment, and every browser runs it as part of WebRTC.
         - at: ice/first-success
-          marks: { at: pair 2, keep: "pair 1, packet", note: this pair works }
+          marks: { at: pair 2, keep: packet, note: this pair works }
           title: "The private address is unreachable, but host → srflx works: the checks themselves punch the holes."
         - at: ice/end
           title: Relayed pairs work too, but A selects host → srflx, which has the highest priority.

@@ -205,7 +205,7 @@ lecture:
           title: R0 accepts green in ballot 0, while the other two accept messages are delayed.
         - at: late-accept/free
           marks:
-            { at: accept 0, keep: "pieces, walls, proposal 1, accept 1", note: still on its way }
+            { at: accept 0, note: still on its way }
           title: R1 and R2 reported no value, so ballot 1 proposes blue. What can still be chosen?
           choices: [Only blue, Only green, Both]
           notes: The answer is both. Point at the two accept messages of ballot 0 that are still in the network. The reports were true when they were sent, but nothing keeps them true.
@@ -220,7 +220,7 @@ lecture:
       title: Which report?
       slides:
         - at: any-vote/11
-          marks: { at: R0@0, keep: "ballot 1, walls", note: left behind }
+          marks: { at: R0@0, note: left behind }
           title: Blue is chosen, but R0 still holds the blocked ballot’s green.
           text: A later proposer does not see the board. It sees only the reports of its quorum.
           notes: As before, green reached only R0 in ballot 0, and ballot 1 asked the other two acceptors and chose blue.
@@ -234,22 +234,22 @@ lecture:
           text: "**Rule**: adopt the value of the **highest ballot** that the quorum reports."
           notes: Ballot 2 chooses green, although ballot 1 has already chosen blue. It does not matter how many acceptors report a value, or whose reply came first. Only the ballot counts.
         - at: skipped-ballot/10
-          marks: { at: "R2@2, R1@1", keep: walls, note: R2 will not be asked }
+          marks: { at: "R2@2, R1@1", note: R2 will not be asked }
           title: Why is the highest report safe, even if the quorum misses a later ballot?
           text: R1 has accepted blue in ballot 1, and R2 green in ballot 2. Ballot 3 will ask only R0 and R1.
           notes: This is the safety proof, on a correct run. We have to show that no ballot below 3 can choose a value other than the one that ballot 3 proposes. The next three slides take those ballots in three groups.
         - at: skipped-ballot/quorum
-          marks: { at: ballot 2, keep: "wall R0, wall R1, promises 3", note: "between: blocked" }
+          marks: { at: ballot 2, note: "between: blocked" }
           title: "Step 1: the ballots between the highest report and ours are blocked, here ballot 2."
           text: R0 and R1 have accepted nothing in ballot 2, and have promised never to do so. Every quorum includes one of them.
           notes: If an acceptor of the quorum had accepted ballot 2, that would be the highest report. So their squares in column 2 are empty and behind walls, and no quorum can form without one of them.
         - at: skipped-ballot/adopted
-          marks: { at: ballot 1, keep: "promises 3, proposal 3", note: "highest report: only blue" }
+          marks: { at: ballot 1, note: "highest report: only blue" }
           title: "Step 2: the ballot of the highest report had only one proposal, blue, which we adopt."
           text: R0 cannot tell whether ballot 1 has chosen blue, but it cannot have chosen anything else.
           notes: Whether or not ballot 1 ever reaches a quorum, blue is its only proposal, so it cannot conflict with blue in ballot 3.
         - at: skipped-ballot/16
-          marks: { at: ballot 0, keep: ballot 1, note: "below: checked by ballot 1" }
+          marks: { at: ballot 0, note: "below: checked by ballot 1" }
           title: "Step 3: the ballots below that report were checked by its own proposer, so blue is safe."
           text: By induction, blue was safe in ballot 1, so ballot 0 cannot choose another value.
           notes: "The argument is not circular: ballot 0 has nothing below it, ballot 1 relies on ballot 0, and so on. A lower report gives no such guarantee, since its proposer knew nothing about the later ballots. Every proposal is safe, so two chosen values are always equal."
@@ -292,7 +292,7 @@ lecture:
           choices: ["Yes, if no message is lost", "Yes, if no node crashes", No]
           notes: The answer is no. R0 owns the even ballots, and R1 the odd ones. Green needs one more acceptor, but R1 is already collecting promises for ballot 1. Ask what happens if that timing repeats.
         - at: duel/blocked-again
-          marks: { at: blocked, keep: "pieces, walls", note: both blocked }
+          marks: { at: blocked, note: both blocked }
           title: "No: ballot 1’s promises block ballot 0, and ballot 2’s promises block ballot 1."
         - at: duel/end
           title: After eight ballots no value is chosen, although both proposers follow every rule.
@@ -306,7 +306,7 @@ lecture:
           text: Each position in the log, or **slot**, is one instance of Paxos. Each row is one node’s copy of the log.
         - at: multi-paxos/gap
           title: R0 crashes, and its successor’s quorum reports values for slots 4 and 5, but not for 3.
-          marks: { at: "R3 slot 5, R1 slot 4, R2 slot 4", keep: slot 3, note: reported values }
+          marks: { at: "R3 slot 5, R1 slot 4, R2 slot 4", note: reported values }
         - at: multi-paxos/gap-closed
           marks: { at: "slot 3, slot 4", note: "a no-op, and x=4 again" }
           title: R1 proposes the reported x=4 again, and fills the gap with a no-op.
