@@ -159,7 +159,7 @@ lecture:
         - at: sides-first/sides
           title: "One solution: deliver the sides first, so every process keeps its vote by two to one."
         - at: sides-first/forever
-          title: The diagonals arrive last, and the same order works in every round.
+          title: The diagonals, p0–p3 and p1–p2, arrive last. The same order works in every round.
           text: No process crashes and every message arrives, yet no process ever decides.
         - at: crash-ends-tie/three-left
           title: A crash would end the tie. The harm comes from the mere possibility of one.
@@ -204,7 +204,7 @@ lecture:
       title: Lemma 2
       slides:
         - at: hidden-input/0
-          title: Whose crash at the start would make the tie look like its left neighbour?
+          title: Whose crash at the start would make the tie look like its left neighbour, 0, 0, 0, 1?
           choices: [p0, p1, p2, p3]
           notes: The answer is p2. Each column is a list of inputs, and these two differ only in the input of p2. If it crashes before its first step, nobody else learns that input.
         - at: hidden-input/first-crash
