@@ -49,6 +49,7 @@ function listStacks(host: Element, ways: Ways): readonly (readonly Fill[])[] {
   const stacks: Fill[][] = [];
   const visit = (element: Element, outerOpacity: number, outerOwner?: Element): void => {
     const style = getComputedStyle(element);
+    if (style.display === 'none') return;
     const opacity = outerOpacity * Number(style.opacity);
     const owner = ways.has(element) ? element : outerOwner;
     const isFaded = ways.get(owner!)?.way === 'opacity';
