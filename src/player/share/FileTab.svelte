@@ -27,7 +27,7 @@ const { player } = $derived(run);
 const save = (suffix: string, create: (run: SharedRun) => Promise<Blob>): Promise<boolean> =>
   saveFile(player.scenario.id + suffix, () => create(run), onstatus);
 
-const saveVideo = (format: 'mp4' | 'gif'): Promise<void> =>
+const saveVideo = (format: 'mp4' | 'gif'): Promise<boolean> =>
   save(`.${format}`, () =>
     createVideo(run, format, (share) => onstatus(`Creating the film: ${Math.round(100 * share)}%`)),
   );
