@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../support/axe.ts';
+import { checkExploring } from '../support/exploring.ts';
 import { look, openArticle, read } from '../support/reading-probe.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 import { captureBackground, listWords, measureContrast } from '../support/slide-probe.ts';
@@ -250,6 +251,12 @@ test('steps, pointers and predictions move the figure beside the text', async ({
     await expect(figure.liveRegion).toContainText('drops');
     expect(await page.evaluate(() => window.scrollY)).toBe(scrollY);
   });
+
+  await test.step('a screen reader that moves through a figure does not change it', () =>
+    checkExploring(page, new FigureView(page, 'punch'), [
+      getPassage(page, 'punch', 'a-sends'),
+      getPassage(page, 'punch', 'b-entry'),
+    ]));
 
   await test.step('the name of a scenario is shown in full, but not while a prediction asks for its outcome', async () => {
     const question = page.locator('.predict', { hasText: 'a minute later' });

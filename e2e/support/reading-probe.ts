@@ -111,6 +111,8 @@ function installReadingProbe(): void {
     rest,
     look,
     async read(passage) {
+      // Without an input, a scroll that follows a move of the focus would be a screen reader's.
+      dispatchEvent(new WheelEvent('wheel'));
       // In one column the line depends on the dock, so the passage rises until it is current.
       const isOneColumn = passage.closest('.dock')!.getClientRects().length > 0;
       scrollBy(0, getBox(passage).top - (isOneColumn ? innerHeight - 100 : 0.45 * innerHeight - 8));

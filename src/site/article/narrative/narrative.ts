@@ -1,6 +1,7 @@
 import { type FrameChange, onFrameChange, requestFrame } from '#player/figure-events.ts';
 import { type Guest, loadGuest } from '../guests.ts';
 import { isOpenedByLink, jumpToAnchor, unfold } from './anchors.ts';
+import { Exploration } from './exploration.ts';
 import { FigurePlacement } from './figure-placement.ts';
 import { LaterPointers } from './later-pointers.ts';
 import {
@@ -39,6 +40,7 @@ export class Narrative {
   readonly #laterPointers = new LaterPointers((pointer) =>
     requestFrame({ ...readRequest(pointer, this.#current.scene), cause: 'scroll' }),
   );
+  readonly #exploration = new Exploration(() => this.#follow());
   #followRequest = 0;
   #shownScenario = '';
   #preloadTimer: ReturnType<typeof setTimeout> | undefined;
@@ -84,6 +86,7 @@ export class Narrative {
   press(control: HTMLElement): void {
     // Safari does not focus what is clicked, and an expanded figure returns the focus afterwards.
     control.focus({ preventScroll: true });
+    this.#exploration.isActive = false;
     const answer = control.matches('button') ? this.#scrollToAnswer(control) : undefined;
     // The event of an earlier scroll may still be on its way, and must not undo the press.
     this.#follow();
@@ -131,6 +134,7 @@ export class Narrative {
   #follow(): void {
     if (this.#isCovered) return;
     this.#placement.update();
+    if (this.#exploration.isActive) return;
     const mark = findCurrentMark(this.#marks);
     this.#placement.notePlace(mark);
     if (mark === this.#reached) {
@@ -269,6 +273,7 @@ export class Narrative {
   }
 
   #onAnchor(): void {
+    this.#exploration.isActive = false;
     this.#placement.update();
     const scene = jumpToAnchor(this.#scenes, this.#placement);
     this.#follow();
