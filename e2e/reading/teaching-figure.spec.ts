@@ -19,12 +19,32 @@ test('a teaching figure has one action, and All controls has the rest', async ({
   await figure.waitUntilReady();
   const buttons = figure.root.locator(':scope > :is(header, footer)').getByRole('button');
   await expect(buttons).toHaveText([
-    ...['Network', 'Timeline', 'Algorithm'],
-    ...['Embed', 'All controls', 'Back', 'Step', 'Send the probes'],
+    ...['Back', 'Step', 'Send the probes'],
+    ...['Network', 'Timeline', 'Algorithm', 'Embed', 'All controls'],
   ]);
   await expect(figure.root.getByRole('link', { name: 'Open in the simulator' })).toBeVisible();
   await read(getPassage(page));
-  await expect(buttons.last()).toHaveText('Play');
+  await expect(buttons.nth(2)).toHaveText('Play');
+
+  await test.step('a screen reader gets the tables and the legend on request', async () => {
+    const details = [
+      figure.root.getByRole('table').first(),
+      figure.root.getByRole('list', { name: 'Legend' }),
+    ];
+    const request = figure.root.getByText('Full description');
+    await expect(request).toBeAttached();
+    for (const part of details) await expect(part).toHaveCount(0);
+    await request.dispatchEvent('click');
+    for (const part of details) await expect(part).toHaveCount(1);
+  });
+
+  await test.step('Step is at most three presses from the start of the figure', async () => {
+    await expect(figure.button('Skip to playback')).toBeAttached();
+    await figure.root.focus();
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await expect(figure.button('Step')).toBeFocused();
+  });
 
   const [frame, scrollY] = [await figure.getFrame(), await page.evaluate(() => window.scrollY)];
   await figure.showAllControls();
@@ -82,7 +102,7 @@ test('on a phone, Step uncovers the picture and the caption without moving', asy
   await figure.waitUntilReady();
   await page.evaluate(() => scrollTo(0, 0));
   const [step, caption] = [figure.button('Step'), figure.root.locator('.caption')];
-  const table = figure.root.getByRole('list', { name: 'Legend' }).getByText('SSTable');
+  const table = figure.root.getByLabel('Legend').getByText('SSTable');
   const expectStepInPlace = async () => {
     const { x, y } = (await step.boundingBox())!;
     await page.mouse.click(x + 20, y + 20);

@@ -104,6 +104,8 @@ $effect(() => {
 });
 </script>
 
+{#snippet header()}<FigureHeader {figure} {number} {title} tools={props.tools} />{/snippet}
+
 <!-- The keys belong to the whole figure, so its root takes focus and listens. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
 <section
@@ -125,7 +127,7 @@ $effect(() => {
   class:mid-story={player.story}
   class:computing={figure.isComputing}
   role="group"
-  tabindex="0"
+  tabindex={figure.isTeaching ? -1 : 0}
   aria-label={number ? `Figure ${number}: ${title}` : title}
   data-ready={figure.isReady || undefined}
   aria-busy={follower.isLoading || undefined}
@@ -140,11 +142,17 @@ $effect(() => {
   ondrop={forwardDrop}
   onclickcapture={(event) => figure.isReady || event.stopPropagation()}
 >
-  {#if controls === 'full'}
-    <FigureHeader {figure} {number} {title} tools={props.tools} />
+  {#if controls === 'full' && !figure.isTeaching}
+    {@render header()}
     <Drawer {figure} />
   {/if}
-  <StageFrame stage={isSlide ? figure.exportedStage : spec.stage} {speed} {figureHolds} {...source}>
+  <StageFrame
+    stage={isSlide ? figure.exportedStage : spec.stage}
+    {speed}
+    {figureHolds}
+    isBrief={figure.isTeaching}
+    {...source}
+  >
     {#if Pane}<Pane onrange={(range) => (views.range = range)} />{/if}
   </StageFrame>
   {#if figure.comparedBranch}
@@ -191,6 +199,8 @@ $effect(() => {
       <div class="formal"><Formal /></div>
     {/await}
   {/if}
+  <!-- A reader of the text needs the caption and Step before the tools. The group has the title. -->
+  {#if controls === 'full' && figure.isTeaching}{@render header()}{/if}
   <!-- These come last, so that nothing moves when they appear. -->
   {#if hasBar && player.timeline.branches.length > 1 && !figure.isTeaching}
     {#await retryLoad(() => import('./frame/Tabs.svelte')) then { default: Tabs }}

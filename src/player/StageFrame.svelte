@@ -17,6 +17,8 @@ interface Props extends StageSource {
   children?: Snippet;
   /** Whether the frame is only drawn, for print or a file, so that it needs no description. */
   isStill?: boolean;
+  /** Whether screen readers get the description only on request. */
+  isBrief?: boolean;
   /** Held values of a figure that draws the stage's panel outside this frame. */
   figureHolds?: Holds;
 }
@@ -25,6 +27,7 @@ const {
   speed = 1,
   children,
   isStill = false,
+  isBrief = false,
   figureHolds,
   ...source
 }: Props = $props();
@@ -78,7 +81,7 @@ onMount(() => {
   };
 });
 
-let Description = $state.raw<Component<{ stageElement: HTMLElement }>>();
+let Description = $state.raw<Component<{ stageElement: HTMLElement; isBrief: boolean }>>();
 onMount(async () => {
   if (isStill || document.documentElement.dataset.view === 'slide') return;
   // Fetched after the start. Until then, the picture's name is the caption.
@@ -88,7 +91,7 @@ onMount(async () => {
 
 <div class="stage" bind:this={element}>
   <Stage />
-  {#if Description}<Description stageElement={element} />{/if}
+  {#if Description}<Description stageElement={element} {isBrief} />{/if}
   {@render children?.()}
 </div>
 

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { onDestroy } from 'svelte';
+import { on } from 'svelte/events';
 import { getPictureDescription } from '#drawing/description.svelte.ts';
 import { getStage } from '../stage-context.ts';
 import {
@@ -8,9 +9,15 @@ import {
   namePicture,
   sortIntoParts,
 } from './description-parts.ts';
+import { foldSide, offerSkip } from './reading-form.ts';
 
 /** State of the picture as tables and lists, for screen readers only. */
-const { stageElement }: { stageElement: HTMLElement } = $props();
+interface Props {
+  stageElement: HTMLElement;
+  /** Whether the description, the state panel and the legend are spoken only on request. */
+  isBrief: boolean;
+}
+const { stageElement, isBrief }: Props = $props();
 const description = getPictureDescription();
 const stage = getStage();
 
@@ -43,6 +50,7 @@ $effect(() => {
     return () => clearTimeout(timer);
   }
   isDue = false;
+  void stage.frame;
   const mark = createMark(readLegend());
   const next = sortIntoParts(description.sources.map((source) => source(mark)));
   parts = next;
@@ -53,9 +61,29 @@ onDestroy(() => {
   description.name = null;
 });
 const { facts, lists, tables } = $derived(parts);
+
+let isRequested = $state(false);
+const isFolded = $derived(isBrief && !isRequested);
+$effect(() => {
+  // Any step can add a control, and each refresh follows a step.
+  void parts;
+  const figure = stageElement.parentElement!;
+  foldSide(figure, isFolded);
+  offerSkip(figure, isBrief);
+  // A keyboard can enter the state panel to scroll it.
+  return on(figure, 'focusin', ({ target }) => {
+    if ((target as Element).matches('.state, [aria-hidden] *')) isRequested = true;
+  });
+});
 </script>
 
-{#if facts.length + lists.length + tables.length > 0}
+{#if isBrief}
+  <!-- It has no content, since it also opens the state panel. Tab skips it, since it is invisible. -->
+  <details class="description visually-hidden" bind:open={isRequested}>
+    <summary tabindex="-1">Full description</summary>
+  </details>
+{/if}
+{#if !isFolded && facts.length + lists.length + tables.length > 0}
   <div class="description visually-hidden" role="group" aria-label="State in the diagram">
     {#if facts.length > 0}
       <ul>
@@ -96,6 +124,19 @@ const { facts, lists, tables } = $derived(parts);
   contain: strict;
   -webkit-user-select: none;
   user-select: none;
+}
+:global(.figure > .skip-to-bar) {
+  position: absolute;
+  z-index: 6;
+  padding: 10px 16px;
+  border: 0;
+  background: var(--board);
+  color: var(--accent);
+  font-weight: 650;
+  outline-offset: -4px;
+}
+:global(.figure > .skip-to-bar:not(:focus)) {
+  clip-path: inset(50%);
 }
 @media print {
   .description {

@@ -137,7 +137,7 @@ const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive))
       onfollow={onleave ?? follower.followText}
     />
   {:else}
-    <p class="name" class:replaced={follower.canReturn}>
+    <p class="name" class:replaced={follower.canReturn} aria-hidden={isTeaching || undefined}>
       {#if number}<span class="number">Figure {number}</span>{/if}
       <strong>{title}</strong>
       {#if isTeaching && !follower.isInOpeningScenario && !figure.shows('presets')}

@@ -46,6 +46,7 @@ function undoTouch(): void {
       {@const next = phases[i + 1]}
       <span
         class="phase"
+        aria-hidden="true"
         style:left="{getPercent(start)}%"
         style:right={next && `${100 - getPercent(next.start)}%`}
       >
@@ -75,7 +76,7 @@ function undoTouch(): void {
       onchange={() => player.send({ type: 'SCRUB_END' })}
     />
   </div>
-  <span class="count" style:--digits={String(last).length}>{count}</span>
+  <span class="count" aria-hidden="true" style:--digits={String(last).length}>{count}</span>
   {#if isReadersTurn(player)}<b class="turn">Your turn</b>{/if}
 </div>
 
