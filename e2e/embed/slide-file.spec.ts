@@ -129,7 +129,7 @@ test('two slide files play without the site, take a what-if, and print every sto
 
   await test.step('a screen reader gets the caption once', async () => {
     await page.keyboard.press('PageDown');
-    await expect(locateFigure(page).locator('[aria-live]').first()).toContainText(
+    await expect(locateFigure(page).locator('.caption [aria-live]')).toContainText(
       nat.captionAt(natStops[1]!),
     );
     await expect(page.locator('section.present figcaption')).toBeHidden();

@@ -105,6 +105,15 @@ test('the focus moves from a button that is gone to the next action, without scr
     });
   });
 
+  await test.step('Play announces that outcome too', async () => {
+    for (const key of ['Home', 'ArrowRight']) await figure.root.press(key);
+    await expect(figure.liveRegion).toHaveText(/^Frame 1 /);
+    await figure.press('Play');
+    await expect(figure.liveRegion).toContainText(/Green is now chosen.* Frame \d+/, {
+      timeout: 20_000,
+    });
+  });
+
   await figure.press('Embed');
   await figure.button('Close the panel').press('Escape');
   await expect(figure.button('Embed')).toBeFocused();

@@ -137,7 +137,7 @@ test('captions are spoken once per stop: silent while playing, and only where a 
   await figure.press('Step');
   await expect(figure.liveRegion).toHaveText(`Frame 1 of ${run.last}. ${run.captionAt(1)}`);
   await page.evaluate(() => {
-    const live = document.querySelector('[aria-live=polite]')!;
+    const live = document.querySelector('.caption [aria-live]')!;
     const announcements: string[] = [];
     Object.assign(window, { announcements });
     new MutationObserver(() => announcements.push(live.textContent!)).observe(live, {

@@ -9,6 +9,7 @@ test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 async function copyLink(figure: FigureView): Promise<string> {
   await figure.press('Copy link');
   await expect(figure.button('Copied')).toBeVisible();
+  await expect(figure.root.locator('[aria-live]', { hasText: 'Copied the link' })).toHaveCount(1);
   return figure.page.evaluate(() => navigator.clipboard.readText());
 }
 

@@ -36,10 +36,8 @@ test('the bar steps by buttons, by the scrubber and by grains', async ({ page })
     await figure.slider.focus();
     await page.keyboard.press('ArrowRight');
     await figure.expectFrame(1);
-    await expect(figure.slider).toHaveAttribute(
-      'aria-valuetext',
-      `1 of ${run.last}. ${run.captionAt(1)}`,
-    );
+    await expect(figure.slider).toHaveAttribute('aria-valuetext', `1 of ${run.last}`);
+    await expect(figure.liveRegion).toContainText(run.captionAt(1));
     await page.keyboard.press('PageUp');
     expect(await figure.getFrame()).toBeGreaterThan(1);
     await page.keyboard.press('End');

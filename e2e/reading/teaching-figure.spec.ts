@@ -58,6 +58,7 @@ test('a teaching figure has one action, and All controls has the rest', async ({
 
   await figure.press('Embed');
   await expect(figure.root.getByLabel('Slide tool')).toBeInViewport();
+  await expect(figure.root.getByRole('region', { name: 'Embed and export' })).toBeFocused();
   await expect(figure.picture).toBeInViewport({ ratio: 0.99 });
 });
 

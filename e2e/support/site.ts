@@ -270,7 +270,7 @@ export class FigureView {
     return this.root.locator('.caption .notice');
   }
   get liveRegion(): Locator {
-    return this.root.locator('[aria-live=polite]');
+    return this.root.locator('.caption [aria-live=polite]');
   }
   get picture(): Locator {
     return this.root.locator('.stage svg.picture').filter({ visible: true }).first();

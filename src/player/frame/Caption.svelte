@@ -25,7 +25,7 @@ const SCRUB_DEBOUNCE_MS = 600;
 const STEP_DEBOUNCE_MS = 80;
 let announcement = $state('');
 let isFirstRun = true;
-/** First frame of the action that is being played, until its outcome is announced. */
+/** First frame of the action or passage that is being played, until its outcome is announced. */
 let actionStart: number | null = null;
 const text = $derived(remark ?? player.narrator.heldCaption ?? player.caption);
 const { notice, branch } = $derived(player);
@@ -60,7 +60,8 @@ $effect(() => {
   // Clearing the live region lets the same text be announced again later.
   if (isUnannounced || isTooFast) {
     announcement = '';
-    actionStart = null;
+    const isPlayed = !isUnannounced && (playback === 'play' || story);
+    actionStart = isPlayed ? (actionStart ?? index) : null;
     return;
   }
   const isContinuous = mode === 'scrubbing' || document.activeElement?.matches('textarea');

@@ -37,12 +37,13 @@ async function copy(): Promise<void> {
 <button type="button" class="copy" class:button={isInPanel} onclick={copy}>
   <span>{isCopied ? 'Copied' : 'Copy link'}</span>
 </button>
+<span class="visually-hidden" aria-live="polite">{isCopied ? 'Copied the link.' : ''}</span>
 
 <style>
 .button {
   font-size: inherit;
 }
-span {
+.copy > span {
   display: inline-block;
   min-width: 4.3em;
   text-decoration: inherit;

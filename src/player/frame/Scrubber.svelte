@@ -69,7 +69,7 @@ function undoTouch(): void {
       max={last}
       value={player.index}
       aria-label="Frame"
-      aria-valuetext="{player.index} of {total}. {player.caption}"
+      aria-valuetext="{player.index} of {total}"
       oninput={(e) => player.send({ type: 'SCRUB', frame: Number(e.currentTarget.value) })}
       onpointerdown={() => (indexAtPress = player.index)}
       onpointercancel={undoTouch}

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { untrack } from 'svelte';
+import { onMount, untrack } from 'svelte';
 import { getFeedbackAddress } from '../feedback-address.ts';
 import type { FigureState } from '../frame/figure-state.svelte.ts';
 import Icon from '../Icon.svelte';
@@ -52,13 +52,25 @@ $effect(() => {
   return () => style.removeProperty('color-scheme');
 });
 
+// A link can open the panel too, and must not take the focus from the page or its host.
+let panel: HTMLElement;
+onMount(() => {
+  if (figure.root.matches(':focus-within')) panel.focus({ preventScroll: true });
+});
+
 function choose(destination: Destination): void {
   choices.destination = destination;
   status = '';
 }
 </script>
 
-<div class="panel share" role="region" aria-label="Embed and export">
+<div
+  class="panel share"
+  role="region"
+  aria-label="Embed and export"
+  tabindex="-1"
+  bind:this={panel}
+>
   <button type="button" class="close" aria-label="Close the panel" onclick={figure.escape}>
     <Icon name="close" />
   </button>
@@ -106,6 +118,7 @@ function choose(destination: Destination): void {
   overscroll-behavior: contain;
   /* A focused control is scrolled clear of the status, which may have two lines. */
   scroll-padding-bottom: 48px;
+  outline-offset: -2px;
   background: var(--well);
   font-size: 14px;
   line-height: 1.35;
