@@ -106,6 +106,7 @@ test('Wednesday: the keyboard alone ruins it, and abandoned presses count', asyn
   await expect(page.locator('.goal')).toContainText(/x\s=\s60 and y\s=\s20/);
   for (const name of ['enter-1', 'restart', ...[...'001110'].map((txn) => `enter-${txn}`)])
     await enter(page, name);
+  await expect(page.getByRole('group', { name: 'Result' })).toBeFocused();
   await expect(line(page)).toContainText('Cause an anomaly\n7 presses, par 6 □■');
 });
 

@@ -32,7 +32,7 @@ test.describe('on a phone', () => {
     await expect(board).toBeInViewport({ ratio: 1 });
     await button(page, 'Merge the replicas').tap();
     await expectOutcome(page, 'lost');
-    await expect(board).toHaveText(mentions('“finred”'));
+    await expect(board.locator(':focus')).toHaveAccessibleDescription(/lost.*“finred”/);
     await button(page, 'Try again').tap();
     for (const name of [...BACKWARDS, 'Merge the replicas']) await button(page, name).tap();
     await expectWonIn(page, 6);
@@ -54,7 +54,7 @@ test('the keyboard alone wins on one screen, and the result’s link replays it'
     }).toPass({ intervals: [0] });
     await page.keyboard.press('Enter');
   }
-  await expect(board).toBeFocused();
+  await expect(board.getByRole('group', { name: 'Result' })).toBeFocused();
   await expect(board).toHaveText(mentions('Fugue', '“redfin”'));
   await expect(board).toBeInViewport({ ratio: 1 });
 

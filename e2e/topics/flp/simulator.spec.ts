@@ -44,6 +44,7 @@ describeScreens([PHONE, LAPTOP], (viewport) => {
       await expect(locateControl(figure, 'score')).toContainText('2 of 12');
       await due.click();
       await expect(locateControl(figure, 'goal')).toContainText(/lost.*only 0/);
+      await expect(page.locator(':focus')).toHaveAccessibleName(/^You lost/);
       await expect(figure.root).not.toHaveAttribute('data-mode', 'playing');
       await figure.expectFrame(3);
       await figure.root.press('End');

@@ -84,7 +84,13 @@ describeScreens([PHONE, LAPTOP], (viewport) => {
       await play(figure, solution);
       const result = locateControl(figure, 'result');
       await expect(result, id).toContainText('at par');
-      await expect(result).toContainText(rule!.name);
+      await expect(result).toBeFocused();
+      await expect(result).toHaveAccessibleName(/You win/);
+      await expect(result).toHaveAccessibleDescription(mentions(rule!.name));
+      const reachable = figure.drawing.locator('button:not([inert] *, [data-name=result] *)');
+      await expect(reachable).toHaveCount(0);
+      for (const key of ['Enter', 'Space']) await page.keyboard.press(key);
+      await expect(result).toBeFocused();
       await expect(result.getByText(finding!)).toBeVisible();
       expect((await figure.root.boundingBox())!.height, id).toBeCloseTo(height, 0);
       await expect(page.locator((await result.locator('a').getAttribute('href'))!)).toContainText(
@@ -129,6 +135,7 @@ test('levels can be lost, won with hints or given up', async ({ page }) => {
     await expect(locateControl(figure, 'result')).toContainText(mentions('185,369', 'never'), {
       timeout: 30_000,
     });
+    await expect(page.locator(':focus')).toHaveAccessibleName('Nobody can win this level');
   });
 
   await test.step('the campaign has the same results, and continues with its first open level', async () => {

@@ -87,7 +87,7 @@ function revealEnding() {
   if (board.getBoundingClientRect().bottom > innerHeight) board.scrollIntoView({ block: 'end' });
 }
 $effect(() => {
-  if (finished || player.isLost || player.failure) tick().then(revealEnding);
+  if (player.hasActed && (finished || player.isLost || player.failure)) tick().then(revealEnding);
 });
 $effect(() => {
   if (!finished) return;

@@ -8,6 +8,7 @@ import type { Snippet } from 'svelte';
 import { formatMoves } from '#core/challenge.ts';
 import WaitLine from '../frame/WaitLine.svelte';
 import FailureNote from './FailureNote.svelte';
+import { focusResult } from './focus-result.ts';
 import type { GamePlayer } from './game-player.svelte.ts';
 
 /** Text below a game's board: a notice, the result, a hint or the caption, and any failure. */
@@ -32,6 +33,11 @@ const { challenge } = $derived(player);
 const { par, goalPhrase } = $derived(challenge);
 const { moves } = $derived(player.status);
 const failure = $derived(player.hint ? null : player.failure);
+const id = $props.id();
+/** Whether the reader has just ended the game. The focus then speaks the text, in place of the live region. */
+const isResult = $derived(
+  (outcome === 'won' || outcome === 'lost') && player.hasActed && !player.notice,
+);
 const remark = $derived.by(() => {
   if (challenge.answersAreFinal) return player.caption;
   if (moves > par) return `The shortest solution has ${formatMoves(par)}.`;
@@ -41,35 +47,51 @@ const remark = $derived.by(() => {
 });
 </script>
 
+{#snippet text()}
+  {#if player.notice}
+    <p class="notice">{player.notice}</p>
+  {:else if outcome === 'shared'}
+    <p>
+      <strong>{goalPhrase.past} in {formatMoves(sharedMoves!)}, par {par}.</strong> This is a shared solution.
+      Watch it, or try the game yourself first.
+    </p>
+  {:else if outcome === 'won' && winCaption}
+    <p>{@render winCaption()} <strong>{challenge.debrief.lesson}</strong></p>
+  {:else if outcome === 'won'}
+    <p class="result">{goalPhrase.past} in {formatMoves(moves)}</p>
+    <p>
+      {challenge.describeWin?.(player.frame.state)}
+      {remark} <strong>{challenge.debrief.lesson}</strong>
+    </p>
+  {:else if outcome === 'lost'}
+    <p><strong>You have lost.</strong> {player.caption}</p>
+  {:else if player.hint}
+    <p><strong>Hint:</strong> {player.hint}</p>
+  {:else if player.index <= player.startIndex}
+    <p>
+      {#if date}<strong>{date}.</strong>{/if}
+      {challenge.initialCaption ??
+        'Make any move to begin, or press “Show me” to watch a solution.'}
+    </p>
+  {:else}
+    <p>{player.caption}</p>
+  {/if}
+{/snippet}
+
 <div class="room">
-  <div class="game-caption dark-band" aria-live="polite">
-    {#if player.notice}
-      <p class="notice">{player.notice}</p>
-    {:else if outcome === 'shared'}
-      <p>
-        <strong>{goalPhrase.past} in {formatMoves(sharedMoves!)}, par {par}.</strong> This is a shared
-        solution. Watch it, or try the game yourself first.
-      </p>
-    {:else if outcome === 'won' && winCaption}
-      <p>{@render winCaption()} <strong>{challenge.debrief.lesson}</strong></p>
-    {:else if outcome === 'won'}
-      <p class="result">{goalPhrase.past} in {formatMoves(moves)}</p>
-      <p>
-        {challenge.describeWin?.(player.frame.state)}
-        {remark} <strong>{challenge.debrief.lesson}</strong>
-      </p>
-    {:else if outcome === 'lost'}
-      <p><strong>You have lost.</strong> {player.caption}</p>
-    {:else if player.hint}
-      <p><strong>Hint:</strong> {player.hint}</p>
-    {:else if player.index <= player.startIndex}
-      <p>
-        {#if date}<strong>{date}.</strong>{/if}
-        {challenge.initialCaption ??
-          'Make any move to begin, or press “Show me” to watch a solution.'}
-      </p>
+  <div class="game-caption dark-band" aria-live={isResult ? 'off' : 'polite'}>
+    {#if isResult}
+      <div
+        role="group"
+        tabindex="-1"
+        aria-label="Result"
+        aria-describedby={id}
+        {@attach focusResult}
+      >
+        <div {id}>{@render text()}</div>
+      </div>
     {:else}
-      <p>{player.caption}</p>
+      {@render text()}
     {/if}
     {#if outcome === 'unwinnable' || failure || returnMoves !== undefined}
       <FailureNote isLost={outcome === 'unwinnable'} reason={failure} {returnMoves} {onreturn} />

@@ -30,6 +30,8 @@ export function restoreGame(player: GamePlayer, { id, actions, usedHint }: Saved
   player.actInTurn(actions.slice(startIndex));
   player.goto(player.playEnd ?? player.index);
   if (usedHint) player.noteHelp();
+  // This resets `hasActed`, since the reader has made none of these moves on this page.
+  player.show(player.position);
   return true;
 }
 

@@ -1,6 +1,8 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
+import { focusResult } from '#player/game/focus-result.ts';
 import { hold } from '#player/motion/hold.svelte.ts';
+import { getStage } from '#player/stage-context.ts';
 import { getRoundProgress, getValency, isLost } from '../../engine/run/adversary-game.ts';
 import type { FlpFrame } from '../../engine/run/types.ts';
 import type { AdversaryPlay } from './adversary-play.svelte.ts';
@@ -20,7 +22,8 @@ const { run, outcome } = $derived(getHeldGame());
 
 type Sentences = readonly [heading: string, detail: string];
 
-const lastBivalent = $derived(run.findLastIndex(({ state }) => !isLost(state)));
+const findLastBivalent = (frames: Props['run']): number =>
+  frames.findLastIndex(({ state }) => !isLost(state));
 const goal: Sentences = $derived(
   isPlayer
     ? [
@@ -29,12 +32,12 @@ const goal: Sentences = $derived(
       ]
     : ['The adversary keeps the configuration bivalent.', 'Both 0 and 1 stay possible.'],
 );
-const [heading, detail] = $derived.by((): Sentences => {
+function describeGame({ run, outcome }: Pick<Props, 'run' | 'outcome'>): Sentences {
   if (outcome === 'playing') return goal;
   const subject = isPlayer ? 'You' : 'The adversary';
   if (outcome === 'won')
     return [`${subject} won: the configuration repeats.`, 'No process will ever decide.'];
-  const value = getValency(run[lastBivalent + 1]!.state) === 'one' ? 1 : 0;
+  const value = getValency(run[findLastBivalent(run) + 1]!.state) === 'one' ? 1 : 0;
   const hasDecision = run.at(-1)!.state.localStates.some(({ output }) => output !== null);
   return [
     `${subject} lost: the configuration is ${value}-valent.`,
@@ -42,10 +45,16 @@ const [heading, detail] = $derived.by((): Sentences => {
       ? `From then on, only ${value} could be decided.`
       : `No process has decided yet, but only ${value} is still possible.`,
   ];
-});
+}
+const [heading, detail] = $derived(describeGame({ run, outcome }));
+const id = $props.id();
+const stage = getStage();
+/** The result takes the focus before the motion ends, so that it does not interrupt the caption. */
+const isResult = $derived(game.outcome !== 'playing' && Boolean(stage.controller?.hasActed));
+const result = $derived(isResult ? describeGame(game) : undefined);
 const score = $derived.by(() => {
   if (outcome === 'won') return 'Fair rounds survived: ∞';
-  const { round, delivered, total } = getRoundProgress(run[lastBivalent]!.state);
+  const { round, delivered, total } = getRoundProgress(run[findLastBivalent(run)]!.state);
   return outcome === 'lost'
     ? `Lost in round ${round}`
     : `Round ${round}: ${delivered} of ${total} delivered`;
@@ -53,8 +62,17 @@ const score = $derived.by(() => {
 </script>
 
 <div class="status {outcome}">
-  <div class="goal">
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div
+    class="goal"
+    role="group"
+    aria-label={result?.[0]}
+    aria-describedby={result && id}
+    tabindex={result ? -1 : undefined}
+    {@attach isResult && focusResult}
+  >
     <p data-name="goal"><b>{heading}</b> {detail}</p>
+    {#if result}<span {id} hidden>{result[1]}</span>{/if}
     <!-- The goal is the longest text, and so keeps the height constant. -->
     <p class="spacer"><b>{goal[0]}</b> {goal[1]}</p>
   </div>

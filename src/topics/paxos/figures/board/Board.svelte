@@ -29,6 +29,8 @@ interface Props extends StageParts {
   extra?: Snippet | undefined;
   /** Content that lies over the tracks and the mats. */
   cover?: Snippet | undefined;
+  /** Whether `cover` is a result. On a phone it can hide any part, so all of them are inert. */
+  isCovered?: boolean;
   /** ID of the card whose effect is shown. */
   previewed?: string | null;
 }
@@ -39,6 +41,7 @@ let {
   label,
   extra,
   cover,
+  isCovered = false,
   previewed = $bindable(null),
   ...parts
 }: Props = $props();
@@ -90,53 +93,55 @@ describePicture(() => describeBoard(view));
       bind:clientWidth={width}
       style="--lanes: {lanes.length}; --ballots: {columns.length}; --name-width: {nameWidth}px"
     >
-      <BallotPanel {columns} {lanes} onselect={controls?.select} />
-      <Roads
-        laneCount={lanes.length}
-        {ballots}
-        {trail}
-        hasTracks={hasNetwork}
-        hasMats={mats.length > 0}
-      />
-      {#each lanes as { member, promised, wall, squares, fault } (member)}
-        <LaneMarks {member} {promised} {wall} {squares} hatching="{id}-closed" />
-        <Acceptor
-          {member}
-          isDown={fault !== null}
-          button={controls?.getNodeButton?.(member)}
-          {isCramped}
-          {nameWidth}
-          isHinted={controls?.hinted === `node-${member}`}
+      <div class="parts" inert={isCovered}>
+        <BallotPanel {columns} {lanes} onselect={controls?.select} />
+        <Roads
+          laneCount={lanes.length}
+          {ballots}
+          {trail}
+          hasTracks={hasNetwork}
+          hasMats={mats.length > 0}
         />
-      {/each}
-      {#if arrival && arrivalDepth}
-        <i
-          class="placed arrival"
-          style={place(getLine(arrival.card.member), arrivalDepth)}
-          data-shared-id={IDS.arrival(arrival.card.id)}
-        ></i>
-      {/if}
-      {#if hasNetwork}
-        {#each lanes as { member, cards } (member)}
-          <Track
+        {#each lanes as { member, promised, wall, squares, fault } (member)}
+          <LaneMarks {member} {promised} {wall} {squares} hatching="{id}-closed" />
+          <Acceptor
             {member}
-            {cards}
-            places={form === 'compact' ? 1 : countTrackPlaces(fitted, width)}
-            {controls}
-            laneCount={lanes.length}
-            onpoint={(card) => (previewed = card)}
+            isDown={fault !== null}
+            button={controls?.getNodeButton?.(member)}
+            {isCramped}
+            {nameWidth}
+            isHinted={controls?.hinted === `node-${member}`}
           />
         {/each}
-        <NetworkControls
-          lostCount={view.lostCount ?? 0}
-          {arrival}
-          previewed={lanes.flatMap(({ cards }) => cards).find((card) => card.id === previewed)}
-          {controls}
-          isEmpty={lanes.every(({ cards, promised }) => cards.length === 0 && promised === null)}
-        />
-      {/if}
-      <Mats {mats} {controls} {arrival} />
-      {@render extra?.()}
+        {#if arrival && arrivalDepth}
+          <i
+            class="placed arrival"
+            style={place(getLine(arrival.card.member), arrivalDepth)}
+            data-shared-id={IDS.arrival(arrival.card.id)}
+          ></i>
+        {/if}
+        {#if hasNetwork}
+          {#each lanes as { member, cards } (member)}
+            <Track
+              {member}
+              {cards}
+              places={form === 'compact' ? 1 : countTrackPlaces(fitted, width)}
+              {controls}
+              laneCount={lanes.length}
+              onpoint={(card) => (previewed = card)}
+            />
+          {/each}
+          <NetworkControls
+            lostCount={view.lostCount ?? 0}
+            {arrival}
+            previewed={lanes.flatMap(({ cards }) => cards).find((card) => card.id === previewed)}
+            {controls}
+            isEmpty={lanes.every(({ cards, promised }) => cards.length === 0 && promised === null)}
+          />
+        {/if}
+        <Mats {mats} {controls} {arrival} />
+        {@render extra?.()}
+      </div>
       {#if cover}
         <div class="placed cover" style={place(LANES.whole, 'track / -1')}>{@render cover()}</div>
       {/if}
@@ -179,16 +184,20 @@ describePicture(() => describeBoard(view));
     [gap] 5px [track] var(--track) [roads] var(--roads) [mats] clamp(172px, 24.5cqw, 230px);
   line-height: 1.2;
 
-  > :global(.placed) {
+  > .parts {
+    display: contents;
+  }
+  > :global(.placed),
+  > .parts > :global(.placed) {
     grid-row: var(--lane);
     grid-column: var(--depth);
   }
   /* WebKit resolves the percentage height of an `<svg>` grid item against the whole board. */
-  > :global(.stretched) {
+  :global(.stretched) {
     contain: size layout;
     pointer-events: none;
   }
-  > :global(.stretched > svg) {
+  :global(.stretched > svg) {
     position: absolute;
     width: 100%;
     height: 100%;
@@ -269,7 +278,8 @@ describePicture(() => describeBoard(view));
       7px repeat(var(--ballots), var(--square)) [acceptor] var(--acceptor) [gap] 6px
       [track] var(--track) [roads] var(--roads) [mats] var(--mats);
 
-    > :global(.placed) {
+    > :global(.placed),
+    > .parts > :global(.placed) {
       grid-row: var(--depth);
       grid-column: var(--lane);
     }

@@ -21,6 +21,7 @@ interface Props extends StageParts {
   /** Changes what is drawn of the run. */
   restrict?: ((view: BoardView) => BoardView) | undefined;
   cover?: Snippet | undefined;
+  isCovered?: boolean;
   /** Whether the acceptors can be crashed, although they keep their state. */
   hasCrashes?: boolean;
   /** Whether the reader is only watching. The board then offers no new ballot. */

@@ -37,6 +37,7 @@ onMount(() =>
 
 <ResultCard
   {level}
+  isNew
   isPending={!result && !job.error}
   title={result?.complete && !result.violation ? 'Nobody can win this level' : 'Trying every move…'}
 >

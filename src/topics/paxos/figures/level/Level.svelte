@@ -21,7 +21,12 @@ import WinCard from './WinCard.svelte';
 /** A board as a level of the game. The figure's first scenario says which level it is. */
 interface Props {
   board: Component<
-    StageParts & { cover?: Snippet | undefined; hasCrashes?: boolean; isQuiet?: boolean }
+    StageParts & {
+      cover?: Snippet | undefined;
+      isCovered?: boolean;
+      hasCrashes?: boolean;
+      isQuiet?: boolean;
+    }
   >;
 }
 const { board: Board }: Props = $props();
@@ -95,22 +100,30 @@ $effect(() => {
   </div>
   <Board
     {cover}
+    isCovered={hasWinCard || givenUpAt === stage.frame}
     {isQuiet}
     hasCrashes={!isWinnable(level)}
     bar={game.isPlaying || game.isReplay || (host && game.isInGame) ? bar : undefined}
     action={isAtStart ? undefined : action}
     remark={game.remark}
   />
-  {#if game.isUnwinnable || game.failure}
-    <div class="failure" role="status" {@attach stayClear}>
+  {@const hasFailed = game.isUnwinnable || game.failure !== null}
+  <div
+    class="when-set"
+    class:failure={hasFailed}
+    role="status"
+    aria-atomic="false"
+    {@attach hasFailed && stage.controller?.hasActed && stayClear}
+  >
+    {#if hasFailed}
       <FailureNote
         isLost={game.isUnwinnable}
         reason={game.failure}
         returnMoves={game.returnMoves}
         onreturn={game.returnToWinnable}
       />
-    </div>
-  {/if}
+    {/if}
+  </div>
 {:else}
   <Board />
 {/if}

@@ -2,6 +2,7 @@
 import type { Snippet } from 'svelte';
 import { withBase } from '#core/base-path.ts';
 import Button from '#drawing/controls/Button.svelte';
+import { focusResult } from '#player/game/focus-result.ts';
 import { ENDING_PATH } from '../../games/campaign-paths.ts';
 import { getLevelAnchor, getLevelNumber, LEVELS, type Level } from '../../games/levels.ts';
 import { getLevelHost, hasLevelHost } from './level-host.ts';
@@ -13,31 +14,47 @@ interface Props {
   children: Snippet;
   /** Whether the result is still being computed, so that the card does not lead on yet. */
   isPending?: boolean;
+  /** Whether the reader has just brought the result about, so that it takes the focus. */
+  isNew: boolean;
   /** Button before the link to the next level. */
   button?: Snippet | undefined;
 }
-const { level, title, children, isPending = false, button }: Props = $props();
+const { level, title, children, isPending = false, isNew, button }: Props = $props();
+const id = $props.id();
 const number = $derived(getLevelNumber(level));
 const next = $derived(LEVELS[number]);
 const host = hasLevelHost() ? getLevelHost() : undefined;
 const href = $derived(next ? (host?.getHref ?? getLevelAnchor)(next) : withBase(ENDING_PATH));
 </script>
 
-<div class="result" data-name="result" data-shared-id="result" data-motion-phase="3" role="status">
-  <div class="face">
-    <p class="title">{title}</p>
-    {@render children()}
-    <div class="buttons">
-      {@render button?.()}
-      {#if !host}<Button isMain class="why" data-reads-on>Read why</Button>{/if}
-      {#if !isPending}
-        <a class="button" class:main={host} {href}>
-          {next ? `Level ${number + 1}` : 'The ending'} ›
-        </a>
-      {/if}
+<!-- The final result is a new element, so that it is spoken too. -->
+{#key isPending}
+  <div
+    class="result"
+    data-name="result"
+    data-shared-id="result"
+    data-motion-phase="3"
+    role="group"
+    tabindex="-1"
+    aria-labelledby="{id}-title"
+    aria-describedby="{id}-text"
+    {@attach isNew && focusResult}
+  >
+    <div class="face">
+      <p class="title" id="{id}-title">{title}</p>
+      <div class="text" id="{id}-text">{@render children()}</div>
+      <div class="buttons">
+        {@render button?.()}
+        {#if !host}<Button isMain class="why" data-reads-on>Read why</Button>{/if}
+        {#if !isPending}
+          <a class="button" class:main={host} {href}>
+            {next ? `Level ${number + 1}` : 'The ending'} ›
+          </a>
+        {/if}
+      </div>
     </div>
   </div>
-</div>
+{/key}
 
 <style>
 .result {
@@ -48,6 +65,17 @@ const href = $derived(next ? (host?.getHref ?? getLevelAnchor)(next) : withBase(
   background: var(--board);
   /* In a scaled figure, the edges of the mats would show around it. */
   box-shadow: 0 0 0 1px var(--board);
+}
+.result:focus-visible {
+  outline: none;
+
+  > .face {
+    outline: 2px solid var(--accent);
+    outline-offset: 1px;
+  }
+}
+.text {
+  display: contents;
 }
 .face {
   display: grid;

@@ -1,11 +1,13 @@
 <script lang="ts">
 import { formatMoves } from '#core/challenge.ts';
 import Button from '#drawing/controls/Button.svelte';
+import { getStage } from '#player/stage-context.ts';
 import type { LevelGame } from './level-game.svelte.ts';
 import ResultCard from './ResultCard.svelte';
 
 /** The result of a won level, with the rule that it deals. */
 const { game }: { game: LevelGame } = $props();
+const stage = getStage();
 const { level, status } = $derived(game);
 const score = $derived(
   status.moves === level.game.par ? 'at par' : `in ${formatMoves(status.moves)}`,
@@ -19,6 +21,7 @@ const score = $derived(
 <ResultCard
   {level}
   title="You win {score}{game.isHelped ? ', with help' : ''}"
+  isNew={stage.controller?.hasActed ?? false}
   button={level.rule?.removes && replay}
 >
   <p>{level.finding}</p>

@@ -14,7 +14,7 @@ import { createPollView } from './poll-view.ts';
 import Tally from './Tally.svelte';
 
 /** One ballot without a proposer: each acceptor takes one of the values on its track. */
-const parts: StageParts & { cover?: Snippet | undefined } = $props();
+const parts: StageParts & { cover?: Snippet | undefined; isCovered?: boolean } = $props();
 const stage = getStage<typeof pollEngine>();
 const { frame, controller } = $derived(stage);
 const hinted = $derived(controller?.hintedAction);
