@@ -57,9 +57,24 @@ test('the keyboard alone wins a game, its best is kept, and its link replays it'
     await expect(page.locator('.board :focus')).toHaveCount(1);
   }
   await expectWonIn(page, 6);
+  const result = page.getByRole('group', { name: 'Result' });
+  await expect(result).toBeFocused();
+  await expect(result).toHaveAccessibleDescription(/in 6 moves/);
+  await page.keyboard.press('Enter');
   await expect(page.getByText('6 moves, par 6', { exact: true })).toBeVisible();
   const text = await locateResult(page).inputValue();
   expect(text).toContain('6 moves, par 6\n🟩🟩⬜ ⬜🟦🟦 ⬜⬜⬜\n');
+
+  await test.step('a restored win neither takes the focus nor scrolls', async () => {
+    const viewport = page.viewportSize()!;
+    await page.setViewportSize({ width: 390, height: 500 });
+    await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
+    await page.reload();
+    await expect(locateResult(page)).toBeVisible();
+    await expect(page.locator('body')).toBeFocused();
+    expect(await page.evaluate(() => scrollY)).toBe(0);
+    await page.setViewportSize(viewport);
+  });
 
   await page.goto('/play/');
   await expect(page.locator('[data-best="paxos/nobody-asks"]')).toHaveText('your best: 6');
@@ -71,6 +86,13 @@ test('the keyboard alone wins a game, its best is kept, and its link replays it'
   await expect(pieces(page)).toHaveText(['g', 'g', 'b', 'b'], { timeout: 15_000 });
   await press(page, 'Play it yourself');
   await expect(page.getByText('0 moves, par 6')).toBeVisible();
+
+  await test.step('a focused button that becomes another action says so', async () => {
+    await press(page, 'Hint');
+    await expect(page.locator('.game-caption')).toContainText('Hint:');
+    await page.keyboard.press('Enter');
+    await expect(page.locator('.board > [aria-live]')).toContainText('Follow the hint');
+  });
 });
 
 test('an unwinnable game is reported, and a move can be undone after a reload', async ({

@@ -14,7 +14,17 @@ describeScreens([PHONE, LAPTOP], (viewport) => {
   }) => {
     await page.setViewportSize(viewport);
     const figure = await FigureView.open(page, '/simulators/flp/', 'simulator');
-    await deliver(figure, '01 10 02 12');
+    await page.waitForFunction(() => !('earlyArrows' in window));
+    await test.step('a delivered vote takes its button along, so the focus moves', async () => {
+      const vote = figure.root.getByRole('button', { name: /p0’s . to p1/ });
+      const pressed = (await vote.elementHandle())!;
+      await vote.press('Enter');
+      await expect(page.locator(':focus')).toHaveAccessibleName(/^Deliver/);
+      expect(await pressed.evaluate(({ isConnected }) => isConnected)).toBe(false);
+      const name = (await page.locator(':focus').getAttribute('aria-label'))!;
+      await expect(figure.root.locator('> [aria-live]')).toContainText(name);
+    });
+    await deliver(figure, '10 02 12');
     await expect(figure.caption).toContainText(/lost.*p2/);
     await figure.root.locator('footer').getByRole('button', { name: 'Undo' }).click();
     await figure.expectFrame(3);

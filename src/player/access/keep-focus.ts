@@ -1,4 +1,5 @@
 import { reveal } from '../frame/reveal-changes.ts';
+import { announceChangedButton } from './announce-changed-button.ts';
 import {
   type FocusPlace,
   findCreatedAction,
@@ -124,7 +125,8 @@ class FocusKeeper {
   }
 }
 
-/** Keeps the focus on an available control of a figure or a game's board, until `signal` aborts. */
+/** Keeps the focus on an available and known control of a figure or a game, until `signal` aborts. */
 export function keepFocus(root: HTMLElement, signal: AbortSignal): void {
   new FocusKeeper(root, signal);
+  announceChangedButton(root, signal);
 }

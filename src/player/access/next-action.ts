@@ -7,8 +7,13 @@ const BAR_PARTS = 'footer, .anchor, .branches, .extra-controls, .tray';
 const ACTIONS = `:is(${STAGE_PARTS}) :is(button, [role=button])`;
 const TOGGLES = '[aria-pressed], [aria-expanded], [aria-checked]';
 
-/** Playback controls in order of preference. Enter does nothing on the slider. */
-const ONWARD_CONTROLS = ['.transport .step', 'footer .follow-up', '.scrubber input'];
+/** Playback controls in order of preference. Enter does nothing on the slider or a level's result. */
+const ONWARD_CONTROLS = [
+  '.transport .step',
+  'footer .follow-up',
+  '.scrubber input',
+  '[data-name=result]',
+];
 /** Words in the name of an action that injects a fault or discards something. */
 const HARMFUL =
   /\b(crash|kill|fail|drop|lose|cut|pull|partition|disconnect|delete|remove|discard|clear|undo|reset)\b/i;
@@ -35,7 +40,8 @@ export const isShown = (element: Element): boolean =>
 
 const isAvailable = (control: Element): boolean => isEnabled(control) && isShown(control);
 
-const getLabel = (control: Element): string => control.ariaLabel ?? control.textContent.trim();
+export const getLabel = (control: Element): string =>
+  control.ariaLabel ?? control.textContent.trim();
 const getName = (control: HTMLElement): string => control.dataset.name ?? getLabel(control);
 const getClasses = (control: Element): string | null => control.getAttribute('class');
 

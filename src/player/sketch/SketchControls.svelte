@@ -16,13 +16,24 @@ const { sketch, onaction, ondraft }: Props = $props();
 const stage = getStage();
 const { layout } = $derived(sketch.canvas);
 const shapes = $derived(ungroup(sketch.shapes));
+/** Keyed by action, so that no button becomes another. An action may have several buttons. */
+const buttons = $derived.by(() => {
+  const counts: Record<string, number> = {};
+  return shapes
+    .filter((shape) => shape.kind === 'button')
+    .map((shape) => {
+      const action = JSON.stringify(shape.action);
+      counts[action] = (counts[action] ?? 0) + 1;
+      return { ...shape, key: action + counts[action] };
+    });
+});
 
 const toStyle = ({ x, y, width, height }: Box): string =>
   `left:${stretch(x, layout)};top:${y}px;width:${stretch(width, layout)};height:${height}px`;
 </script>
 
 <div class="by-hand for-{layout}">
-  {#each shapes.filter((shape) => shape.kind === 'button') as { box, action, name, isPressed }, i (i)}
+  {#each buttons as { box, action, name, isPressed, key } (key)}
     <button
       type="button"
       aria-label={name ?? stage.scenario.engine.describe(stage.frame.state, action)}
