@@ -273,8 +273,7 @@ lecture:
           notes: The answer is only the two values, 36 and 30. Ask what a lookup of d would return if the tombstone were dropped too. L2 is not part of this compaction.
         - at: store/12
           title: "Only the two values: without the tombstone, d = 10 in L2 would come back."
-          marks:
-            { at: "d=10, New d=del", note: must stay hidden }
+          marks: { at: "d=10, New d=del", note: must stay hidden }
           notes: Compaction copies the tombstone like any other entry, because an SSTable outside this compaction may hold an older value of its key.
         - at: store/mid-merge
           title: Reads use the inputs until the merge ends, so compaction needs free space for its output.

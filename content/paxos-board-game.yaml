@@ -204,8 +204,7 @@ lecture:
         - at: late-accept/one-vote
           title: R0 accepts green in ballot 0, while the other two accept messages are delayed.
         - at: late-accept/free
-          marks:
-            { at: accept 0, note: still on its way }
+          marks: { at: accept 0, note: still on its way }
           title: R1 and R2 reported no value, so ballot 1 proposes blue. What can still be chosen?
           choices: [Only blue, Only green, Both]
           notes: The answer is both. Point at the two accept messages of ballot 0 that are still in the network. The reports were true when they were sent, but nothing keeps them true.
