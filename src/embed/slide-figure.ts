@@ -200,7 +200,9 @@ class SlideFigure extends HTMLElement {
     const cover = Object.assign(document.createElement('div'), {
       className: 'what-if',
       popover: 'manual',
-      onclick: this.#closeWhatIf,
+      textContent: 'Press Esc or click here to return to the slide',
+      // Until the figure shows, a click that is meant for it would reach the cover.
+      onclick: () => iframe.matches('.ready') && this.#closeWhatIf(),
     });
     this.#whatIf = this.#root.appendChild(cover).appendChild(iframe);
     cover.showPopover?.();
@@ -234,12 +236,12 @@ class SlideFigure extends HTMLElement {
       iframe.style.setProperty('--scale', String(scale));
     }
     if (type === 'ready' && iframe === this.#iframe) this.#cue();
-    if (type === 'talk:fitted') iframe.classList.add('ready');
-    if (type === 'ready' && iframe === this.#whatIf) {
-      iframe.focus();
-      // Escape and a click beside the figure both return the focus to the deck.
-      addEventListener('focus', this.#closeWhatIf);
-    }
+    if (type !== 'talk:fitted') return;
+    iframe.classList.add('ready');
+    if (iframe !== this.#whatIf) return;
+    iframe.focus();
+    // Escape and a click beside the figure both return the focus to the deck.
+    addEventListener('focus', this.#closeWhatIf);
   };
 
   readonly #listeners: readonly (readonly [EventTarget, string, EventListener])[] = [

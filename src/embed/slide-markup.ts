@@ -15,12 +15,13 @@ export const formatShadow = ({ sheet, band, caption }: SlideFile['colours']): st
   .width { display: grid; grid: 0 / minmax(calc(.4 * var(--slide)), calc(4 / 3 * var(--slide))); contain: paint }
   .height { width: 100%; aspect-ratio: 4 / 5; max-height: var(--lockstep-room, calc(${MAX_SHARE} * var(--slide))) }
   figure, iframe, button { position: absolute; inset: 0; width: 100%; height: 100%; margin: 0; border: 0 }
-  figure { display: grid; grid: minmax(0, 1fr) auto / 100%; container-type: size; background: ${sheet}; print-color-adjust: exact }
-  img { width: 100%; height: 100%; object-fit: contain }
-  figcaption { grid-row: 2; display: grid; align-items: center; box-sizing: content-box; min-height: 2.5em; padding: .25em .9em; font: max(14px, min(2.2cqw, 5cqh)) / 1.25 sans-serif; text-align: left; background: ${band}; color: ${caption} }
+  figure { display: grid; grid: minmax(0, 1fr) auto / minmax(0, 3fr) minmax(0, 1fr); container-type: size; background: ${sheet}; print-color-adjust: exact }
+  img { grid-area: 1 / 1 / 2 / 3; width: 100%; height: 100%; object-fit: contain }
+  figcaption { grid-area: 2 / 1 / 3 / 3; display: grid; align-items: center; box-sizing: content-box; min-height: 2.5em; padding: .25em .9em; font: max(14px, min(2.2cqw, 5cqh)) / 1.25 sans-serif; text-align: left; background: ${band}; color: ${caption} }
+  @container (aspect-ratio > 2.6) { img { grid-area: 1 / 1 / 3 / 2 } figcaption { grid-area: 1 / 2 / 3 / 3; font-size: min(1.8cqw, 7cqh) } }
   iframe:not(.ready), .unknown ~ iframe { opacity: 0; pointer-events: none }
   button { z-index: 1; background: none; cursor: pointer }
-  .what-if { position: absolute; inset: 0; z-index: 2; width: auto; height: auto; margin: 0; padding: 0; border: 0; overflow: hidden; background: #0009; cursor: pointer }
+  .what-if { position: absolute; inset: 0; z-index: 2; width: auto; height: auto; margin: 0; padding: 0; border: 0; overflow: hidden; background: #000c; cursor: pointer; color: white; font: min(2.6vh, 4vw) / 5vh sans-serif; text-align: center }
   .what-if:popover-open { position: fixed }
   .what-if iframe { inset: 5% calc(50% * (1 - ${WHAT_IF_SHARE})); width: calc(100% * ${WHAT_IF_SHARE} / var(--scale, 1)); height: calc(90% / var(--scale, 1)); scale: var(--scale, 1); transform-origin: 0 0 }
   @media screen { figure:not(.unknown):has(~ .ready) { visibility: hidden } }

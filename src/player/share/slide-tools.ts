@@ -36,7 +36,7 @@ export const SLIDE_TOOLS = {
   },
   marp: {
     title: 'Marp',
-    hint: 'Build with `marp --html`, or the lines show as text. In VS Code, set `markdown.marp.html` to `all` and export as HTML, since its preview blocks scripts. For a PDF with a page for each stop, add `--pdf --allow-local-files`.',
+    hint: 'Build with `marp --html`, and for a PDF add `--pdf --allow-local-files`. In VS Code, set `markdown.marp.html` to `all` and export, since its preview blocks scripts.',
     format: formatHtml,
   },
   slidev: {
