@@ -65,15 +65,22 @@ const { facts, lists, tables } = $derived(parts);
 let isRequested = $state(false);
 const isFolded = $derived(isBrief && !isRequested);
 $effect(() => {
+  if (!isFolded) return undefined;
+  const figure = stageElement.parentElement!;
+  const unfold = foldSide(figure);
+  // A keyboard can enter the state panel to scroll it.
+  const stop = on(figure, 'focusin', ({ target }) => {
+    if ((target as Element).matches('.state')) isRequested = true;
+  });
+  return () => {
+    unfold();
+    stop();
+  };
+});
+$effect(() => {
   // Any step can add a control, and each refresh follows a step.
   void parts;
-  const figure = stageElement.parentElement!;
-  foldSide(figure, isFolded);
-  offerSkip(figure, isBrief);
-  // A keyboard can enter the state panel to scroll it.
-  return on(figure, 'focusin', ({ target }) => {
-    if ((target as Element).matches('.state, [aria-hidden] *')) isRequested = true;
-  });
+  offerSkip(stageElement.parentElement!, isBrief);
 });
 </script>
 
@@ -134,6 +141,9 @@ $effect(() => {
   color: var(--accent);
   font-weight: 650;
   outline-offset: -4px;
+}
+:global(.figure > .skip-to-bar:focus)::before {
+  content: attr(aria-label);
 }
 :global(.figure > .skip-to-bar:not(:focus)) {
   clip-path: inset(50%);

@@ -1,6 +1,6 @@
 /** Shortens a teaching figure for a screen reader and for the Tab key. */
 
-const CONTROLS = ':is(a, button, input, select, textarea, summary, [tabindex]):not(:disabled)';
+const CONTROLS = 'a, button, input, select, textarea, summary, [tabindex]';
 const LIVE_REGIONS = '[aria-live], [role=status], [role=alert]';
 const SIDE_PARTS = ':scope > .side > .legend, :scope > .side > .state > .panel';
 /** With more controls before Back, Step is more than three presses of Tab away. */
@@ -14,12 +14,32 @@ function listControls(part: Element): readonly HTMLElement[] {
   return [...part.querySelectorAll<HTMLElement>(CONTROLS)].filter(isDisplayed);
 }
 
-/** Hides the state panel and the legend from screen readers, unless they can be used or announce. */
-export function foldSide(figure: Element, isFolded: boolean): void {
-  for (const part of figure.querySelectorAll(SIDE_PARTS)) {
-    const isNeeded = !isFolded || part.querySelector(LIVE_REGIONS) || listControls(part).length > 0;
-    part.ariaHidden = isNeeded ? null : 'true';
-  }
+/**
+ * Hides the state panel and the legend from screen readers, while they can neither be used nor
+ * announce anything. Returns the function that shows them again.
+ */
+export function foldSide(figure: Element): () => void {
+  const mark = (isFolded: boolean): void => {
+    for (const part of figure.querySelectorAll(SIDE_PARTS)) {
+      const isNeeded = !isFolded || part.querySelector(LIVE_REGIONS) || listControls(part)[0];
+      part.ariaHidden = isNeeded ? null : 'true';
+    }
+  };
+  const print = matchMedia('print');
+  const update = (): void => mark(!print.matches);
+  const life = new AbortController();
+  const observer = new MutationObserver(update);
+  // A step, another layout and the end of printing can each show a control.
+  const changes = { childList: true, subtree: true, attributeFilter: ['class'] };
+  observer.observe(figure.querySelector(':scope > .side')!, changes);
+  addEventListener('resize', update, { signal: life.signal });
+  print.addEventListener('change', update, { signal: life.signal });
+  update();
+  return () => {
+    observer.disconnect();
+    life.abort();
+    mark(false);
+  };
 }
 
 /** Starts a figure with a button that focuses Step, if many controls come before its bar. */
@@ -28,14 +48,15 @@ export function offerSkip(figure: Element, isOffered: boolean): void {
   const isFar = (): boolean =>
     [...figure.querySelectorAll(':scope > :is(.stage, .side)')]
       .flatMap(listControls)
-      .filter(({ tabIndex }) => tabIndex >= 0).length > MAX_CONTROLS_BEFORE_BAR;
+      .filter((control) => control.tabIndex >= 0 && !control.matches(':disabled')).length >
+    MAX_CONTROLS_BEFORE_BAR;
   const present = figure.querySelector(':scope > .skip-to-bar');
   if (!isOffered) present?.remove();
   if (!isOffered || present || !findStep() || !isFar()) return;
   const button = Object.assign(document.createElement('button'), {
     type: 'button',
     className: 'skip-to-bar',
-    textContent: 'Skip to playback',
+    ariaLabel: 'Skip to playback',
     onclick: () => findStep()?.focus(),
   });
   figure.prepend(button);
