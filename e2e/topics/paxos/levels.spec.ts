@@ -193,6 +193,17 @@ test('a win is replayed with its rule, up to the move that the rule forbids', as
     },
   );
   await figure.expectFrame(14);
+  await test.step('reading on ends the replay, which can be restored', async () => {
+    const passage = page.locator('.passage[data-scenario=skipped-ballot]').first();
+    await passage.evaluate((element) => {
+      dispatchEvent(new WheelEvent('wheel'));
+      scrollBy(0, element.getBoundingClientRect().top - 0.4 * innerHeight);
+    });
+    const scenario = await passage.getAttribute('data-scenario');
+    await expect(figure.root).toHaveAttribute('data-scenario', scenario!);
+    await figure.press('Back to your run');
+    await figure.expectFrame(14);
+  });
   await figure.press('Back to your win');
   await figure.expectFrame(17);
   await figure.press('Algorithm');

@@ -4,8 +4,8 @@ import { onFigureRequest, requestFrame } from '../figure-events.ts';
 const READING_ON_PX = 120;
 
 /**
- * Hands a won game back to the text when the reader scrolls on to a passage, whose frame the win
- * would hide. The figure keeps the run for “Back to your run”. Returns its cleanup.
+ * Hands a won game, or its replay, back to the text when the reader scrolls on to a passage, whose
+ * frame it would hide. The figure keeps the run for “Back to your run”. Returns its cleanup.
  */
 export function leaveWinOnScroll(element: Element): () => void {
   const start = window.scrollY;

@@ -78,6 +78,7 @@ $effect(() => {
 {#if game}
   {@const { level } = game}
   {@const hasWinCard = game.isPlaying && game.isWon}
+  {@const isFinished = hasWinCard || game.isReplay}
   {@const isAtStart = game.isInGame && stage.frame.index === level.start}
   {@const isQuiet = !host && !isAtStart && !stage.controller?.isOwnRun}
 
@@ -95,7 +96,7 @@ $effect(() => {
     {/if}
   {/snippet}
 
-  <div data-level={getLevelNumber(level)} {@attach hasWinCard && !host && leaveWinOnScroll}>
+  <div data-level={getLevelNumber(level)} {@attach isFinished && !host && leaveWinOnScroll}>
     <GoalBar {game} hasMoves={!isQuiet} />
   </div>
   <Board
