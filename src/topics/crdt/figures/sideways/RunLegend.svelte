@@ -25,9 +25,6 @@ const hasIds = $derived(algorithms.some((id) => !id.startsWith('fugue')));
   {/each}
   {#if hasIds}<li data-drawn-as=".run .id"><b>4B</b> timestamp 4, replica B</li>{/if}
   {#if hasSides}<li data-drawn-as=".side-name"><b>L, R</b> left, right child</li>{/if}
-  {#if hasIds && hasSides}
-    <li data-drawn-as=".filled"><i class="filled"></i>parent differs by algorithm</li>
-  {/if}
   {#if hasIds || hasSides}
     <li data-drawn-as=".node.compared"><i class="compared"></i>compared sibling</li>
   {/if}
@@ -45,9 +42,6 @@ i {
   border: 1.5px solid var(--own);
   border-radius: var(--corner);
   background: var(--own-wash);
-}
-.filled {
-  background: var(--a);
 }
 .compared {
   border: 2px dashed var(--active-line);

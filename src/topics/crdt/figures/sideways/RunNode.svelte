@@ -53,10 +53,8 @@ const hiddenCount = $derived(row.end - row.first - (cells?.length ?? 0));
         class:fold={author === null}
         class:deleted={row.isDeleted}
       >
-        {#if text.filled}<span class="filled">{text.filled}</span>{/if}{#if text.middle}<span
-            class="middle"
-          >
-            <span>{text.middle}</span>
+        {#if text.body}<span class="body">
+            <span>{text.body}</span>
           </span>{/if}{#if text.last}<span class="last">{text.last}</span>{/if}
       </span>
     </span>
@@ -116,20 +114,20 @@ b:empty {
   font-weight: 550;
 }
 /* Words that do not fit wrap to further lines, which are hidden. */
-.middle {
+.body {
   height: 1.2em;
   margin-right: -6px;
   padding-right: 6px;
   overflow: hidden;
 }
-.middle > span {
+.body > span {
   position: relative;
   display: block;
   overflow-wrap: anywhere;
   white-space: pre-wrap;
 }
 /* The ellipsis is as high as the hidden lines. */
-.middle > span::after {
+.body > span::after {
   content: '…';
   position: absolute;
   top: 0;
@@ -138,28 +136,11 @@ b:empty {
   overflow: hidden;
   background: var(--own-wash);
 }
-.deleted .middle > span::after {
+.deleted .body > span::after {
   background: var(--card);
 }
 .last {
   white-space: pre;
-}
-.filled {
-  display: grid;
-  flex: none;
-  place-items: center;
-  align-self: stretch;
-  min-width: calc(min(var(--node-size, 26px), var(--row-height, 26px) - 2px) - 2px);
-  margin: -1px 1px -1px calc(-1px - var(--node-padding, 7px));
-  border-radius: var(--corner);
-  background: var(--own);
-  color: var(--card);
-  font-weight: 750;
-}
-.filled:last-child {
-  margin-right: calc(-1px - var(--node-padding, 7px));
-  padding-inline: 2px;
-  flex-grow: 1;
 }
 .deleted {
   border-style: dashed;

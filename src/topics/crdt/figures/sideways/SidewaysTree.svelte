@@ -59,7 +59,7 @@ function getMotion(row: Row): { from?: string; stagger?: number } {
   return isStaggered ? { from, stagger: order / (copies.length - 1) } : { from };
 }
 
-const pressable = $derived(rows.filter(({ first, end }) => selects || end - first > 1));
+const pressable = $derived(rows.filter(({ isPressable }) => selects || isPressable));
 let lines: HTMLElement;
 
 /** Picks the row under the pointer, or with the keyboard the next one. */

@@ -5,7 +5,7 @@ import type { Panel } from './panels.ts';
 import type { Row } from './rows.ts';
 
 const nameRow = ({ text, author }: Row): string =>
-  author === null ? text.middle : quote(text.filled + text.middle + text.last);
+  author === null ? text.body : quote(text.body + text.last);
 
 function describeRow(row: Row, { rows, source }: Panel): readonly string[] {
   const parent = rows.find(({ top }) => top === row.parentTop);

@@ -14,7 +14,7 @@ import { createPanels, type Panel, type PanelInput } from './panels.ts';
 import { findRow, type Row } from './rows.ts';
 
 const START = play('two-sentences').frames[0]!.state;
-const toText = ({ text }: Row): string => text.filled + text.middle + text.last;
+const toText = ({ text }: Row): string => text.body + text.last;
 const toLetters = (text: string): string => text.replace(/\P{L}/gu, '');
 
 /** Returns the action that the simulator takes by itself, if any. */

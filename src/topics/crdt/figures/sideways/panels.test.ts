@@ -6,13 +6,19 @@ import { chooseAlgorithms, createPanels, type Panel } from './panels.ts';
 import { findRow, measureRows, type Row } from './rows.ts';
 import { findTransfer } from './transfer.ts';
 
-function draw(frames: readonly SessionFrame[], index: number, maxRows = 10, picked?: number) {
+function draw(
+  frames: readonly SessionFrame[],
+  index: number,
+  maxRows = 10,
+  picked?: number,
+  slot = 0,
+) {
   const frame = frames[index]!;
-  const selection = picked === undefined ? undefined : { 'run 0': picked };
+  const selection = picked === undefined ? undefined : { [`run ${slot}`]: picked };
   const input = { frame, previous: frames[index - 1] ?? frame, maxRows, selection };
   return createPanels(input, chooseAlgorithms(frame.state), 0);
 }
-const toText = ({ text }: Row): string => text.filled + text.middle + text.last;
+const toText = ({ text }: Row): string => text.body + text.last;
 /** Lists each row as its label, its text and the text of its parent. */
 const outline = ({ rows }: Panel): readonly string[] =>
   rows.map((row) => {
@@ -40,7 +46,7 @@ describe('the shopping list', () => {
       'R cake < start',
     ]);
     expect([causal!.badge!.tone, fugue!.badge!.tone]).toEqual(['bad', 'good']);
-    expect(causal!.rows.map(({ text }) => text.filled).join('')).toBe('FBab');
+    expect(fugue!.rows[0]!.text).toEqual({ body: 'FRUIT', last: '' });
     expect(causal!.source.doc).toHaveLength(39);
   });
 
@@ -82,6 +88,22 @@ test('a pressed run opens into its characters, and takes two rows', () => {
     { value: 'L', id: '53A' },
   ]);
   expect(rows.map(({ top }) => top)).toEqual([1, 3]);
+});
+
+test.each(['milk-and-eggs', 'tunnel'])('in %s, a press changes every row that offers it', (id) => {
+  const { frames } = play(id);
+  for (const { index } of frames)
+    for (const [slot, { rows }] of draw(frames, index).entries())
+      for (const { first, isPressable } of rows) {
+        const pressed = draw(frames, index, 10, first, slot)[slot]!.rows;
+        expect(measureRows(pressed) > measureRows(rows), `frame ${index}`).toBe(isPressable);
+      }
+});
+
+test('a run opens beside the tree that has one node per character', () => {
+  const { frames, at } = play('milk-and-eggs');
+  const [eggs] = draw(frames, at('merged'), 10, 0, 1)[1]!.rows;
+  expect(eggs!.cells?.map(({ id }) => id)).toEqual(['1B', '2B', '3B', '4B']);
 });
 
 /** Expects rows that fit, cover the text in order, and have the edges of the tree. */

@@ -1,4 +1,4 @@
-import { type Doc, type Id, isSameId, type ListElement } from '../../engine/algorithm.ts';
+import type { Id, ListElement } from '../../engine/algorithm.ts';
 import { findIntrusion, hasConcurrentInserts } from '../../engine/interleaving.ts';
 import { getStepAtBeat } from '../../engine/session/merge.ts';
 import { getReplica, isFullySynced } from '../../engine/session/references.ts';
@@ -144,11 +144,6 @@ function createReplicaPanels(input: PanelInput, algorithm: number): readonly Pan
   });
 }
 
-function hasOtherParent(element: ListElement, other: Doc | undefined): boolean {
-  const counterpart = other?.[getStructure(other).indexOf(element.id)];
-  return counterpart !== undefined && !isSameId(counterpart.parent, element.parent);
-}
-
 /** Creates a panel for the focused replica in each algorithm, with a verdict after a merge. */
 export function createAlgorithmPanels(
   input: PanelInput,
@@ -180,7 +175,6 @@ export function createAlgorithmPanels(
     const owner: Badge = { text: `${config.authors[focusedAuthor]}’s replica`, tone: 'plain' };
     const rows = layOut(input, slot, tree, {
       opensAll: showsCharacters(state),
-      isFilled: (element) => isFinal && hasOtherParent(element, trees[1 - slot]?.source.doc),
       named: [...tree.named, ...(cause?.named ?? [])],
       kept: quoted ? [...neighbours, indexOf(quoted.id)] : [],
     });
@@ -204,13 +198,13 @@ export function createAlgorithmPanels(
 /** Creates two panels of one merged tree: with a node for each character, and for each run. */
 function createOpenAndClosedPanels(input: PanelInput): readonly Panel[] {
   const [panel] = createAlgorithmPanels(input, [0]);
-  const tree = { source: panel!.source, marks: new Map() };
+  const tree = createMarkedTree(input, 0, input.frame.state.focusedAuthor);
   return ['character', 'run'].map((unit, slot) => ({
     ...panel!,
     title: `One node per ${unit}`,
     note: '',
     badge: null,
-    rows: createRows(tree.source, { ...input, ...tree, opensAll: slot === 0 }),
+    rows: layOut(input, slot, tree, { opensAll: slot === 0 }),
   }));
 }
 

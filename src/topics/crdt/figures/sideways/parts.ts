@@ -5,6 +5,6 @@ import type { Row } from './rows.ts';
  * the tree with that title.
  */
 export function nameRun({ text }: Row, title: string): string {
-  const name = (text.filled + text.middle + text.last).replaceAll(',', '').trim();
+  const name = (text.body + text.last).replaceAll(',', '').trim();
   return name && `${name}, ${name} in ${title}`;
 }

@@ -25,10 +25,12 @@ export interface Row extends Run {
   readonly author: number | null;
   readonly runCount: number;
   readonly isDeleted: boolean;
-  /** The text in three parts. Only `middle` may be shortened. */
-  readonly text: { readonly filled: string; readonly middle: string; readonly last: string };
+  /** The text, with its last word apart. Only `body` may be shortened. */
+  readonly text: { readonly body: string; readonly last: string };
   /** The first characters of an opened run; `null` if it is closed. */
   readonly cells: readonly Cell[] | null;
+  /** Whether a press opens, closes or unfolds the row. */
+  readonly isPressable: boolean;
   readonly mark: Mark;
 }
 
@@ -39,8 +41,6 @@ export interface RowOptions extends FoldOptions {
   readonly picked?: number | undefined;
   readonly opensAll?: boolean;
   readonly hasRowPerCharacter?: boolean;
-  /** Whether a character is drawn filled, if it is the first of its run. */
-  isFilled?(element: ListElement): boolean;
 }
 
 const MAX_CELLS = 7;
@@ -50,21 +50,15 @@ const MAX_LAST_WORD_LENGTH = 14;
 
 const join = (elements: Doc): string => elements.map(({ value }) => value).join('');
 
-function splitText(doc: Doc, isFilled: boolean): Row['text'] {
-  const end = doc.length;
-  const filled = isFilled ? showWhitespace(doc[0]!.value) : '';
-  const from = Number(isFilled);
-  const ending = join(doc.slice(Math.max(from, end - MAX_DRAWN_LENGTH), end));
+function splitText(doc: Doc): Row['text'] {
+  const ending = join(doc.slice(-MAX_DRAWN_LENGTH));
   const whole =
-    end - from > MAX_DRAWN_LENGTH
-      ? `${join(doc.slice(from, from + MAX_DRAWN_LENGTH))} … ${ending}`
-      : ending;
-  if (whole.trim() === '')
-    return { filled, middle: [...whole].map(showWhitespace).join(''), last: '' };
+    doc.length > MAX_DRAWN_LENGTH ? `${join(doc.slice(0, MAX_DRAWN_LENGTH))} … ${ending}` : ending;
+  if (whole.trim() === '') return { body: [...whole].map(showWhitespace).join(''), last: '' };
   const text = whole.trimEnd().replaceAll('\n', ' ¶ ');
   const space = text.lastIndexOf(' ');
   const cut = space > 0 && text.length - space <= MAX_LAST_WORD_LENGTH ? space : text.length;
-  return { filled, middle: text.slice(0, cut), last: text.slice(cut) };
+  return { body: text.slice(0, cut), last: text.slice(cut) };
 }
 
 /** Lays a tree out in rows, in the order of its text. */
@@ -72,7 +66,7 @@ export function createRows(
   { algorithm, doc, authors }: TreeSource,
   options: RowOptions,
 ): readonly Row[] {
-  const { maxRows, marks, picked, opensAll = false, isFilled } = options;
+  const { maxRows, marks, picked, opensAll = false } = options;
   const canOpen = ({ runs, first, end }: RunGroup) => runs.length === 1 && end - first > 1;
   const groups = options.hasRowPerCharacter
     ? doc.map((_, first) => toGroup({ first, end: first + 1 }))
@@ -124,15 +118,12 @@ export function createRows(
       runCount: runs.length,
       isDeleted,
       text: isFold
-        ? {
-            filled: '',
-            middle: `${runs.length} ${isDeleted ? 'deleted' : 'more'} runs${owner}`,
-            last: '',
-          }
-        : splitText(elements, !isDeleted && elements[0] === root && (isFilled?.(root) ?? false)),
+        ? { body: `${runs.length} ${isDeleted ? 'deleted' : 'more'} runs${owner}`, last: '' }
+        : splitText(elements),
       cells: isOpen(group)
         ? doc.slice(first, Math.min(end, first + MAX_CELLS)).map(createCell)
         : null,
+      isPressable: runs.length > 1 || (canOpen(group) && !hasRoomForAll),
       mark: rowMarks.get(row) ?? null,
     };
   });
