@@ -6,7 +6,7 @@ export const proofs: readonly Proof[] = [
     comparisonFiles: ['automerge', 'loro', 'diamond-types', 'yjs', 'yjs-lists'],
     figures: ['Merge', 'Order', 'Complaint', 'Shuffle'],
     summary:
-      'random editing histories merge alike in each model and its own library: Automerge, Loro, Yjs or Diamond Types',
+      'random editing histories give the same text in a real library and in our model of that library (Automerge, Loro, Yjs or Diamond Types)',
     title: 'Random edits: four CRDT libraries and the simulation',
     method:
       'Three or four replicas insert and delete characters at random, and occasionally exchange operations. A library and the simulation receive the same edits, and must have the same text after every message. Automerge is compared with the causal tree, Loro with Fugue, Diamond Types with FugueMax, and Yjs with YATA. The four libraries do not always agree with each other. Yjs texts and Yjs lists are compared separately, because they differ beside tombstones. The final texts of the first runs are shown below.',
@@ -25,7 +25,7 @@ export const proofs: readonly Proof[] = [
     ],
     figures: ['Simulator'],
     summary:
-      'random editing sessions end alike in each model and its own library: Automerge, Loro, Yjs or Diamond Types',
+      'random editing sessions give the same text in a real library and in our model of that library (Automerge, Loro, Yjs or Diamond Types)',
     title: 'Editing sessions: four CRDT libraries and the simulated editors',
     method:
       'Two authors type, select, replace, paste and delete at random, and go offline and online. In every second run they also undo and redo. The simulated editors and a library receive the same input, and must have the same two texts after each action. No library can restore a deleted character, so runs with undo record a deletion as a mark on the character, and the library determines only its position. The final texts of the first runs are shown below.',
