@@ -206,6 +206,9 @@ lecture:
           text: The tree does not record what was right of the cursor, so nothing ties “FRUIT” to “apples”.
     Fugue’s rule:
       slides:
+        - at: tunnel-fugue/two-lines
+          title: To stay together, “apples” should hang from “bananas”, and still be read before it.
+          text: In Fugue, a **left child** (L) is read before its parent, and a **right child** (R) after it.
         - title: The algorithm of Fugue
           points:
             - The **right origin** is the character directly after the left origin.
@@ -222,12 +225,12 @@ lecture:
         - at: fugue-rule/cart
           title: She types “r” after “a”, which has a right child, so “r” goes left of “t”.
           text: "**Rule**: right child of the left origin, if it has none. Otherwise, left child of the right origin."
-        - at: fugue-rule/cart
+        - at: fugue-exercise/cart
           title: Next, Ada types “h” between “c” and “a”. Where does “h” go?
           choices: [left child of “a”, right child of “a”, left child of “c”, right child of “c”]
           text: "**Rule**: right child of the left origin, if it has none. Otherwise, left child of the right origin."
-          notes: The answer is a right child of “c”. The labels in the picture are still those of “r”, so first let the class name the two origins of “h”.
-        - at: fugue-rule/chart
+          notes: The answer is a right child of “c”. First let the class name the two origins of “h”.
+        - at: fugue-exercise/chart
           title: The left origin “c” has no right child, so “h” becomes that child.
           text: "**Rule**: right child of the left origin, if it has none. Otherwise, left child of the right origin."
     Why Fugue does not interleave:
@@ -235,20 +238,20 @@ lecture:
         - at: tunnel-fugue/start
           title: Which shape does the shopping list get in Fugue?
           text: "The trees lie on their sides again: a left child (L) is above its parent, and a right child (R) below it."
-        - at: tunnel-fugue/two-lines
-          title: Ada types “apples” above “bananas”, so it becomes a left child of “bananas”.
+        - at: tunnel-fugue/three-lines
+          title: The start node already has a right child, so each new line becomes a left child of the line below.
         - at: tunnel-fugue/apart
           title: Each author’s lines form a chain, and only the oldest is attached to the start node.
         - at: tunnel-fugue/arrived
           title: Ada’s lines reach Ben as one subtree, so one comparison orders both lists.
-        - at: tunnel-fugue/merged
-          title: From the same keystrokes, only Fugue ties each line to its neighbour, and keeps the lists apart.
         - title: "Why: one passage is one subtree"
           points:
             - Whatever Ada types at one place **descends from her first character**, forwards or backwards.
             - Ben has not seen that character, so nothing that he types descends from it.
             - The traversal reads a subtree without interruption, so his text cannot enter hers.
           notes: Call Ada’s first character x. If she types after one of her own characters, the rule attaches the new one to that character or to one of its descendants. If she types in front of them all, the left origin already has a right child, so the new character attaches to its right origin, which is hers.
+        - at: tunnel-fugue/merged
+          title: From the same keystrokes, only Fugue ties each line to its neighbour, and keeps the lists apart.
     "In practice: choosing a library":
       title: In practice
       slides:

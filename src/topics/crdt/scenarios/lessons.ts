@@ -147,5 +147,53 @@ const fugueRule = defineScenario(sessionEngine, {
   poster: 'cart',
 });
 
+/** Returns Ada's insertion after the character that she typed in this turn, or at the start. */
+const insertAfter = (turn: number | null, text: string): SessionAction => ({
+  type: 'edit',
+  author: 0,
+  at: { of: turn === null ? null : [0, turn], side: 'after' },
+  remove: [],
+  text,
+});
+
+const exerciseSession = createScriptedSession({
+  script: { replicas: REPLICAS, steps: [] },
+  after: [insertAfter(3, 'h')],
+  algorithms: ['fugue'],
+  featured: 1,
+  detail: 'comparisons',
+});
+
+/** The question of `fugueRule` at a first frame, so that no earlier insertion suggests an answer. */
+const fugueExercise = defineScenario(sessionEngine, {
+  ...exerciseSession,
+  config: {
+    ...exerciseSession.config,
+    start: {
+      edits: [
+        insertAfter(null, 'a'),
+        insertAfter(1, 't'),
+        insertAfter(null, 'c'),
+        insertAfter(1, 'r'),
+      ],
+      caption: 'Ada’s text is “cart”. She is about to type “h” between “c” and “a”.',
+    },
+  },
+  id: 'fugue-exercise',
+  title: 'From “cart” to “chart”',
+  summary: 'Ada types “h” between “c” and “a”, and Fugue’s rule picks its parent.',
+  phases: { exercise: 'cart' },
+  labels: { cart: isFirstFrame, chart: afterEdits(5) },
+  questions: { place: fugueRule.questions!.place! },
+  isVariant: true,
+  figures: ['Rule', 'Simulator'],
+  poster: 'chart',
+});
+
 /** Short runs that each show one idea. */
-export const lessonScenarios: readonly AnyScenario[] = [twoEditors, shiftedIndex, fugueRule];
+export const lessonScenarios: readonly AnyScenario[] = [
+  twoEditors,
+  shiftedIndex,
+  fugueRule,
+  fugueExercise,
+];

@@ -183,7 +183,7 @@ export const sessionEngine = defineEngine<SessionConfig, SessionState, SessionAc
     migrate,
     init: (config) =>
       (config.start?.edits ?? []).reduce(
-        (state, edit) => applyAction(state, edit).state,
+        (state, edit) => ({ ...applyAction(state, edit).state, merging: null }),
         createInitialState(config, config.order),
       ),
     enabled: listEnabledActions,

@@ -1,4 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { getText } from '../../engine/algorithm.ts';
 import { getReplica } from '../../engine/session/references.ts';
 import { getStructure } from '../../engine/structure.ts';
 import { play, SESSION_IDS } from '../../scenarios/testing/play.ts';
@@ -59,6 +61,19 @@ test('the worked example has the tree that the article derives by hand', () => {
     'r: left of t',
     't: right of a',
   ]);
+});
+
+test('the article asks about “h” beside a tree that marks no earlier insertion', () => {
+  const article = readFileSync('content/causal-trees-vs-fugue.mdx', 'utf8');
+  const id = /<Predict scenario="([^"]+)" question="place"/.exec(article)![1]!;
+  const { scenario, frames, at } = play(id);
+  const question = scenario.questions!.place!;
+  const [asked, answered] = [question.at, question.reveal].map(
+    (label) => listTrees(id)[at(label)]![0]!,
+  );
+  expect([getText(asked!.doc), asked!.current?.value]).toEqual(['cart', undefined]);
+  expect(frames[at(question.at)]!.events).toEqual([]);
+  expect(answered!.current).toMatchObject({ value: 'h', side: 'right' });
 });
 
 test('the panel of “cart” marks the new “r”, which hangs to the left below “t”', () => {
