@@ -7,6 +7,7 @@ import { describeFlaw, getMarks } from '#player/talk/talk.ts';
 import { markTerms } from '#player/talk/terms.ts';
 import { findStart, listScenes, type Scene } from './positions.ts';
 import type { Presentation } from './presentation.svelte.ts';
+import { formatSpokenSlide } from './spoken-slide.ts';
 import TalkFigure from './TalkFigure.svelte';
 import TextSlide from './TextSlide.svelte';
 
@@ -45,7 +46,7 @@ function getCue(index: number): Cue {
 </script>
 
 <div class="slide">
-  <div class="words" dir={slide.figure && getDirection(slide.title)} aria-live="polite">
+  <div class="words" dir={slide.figure && getDirection(slide.title)}>
     {#if slide.figure}
       <h1>
         {#if startsSection}<small><Isolated text={slide.section} /></small>{/if}
@@ -61,6 +62,10 @@ function getCue(index: number): Cue {
       <TextSlide {slide} isCover={position.slide === 0} {speaker} />
     {/if}
   </div>
+  <!-- A screen reader would speak the changed parts of the markup above in any order. -->
+  <p class="visually-hidden" aria-live="polite" aria-atomic="true">
+    {formatSpokenSlide(slide)}
+  </p>
   {#each loaded as scene (scene)}
     {@const index = findSlide(scene)}
     {@const isCurrent = index === position.slide}
