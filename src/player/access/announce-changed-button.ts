@@ -3,7 +3,7 @@ import { getLabel } from './next-action.ts';
 /** The caption of a move is announced within this time, and so comes first. */
 const DELAY_MS = 250;
 /** Changes of a label that are expected, or that a status announces. */
-const OBVIOUS_CHANGE = /^(Play>Pause|Pause>Play|.*>Copied)$/;
+const OBVIOUS_CHANGE = /^(Play>Pause|Pause>Play|.*>Copied|.* ✓)$/;
 const LABEL_CHANGES = {
   subtree: true,
   childList: true,

@@ -19,6 +19,8 @@ async function createLink(): Promise<string> {
 }
 
 async function copy(): Promise<void> {
+  // The status is spoken again only if it changes.
+  copied = undefined;
   const link = createLink();
   // A run without a link is not an error of the page.
   link.catch((error: unknown) => {
