@@ -2,7 +2,8 @@
 
 const CONTROLS = 'a, button, input, select, textarea, summary, [tabindex]';
 const LIVE_REGIONS = '[aria-live], [role=status], [role=alert]';
-const SIDE_PARTS = ':scope > .side > .legend, :scope > .side > .state > .panel';
+const SIDE_PARTS =
+  ':scope > .side > .legend, :scope > .side > .state > .panel, :scope > .side table';
 /** With more controls before Back, Step is more than three presses of Tab away. */
 const MAX_CONTROLS_BEFORE_BAR = 1;
 
@@ -15,8 +16,8 @@ function listControls(part: Element): readonly HTMLElement[] {
 }
 
 /**
- * Hides the state panel and the legend from screen readers, while they can neither be used nor
- * announce anything. Returns the function that shows them again.
+ * Hides the state panel, its tables and the legend from screen readers, while they can neither be used
+ * nor announce anything. Returns the function that shows them again.
  */
 export function foldSide(figure: Element): () => void {
   const mark = (isFolded: boolean): void => {
