@@ -14,6 +14,20 @@ const moveAsScreenReader = (button: Locator, distance: number): Promise<void> =>
     for (let i = 0; i < 3; i += 1) await new Promise(requestAnimationFrame);
   }, distance);
 
+/** Orca's key H clears the focus and scrolls, which may change the figure before any timer runs. */
+async function checkFocusLeaves({ root }: FigureView): Promise<void> {
+  const isFetchedBack = await root.evaluate(async (figure) => {
+    const step = figure.querySelector<HTMLElement>('footer .step')!;
+    step.focus({ preventScroll: true });
+    step.blur();
+    document.dispatchEvent(new Event('scroll'));
+    figure.setAttribute('class', figure.className);
+    await new Promise((resume) => setTimeout(resume));
+    return figure.contains(document.activeElement);
+  });
+  expect(isFetchedBack).toBe(false);
+}
+
 /**
  * Expects a screen reader's scroll from one passage to a later one to leave the figure as it is, and
  * each ordinary input after it to show that later passage.
@@ -43,4 +57,9 @@ export async function checkExploring(
     await input();
     await expect.poll(() => look(to), name).toEqual([]);
   }
+  // In the text, the visited passage counts, although the scroll puts a later one at the reading line.
+  await page.waitForTimeout(PAUSE_MS);
+  await moveAsScreenReader(from.getByRole('link'), 2);
+  await expect(from).toHaveClass(/current/);
+  await checkFocusLeaves(figure);
 }

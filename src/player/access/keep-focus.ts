@@ -46,6 +46,9 @@ class FocusKeeper {
     root.addEventListener('focusin', () => this.#watch(), options);
     // `focusout` would come after the changes that a control makes on `blur`.
     root.addEventListener('blur', (event) => this.#onLeave(event), options);
+    // A screen reader clears the focus and scrolls, which can change the figure before a timer runs.
+    for (const type of ['scroll', 'selectionchange'])
+      addEventListener(type, this.#stopIfLeft, options);
     root.addEventListener('keydown', (event) => this.#onKey(event), options);
     root.addEventListener('click', (event) => this.#onClick(event), options);
     root.addEventListener('pointerdown', () => this.#onPointer(), options);
@@ -66,8 +69,12 @@ class FocusKeeper {
   #onLeave({ relatedTarget }: FocusEvent): void {
     // The body has the focus on its way to another control, and a change then must not fetch it back.
     if (relatedTarget) this.#place = null;
-    setTimeout(() => this.#root.contains(document.activeElement) || this.#watch());
+    setTimeout(this.#stopIfLeft);
   }
+
+  readonly #stopIfLeft = (): void => {
+    if (!this.#root.contains(document.activeElement)) this.#watch();
+  };
 
   #onPointer(): void {
     this.#isKeyboard = false;

@@ -1,6 +1,6 @@
 /**
- * A screen reader moves the focus or caret to a control, and then scrolls that control to the top.
- * A sticky figure cannot move, so the text scrolls instead, and would change the figure.
+ * A screen reader moves the focus or caret to an element, and then scrolls that element to the top.
+ * The reading line is then at a later passage. A sticky figure cannot even move, so only the text scrolls.
  */
 
 /** Time after a move of the focus or caret within which a scroll is taken to belong to that move. */
@@ -17,37 +17,37 @@ function mayScroll({ key, ctrlKey, metaKey, target }: KeyboardEvent): boolean {
 }
 
 /**
- * Tracks whether the reader is moving through a figure, so that the text must leave it as it is.
- * Any scroll that does not directly follow such a move counts as ordinary reading.
+ * Tracks the element to which the focus or caret has moved, which then counts instead of the reading
+ * line. Any scroll that does not directly follow such a move counts as ordinary reading.
  */
 export class Exploration {
-  isActive = false;
+  /** Element of a figure or of the text; `undefined` during ordinary reading. */
+  visited: Element | undefined;
   #movedAt = Number.NEGATIVE_INFINITY;
   #inputAt = Number.NEGATIVE_INFINITY;
 
-  /** `onleave` is called when the focus or caret returns to the text. */
-  constructor(onleave: () => void) {
+  /** `onmove` is called when the focus or caret has visited another element, or has left `root`. */
+  constructor(root: Element, onmove: () => void) {
     const options = { capture: true, passive: true };
-    const end = (): void => {
-      this.isActive = false;
-    };
     const onInput = (): void => {
       this.#inputAt = performance.now();
-      end();
+      this.end();
     };
     const onMove = (node: Node | null | undefined): void => {
       const element = node instanceof Element ? node : node?.parentElement;
       // The browser's search field takes the focus from the page, and may select text in a figure.
       if (!element || !document.hasFocus()) return;
-      if (element.closest('.figure-mount')) this.#onMoveInFigure();
-      else if (this.isActive) {
-        end();
-        onleave();
-      }
+      const now = performance.now();
+      if (now - this.#inputAt < INPUT_EFFECT_MS) return;
+      // The contents stay in the window, so their place in the text says nothing.
+      const visited = root.contains(element) && !element.closest('.contents') ? element : undefined;
+      if (!visited && !this.visited) return;
+      [this.visited, this.#movedAt] = [visited, now];
+      onmove();
     };
     for (const type of POINTER_INPUTS) addEventListener(type, onInput, options);
     addEventListener('keydown', (event) => mayScroll(event) && onInput(), options);
-    for (const type of ['blur', 'popstate']) addEventListener(type, end);
+    for (const type of ['blur', 'popstate']) addEventListener(type, this.end);
     addEventListener(
       'focusin',
       ({ target }) => {
@@ -56,15 +56,17 @@ export class Exploration {
       },
       options,
     );
-    document.addEventListener('selectionchange', () => onMove(getSelection()?.focusNode));
+    document.addEventListener('selectionchange', () => {
+      const selection = getSelection();
+      // A reader who selects or finds words has not moved a caret.
+      if (selection?.isCollapsed) onMove(selection.focusNode);
+    });
     document.addEventListener('scroll', () => {
-      if (performance.now() - this.#movedAt > MOVE_SCROLL_MS) end();
+      if (performance.now() - this.#movedAt > MOVE_SCROLL_MS) this.end();
     });
   }
 
-  #onMoveInFigure(): void {
-    const now = performance.now();
-    if (now - this.#inputAt < INPUT_EFFECT_MS) return;
-    [this.isActive, this.#movedAt] = [true, now];
-  }
+  readonly end = (): void => {
+    this.visited = undefined;
+  };
 }

@@ -174,3 +174,13 @@ export function bringIntoView(mark: Mark): void {
 /** Finds the last mark whose top edge is at or above the reading line, or else the first. */
 export const findCurrentMark = (marks: readonly Mark[]): Mark =>
   marks.findLast(hasPassed) ?? marks[0]!;
+
+/** Finds the last mark that contains or precedes an element of the text, or else the first. */
+export function findMarkBefore(marks: readonly Mark[], visited: Element): Mark {
+  const isBefore = ({ element, scene }: Mark): boolean => {
+    const position = element.compareDocumentPosition(visited);
+    if (element !== visited && !(position & Node.DOCUMENT_POSITION_FOLLOWING)) return false;
+    return !isWide(scene) && (element === scene.dock ? scene.start : element).checkVisibility();
+  };
+  return marks.findLast(isBefore) ?? marks[0]!;
+}

@@ -7,6 +7,7 @@ import { LaterPointers } from './later-pointers.ts';
 import {
   bringIntoView,
   findCurrentMark,
+  findMarkBefore,
   isWide,
   listMarks,
   type Mark,
@@ -40,7 +41,7 @@ export class Narrative {
   readonly #laterPointers = new LaterPointers((pointer) =>
     requestFrame({ ...readRequest(pointer, this.#current.scene), cause: 'scroll' }),
   );
-  readonly #exploration = new Exploration(() => this.#follow());
+  readonly #exploration: Exploration;
   #followRequest = 0;
   #shownScenario = '';
   #preloadTimer: ReturnType<typeof setTimeout> | undefined;
@@ -51,6 +52,7 @@ export class Narrative {
     this.#scenes = [...new Set(this.#marks.map(({ scene }) => scene))];
     this.#reached = this.#marks[0]!;
     this.#current = this.#reached;
+    this.#exploration = new Exploration(root, () => this.#follow());
     this.#placement = new FigurePlacement(this.#scenes, () => this.#followSoon());
   }
 
@@ -86,7 +88,7 @@ export class Narrative {
   press(control: HTMLElement): void {
     // Safari does not focus what is clicked, and an expanded figure returns the focus afterwards.
     control.focus({ preventScroll: true });
-    this.#exploration.isActive = false;
+    this.#exploration.end();
     const answer = control.matches('button') ? this.#scrollToAnswer(control) : undefined;
     // The event of an earlier scroll may still be on its way, and must not undo the press.
     this.#follow();
@@ -130,12 +132,13 @@ export class Narrative {
     return this.#root.querySelector('.figure-mount > .expanded') !== null;
   }
 
-  /** Makes the mark at the reading line current, if it has changed. */
+  /** Makes the mark at the reading line, or at the focus or caret, current if it has changed. */
   #follow(): void {
     if (this.#isCovered) return;
     this.#placement.update();
-    if (this.#exploration.isActive) return;
-    const mark = findCurrentMark(this.#marks);
+    const { visited } = this.#exploration;
+    if (visited?.closest('.figure-mount')) return;
+    const mark = visited ? findMarkBefore(this.#marks, visited) : findCurrentMark(this.#marks);
     this.#placement.notePlace(mark);
     if (mark === this.#reached) {
       this.#laterPointers.skipAbove(measureCover(mark.scene));
@@ -273,7 +276,7 @@ export class Narrative {
   }
 
   #onAnchor(): void {
-    this.#exploration.isActive = false;
+    this.#exploration.end();
     this.#placement.update();
     const scene = jumpToAnchor(this.#scenes, this.#placement);
     this.#follow();
