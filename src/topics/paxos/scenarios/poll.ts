@@ -21,6 +21,8 @@ const hasEvent =
   ({ events }: Frame<PollState, PollAction, PollEvent>) =>
     events.some((e) => e.kind === kind);
 
+const CLAIMS = [cast(0, GREEN), cast(1, GREEN), cast(3, BLUE), cast(4, BLUE), cast(2, GREEN)];
+
 const SCENARIO_DEFAULTS = { config: FIVE_MEMBERS, maxFrames: 12, figures: ['Poll', 'PollLevel'] };
 
 export const pollScenarios: readonly AnyScenario[] = [
@@ -54,13 +56,7 @@ export const pollScenarios: readonly AnyScenario[] = [
   defineScenario(pollEngine, {
     ...SCENARIO_DEFAULTS,
     config: { members: 5, values: 2, hasClaims: true },
-    course: createScriptedCourse([
-      cast(0, GREEN),
-      cast(1, GREEN),
-      cast(3, BLUE),
-      cast(4, BLUE),
-      cast(2, GREEN),
-    ]),
+    course: createScriptedCourse(CLAIMS),
     id: 'two-claims',
     title: 'Two claims to one name',
     summary: 'Two nodes accept green and two accept blue, so only the fifth knows who has won.',
@@ -75,5 +71,18 @@ export const pollScenarios: readonly AnyScenario[] = [
     isVariant: true,
     figures: ['Poll'],
     poster: 'decided',
+  }),
+  defineScenario(pollEngine, {
+    ...SCENARIO_DEFAULTS,
+    config: { members: 5, values: 2, hasClaims: true, allowsCrash: true },
+    course: createScriptedCourse<PollAction>([...CLAIMS, { type: 'crash', member: 2 }]),
+    id: 'lost-vote',
+    title: 'The deciding node crashes',
+    summary: 'R2 casts the deciding vote and crashes, so the other four nodes see a tie.',
+    phases: { claims: 0 },
+    labels: { crashed: hasEvent('crash') },
+    isVariant: true,
+    figures: ['Poll'],
+    poster: 'crashed',
   }),
 ];

@@ -30,3 +30,14 @@ test('with an even number of members half is no majority', () => {
   expect(getMajorityValue(state)).toBe(NONE);
   expect(listViableValues(state)).toEqual([]);
 });
+
+test('one member may crash after all votes, and only if the configuration allows it', () => {
+  const voted = { members: 5, values: 2, votes: [0, 0, 0, 1, 1] };
+  const allowed = { ...voted, allowsCrash: true } as const;
+  const crash = { type: 'crash', member: 2 } as const;
+  const early = { ...allowed, votes: voted.votes.with(4, NONE) };
+  const states = [allowed, voted, early, pollEngine.step(allowed, crash).state];
+  expect(states.filter((state) => pollEngine.refusalReason(state, crash) === null)).toEqual([
+    allowed,
+  ]);
+});

@@ -16,19 +16,25 @@ export interface PollConfig {
   readonly values: number;
   /** Whether the values are clients' claims to a name, for readers who know no term of Paxos yet. */
   readonly hasClaims?: true;
+  /** Whether one member may crash once all have voted. */
+  readonly allowsCrash?: true;
 }
 
 export interface PollState extends PollConfig {
   /** By member: the value it voted for, or `NONE`. */
   readonly votes: readonly number[];
+  readonly crashedMember?: number;
 }
 
 const smallIndex = v.pipe(nonNegativeInteger, v.maxValue(9));
-export const pollActions = actionSchema('cast', { member: smallIndex, value: smallIndex });
+export const pollActions = v.variant('type', [
+  actionSchema('cast', { member: smallIndex, value: smallIndex }),
+  actionSchema('crash', { member: smallIndex }),
+]);
 export type PollAction = ActionOf<typeof pollActions>;
 
 export interface PollEvent extends LabEvent {
-  readonly kind: 'cast' | 'decide' | 'stuck';
+  readonly kind: 'cast' | 'decide' | 'stuck' | 'crash';
   readonly member: number;
   readonly value: number;
 }
@@ -52,17 +58,29 @@ export function listViableValues(state: PollState): readonly number[] {
   return range(state.values).filter((value) => countVotes(state, value) + left >= needed);
 }
 
+/** Returns the state as the running members can know it, without a crashed member's vote. */
+export function hideCrashedVote(state: PollState): PollState {
+  const { crashedMember, votes } = state;
+  return crashedMember === undefined ? state : { ...state, votes: votes.with(crashedMember, NONE) };
+}
+
+const canCrash = ({ allowsCrash, crashedMember, votes }: PollState): boolean =>
+  allowsCrash === true && crashedMember === undefined && !votes.includes(NONE);
+
 export const pollEngine = defineEngine<PollConfig, PollState, PollAction, PollEvent>({
   actions: pollActions,
   init: (config) => ({ ...config, votes: range(config.members).map(() => NONE) }),
   enabled: (state) =>
-    range(state.members).flatMap((member) =>
-      state.votes[member] === NONE
-        ? range(state.values).map((value) => ({ type: 'cast' as const, member, value }))
-        : [],
-    ),
-  refusalReason(state, { member, value }) {
+    range(state.members).flatMap((member): PollAction[] => {
+      if (canCrash(state)) return [{ type: 'crash', member }];
+      if (state.votes[member] !== NONE) return [];
+      return range(state.values).map((value) => ({ type: 'cast', member, value }));
+    }),
+  refusalReason(state, action) {
+    const { member } = action;
     if (state.votes[member] === undefined) return `There is no acceptor ${member}.`;
+    if (action.type === 'crash') return canCrash(state) ? null : 'No node can crash now.';
+    const { value } = action;
     if (value < 0 || value >= state.values) return `There is no value ${value}.`;
     const cast = state.votes[member];
     return cast === NONE
@@ -70,6 +88,12 @@ export const pollEngine = defineEngine<PollConfig, PollState, PollAction, PollEv
       : `${memberName(member)} has already accepted ${valueName(cast)}, and may accept only one value.`;
   },
   step(state, action) {
+    if (action.type === 'crash') {
+      return {
+        state: { ...state, crashedMember: action.member },
+        events: [{ kind: 'crash', member: action.member, value: NONE }],
+      };
+    }
     const after = { ...state, votes: state.votes.with(action.member, action.value) };
     const events: PollEvent[] = [{ kind: 'cast', member: action.member, value: action.value }];
     const won = getMajorityValue(after);
@@ -82,8 +106,9 @@ export const pollEngine = defineEngine<PollConfig, PollState, PollAction, PollEv
     return { state: after, events };
   },
   caption: (state, events) =>
-    state.hasClaims ? describeClaim(events) : createCaption(state, events),
-  describe: (_, { member, value }) => `${memberName(member)} accepts ${valueName(value)}`,
+    state.hasClaims ? describeClaim(state, events) : createCaption(state, events),
+  describe: (_, action) =>
+    `${memberName(action.member)} ${action.type === 'crash' ? 'crashes' : `accepts ${valueName(action.value)}`}`,
   invariants: {
     agreement: (state) => {
       const needed = getMajoritySize(state.members);
@@ -94,6 +119,7 @@ export const pollEngine = defineEngine<PollConfig, PollState, PollAction, PollEv
   markKinds: [
     { id: 'cast', label: 'accepted', tone: 'accent' },
     { id: 'stuck', label: 'stuck', tone: 'danger' },
+    { id: 'crash', label: 'crash', tone: 'danger' },
     { id: 'decide', label: 'chosen', tone: 'accent' },
   ],
   markKind: (events) => events.at(-1)?.kind ?? null,
@@ -123,8 +149,16 @@ function createCaption(state: PollState, events: readonly PollEvent[]): string {
     : `${vote} ${capitalize(left.join(' or '))} can still be chosen.`;
 }
 
-function describeClaim([cast, outcome]: readonly PollEvent[]): string {
+function describeCrash(state: PollState, member: number): string {
+  const known = getMajorityValue(hideCrashedVote(state));
+  return known === NONE
+    ? `${memberName(member)} crashes. Without its vote, the others cannot tell which client has won.`
+    : `${memberName(member)} crashes. The other votes still show that ${valueName(known)} has won.`;
+}
+
+function describeClaim(state: PollState, [cast, outcome]: readonly PollEvent[]): string {
   if (!cast) return 'Both claims are on their way. Each node votes for the first one that arrives.';
+  if (cast.kind === 'crash') return describeCrash(state, cast.member);
   const [node, client] = [memberName(cast.member), valueName(cast.value)];
   if (!outcome)
     return `${capitalize(client)}’s claim reaches ${node} first, so ${node} votes for it.`;

@@ -5,7 +5,7 @@ import { hold } from '#player/motion/hold.svelte.ts';
 import SketchStage from '#player/sketch/SketchStage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { memberName, valueName } from '../../engine/game/names.ts';
-import type { pollEngine } from '../../engine/majority-vote/poll.ts';
+import { hideCrashedVote, type pollEngine } from '../../engine/majority-vote/poll.ts';
 import { NONE } from '../../engine/spec/types.ts';
 import { listTallies } from '../poll/poll-view.ts';
 import { type ClaimSymbol, drawClaims, USER_NAME } from './draw.ts';
@@ -17,13 +17,17 @@ const { state } = $derived(stage.frame);
 /** A tally grows when its claim has arrived. */
 const getCounted = hold(() => state);
 
+function describeVote(member: number): string {
+  if (member === state.crashedMember) return 'unknown, because it has crashed';
+  const vote = state.votes[member]!;
+  return vote === NONE ? 'none yet' : valueName(vote);
+}
+
 describePicture(() => ({
-  [`Clients that want the name ${USER_NAME}`]: listTallies(state).map(
+  [`Clients that want the name ${USER_NAME}`]: listTallies(hideCrashedVote(state)).map(
     ({ value, count, needed }) => `${valueName(value)}: ${count} of ${needed} votes`,
   ),
-  Votes: state.votes.map(
-    (vote, member) => `${memberName(member)}: ${vote === NONE ? 'none yet' : valueName(vote)}`,
-  ),
+  Votes: state.votes.map((_, member) => `${memberName(member)}: ${describeVote(member)}`),
 }));
 </script>
 

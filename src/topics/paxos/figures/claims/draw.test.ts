@@ -48,3 +48,16 @@ test.for(LAYOUTS)('a claim is counted only when it has arrived (%s)', (layout) =
     ).includes('loses');
   expect([tie, decided].map(namesLoser)).toEqual([false, true]);
 });
+
+test.for(LAYOUTS)('after the deciding node’s crash, nothing reveals its vote (%s)', (layout) => {
+  const [green, blue] = [GREEN, BLUE].map((vote) => {
+    const votes = [GREEN, GREEN, vote, BLUE, BLUE];
+    const state: PollState = { members: 5, values: 2, hasClaims: true, votes, crashedMember: 2 };
+    return createSketch((canvas) => drawClaims(canvas, state), layout, HEIGHTS[layout]);
+  });
+  expect(JSON.stringify(green!.shapes)).toBe(JSON.stringify(blue!.shapes));
+  expect(
+    ungroup(green!.shapes).filter((shape) => 'isSilent' in shape && shape.isSilent),
+  ).toMatchObject([{ name: 'R2' }]);
+  expect(listTextFaults(green!)).toEqual([]);
+});

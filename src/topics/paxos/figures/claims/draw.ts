@@ -18,7 +18,11 @@ import {
 } from '#drawing/sketch/shapes.ts';
 import { bold } from '#drawing/sketch/text.ts';
 import { memberName, valueName } from '../../engine/game/names.ts';
-import { getMajorityValue, type PollState } from '../../engine/majority-vote/poll.ts';
+import {
+  getMajorityValue,
+  hideCrashedVote,
+  type PollState,
+} from '../../engine/majority-vote/poll.ts';
 import { NONE } from '../../engine/spec/types.ts';
 import { getValueColour } from '../colours.ts';
 import { listTallies } from '../poll/poll-view.ts';
@@ -53,12 +57,17 @@ const toSymbol = (kind: ClaimSymbol['kind'], value: number, size: number): Claim
 });
 const getClaimId = (member: number, value: number): string => `claim ${member} ${value}`;
 
-/** Draws a claim that has arrived first, can still arrive first, or is too late. */
+/**
+ * Draws a claim that has arrived first, can still arrive first, or is too late. The fate of a
+ * claim to a crashed node is unknown.
+ */
 function drawClaim(
   canvas: Canvas,
   { start, bend, card, end }: Route,
-  { member, value, vote }: Readonly<Record<'member' | 'value' | 'vote', number>>,
+  state: PollState,
+  { member, value }: Readonly<Record<'member' | 'value', number>>,
 ): Drawing {
+  const vote = state.votes[member]!;
   const id = getClaimId(member, value);
   const fan = traceLink(start, bend, canvas.pick('across', 'down'));
   const solid = { paint: PAINTS[value], thickness: 2.5 };
@@ -66,6 +75,9 @@ function drawClaim(
     id: `way ${member} ${value}`,
     part: `${valueName(value)} to ${memberName(member)}`,
   };
+  if (member === state.crashedMember) {
+    return group([curve(`${fan}L${end}`, { ...solid, isDashed: true })], way);
+  }
   if (vote === value) return group([curve(fan, solid), arrow(bend, end, solid)], way);
   if (vote !== NONE) {
     const [x, y] = canvas.pick(bend, card);
@@ -97,14 +109,18 @@ function drawClaim(
 /** Draws a node with its vote. It is highlighted while the result depends on it alone. */
 function drawNode(canvas: Canvas, places: NodePlaces, state: PollState, member: number): Drawing {
   const name = memberName(member);
-  const vote = state.votes[member]!;
+  const isCrashed = member === state.crashedMember;
+  const vote = hideCrashedVote(state).votes[member]!;
   const isLast = state.votes.every((each, i) => (each === NONE) === (i === member));
   const paint = isLast && getMajorityValue(state) === NONE ? 'current' : 'sheet';
   return [
     group(
       [
-        rectangle(places.box, { paint, isBold: paint === 'current' }),
-        machine(places.machine, name, { width: canvas.pick(30, 26) }),
+        rectangle(
+          places.box,
+          isCrashed ? { paint: 'bad', isDashed: true } : { paint, isBold: paint === 'current' },
+        ),
+        machine(places.machine, name, { width: canvas.pick(30, 26), isSilent: isCrashed }),
         vote === NONE && label(places.vote, bold('?'), { isLarge: true }),
       ],
       { id: `node ${member}`, part: name },
@@ -123,11 +139,15 @@ function drawClient(
   state: PollState,
   value: number,
 ): Drawing {
-  const { count, needed, outcome } = listTallies(state)[value]!;
+  const { count, needed, outcome } = listTallies(hideCrashedVote(state))[value]!;
   const name = valueName(value);
   const [x, y] = places.tally;
   const getPlace = (i: number): Point => [x + (i - (needed - 1) / 2) * canvas.pick(28, 26), y];
-  const result = outcome === 'chosen' ? bold(`gets ${USER_NAME}`) : `has ${count}, needs ${needed}`;
+  const open =
+    state.crashedMember === undefined
+      ? `has ${count}, needs ${needed}`
+      : `has ${count} or ${count + 1}`;
+  const result = outcome === 'chosen' ? bold(`gets ${USER_NAME}`) : open;
   return [
     label(places.name, bold(`Client ${name}`), { isLarge: true }),
     label(places.wish, `wants ${USER_NAME}`),
@@ -155,9 +175,7 @@ export function drawClaims(canvas: Canvas, state: PollState, counted: PollState 
       ),
     nodes.map((places, member) => drawNode(canvas, places, state, member)),
     routes.map((own, value) =>
-      own.map((route, member) =>
-        drawClaim(canvas, route, { member, value, vote: state.votes[member]! }),
-      ),
+      own.map((route, member) => drawClaim(canvas, route, state, { member, value })),
     ),
     clients.map((places, value) => drawClient(canvas, places, counted, value)),
   ];

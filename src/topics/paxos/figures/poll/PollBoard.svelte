@@ -35,7 +35,9 @@ const hinted = $derived(controller?.hintedAction);
             {#if controller && vote === NONE}
               <button
                 type="button"
-                class:hinted={hinted?.member === member && hinted.value === value}
+                class:hinted={hinted?.type === 'cast' &&
+                  hinted.member === member &&
+                  hinted.value === value}
                 data-name="cast-{member}-{value}"
                 aria-label="{memberName(member)} accepts {valueName(value)}"
                 onclick={() => controller.act({ type: 'cast', member, value })}
