@@ -7,8 +7,8 @@ terms:
   "Level 6: The restart": crash
   "Level 7: All rules": model checker, TLC
   "Level 8: The duel": livelock, backoff
-  "In practice: Multi-Paxos": Raft, log, lease
-  "Going further": Flexible Paxos, ScyllaDB, MySQL, Cassandra, TLA+
+  "In practice: Multi-Paxos": log, slot
+  "Going further": Raft, lease, Flexible Paxos, ScyllaDB, MySQL, Cassandra, TLA+
 
 decisions:
   - topic: Which Paxos
@@ -108,7 +108,7 @@ formerIds:
   letters: fog
   third: board
   quorums: checker
-  fast: in-practice-multi-paxos
+  fast: paxos-in-production
   the-normal-run-two-phases: level-1-the-normal-run
   why-a-majority-vote-is-not-enough: level-2-no-proposer
   competing-ballots: level-3-no-phase-1
@@ -121,6 +121,7 @@ lecture:
   broken:
     split-vote: no proposer
     two-claims: a plain vote
+    lost-vote: a plain vote
     no-phase-1: proposers skip phase 1
     late-accept: acceptors ignore their promises
     forgotten-value: acceptors keep their state only in memory
@@ -131,8 +132,9 @@ lecture:
           title: Five nodes must agree which of two clients gets a user name.
           text: "First try: a plain vote. A client gets the name once three nodes have voted for it."
         - at: two-claims/decided
-          marks: { at: "R0, R1, R3, R4", note: "without R2, a tie" }
-          title: Green wins by R2’s vote, but if R2 crashes now, the others see a tie.
+          title: R2’s vote gives green a majority.
+        - at: lost-vote/crashed
+          title: If R2 then crashes, the others see a tie, and cannot find out who has won.
         - title: "Consensus: choose one value"
           points:
             - Nodes can **crash**, and restart with the data on their disks. They never lie.
@@ -167,6 +169,7 @@ lecture:
         - at: split-vote/stuck
           title: A plain vote can split, and then no value is ever chosen.
           text: So each ballot has **one proposer**, which offers **one value**. If it crashes, another node starts a higher ballot.
+          notes: The acceptors cannot just vote again, because a bare majority decides, so one silent acceptor can hide a chosen value.
     "Level 3: No phase 1":
       title: "Taking over: phase 1"
       slides:

@@ -90,6 +90,13 @@ test('the levels have the names of the article’s headings, and each has a brie
   expect(BRIEFINGS).toHaveLength(LEVELS.length);
 });
 
+test('the article lists the rules in order, by the names on their cards', () => {
+  const listed = readFileSync('content/paxos-board-game.mdx', 'utf8').match(
+    /(?<=^\d\. \*\*).*?(?=\.\*\*)/gm,
+  );
+  expect(listed).toEqual(LEVELS.flatMap(({ rule }) => rule?.name ?? []));
+});
+
 function replayWithRule(number: number): ReturnType<typeof getBranch> {
   const level = LEVELS[number - 1]!;
   const { removes, adaptAction } = level.rule!;

@@ -120,7 +120,7 @@ export const presetScenarios: readonly AnyScenario[] = [
       rejected: matchEvent('ignore'),
     },
     phases: { ...TWO_BALLOTS, 'late messages': 'rejected' },
-    figures: ['Simulator', 'Level'],
+    figures: ['Simulator', 'Level', 'Board'],
     isVariant: false,
     poster: 'reported',
   }),
