@@ -226,9 +226,10 @@ lecture:
           title: The step e would end bivalence now, but is harmless after e′.
         - at: last-move/without-p
           title: Only p3 knows the order, so a decision without p3 is reachable after both.
+          notes: That is the whole idea of Lemma 3. The next four slides prove it by finding such a fork in any protocol.
         - at: harmless-moment/run
-          title: In any protocol, let e leave only 0 reachable now. Delay it along a run that decides 1.
-          text: If that run lacks e, add e after the decision. Taken there, e leaves 1 reachable.
+          title: In any protocol, let e leave only 0 reachable now. Hold it back along a run that decides 1.
+          text: Wait until the run takes e itself, or has decided. Taken there, e leaves 1 reachable.
         - at: harmless-moment/same-process
           title: The result changes when some step e′ goes before e. So both are steps of p.
         - at: harmless-moment/others-decide

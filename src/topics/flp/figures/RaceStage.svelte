@@ -55,7 +55,7 @@ describePicture(() => ({
     {#each lanes as { scheduler, steps, value, wait }, i (scheduler)}
       {@const [name, rule] = LANE_TEXTS[scheduler]}
       {@const isInside = steps >= MIN_STEPS_FOR_INNER_LABEL}
-      <svg y={i * LANE_HEIGHT} overflow="visible" data-scheduler={scheduler}>
+      <svg y={i * LANE_HEIGHT} overflow="visible" data-scheduler={scheduler} data-part={scheduler}>
         <text class="lane" y="14">{name}</text>
         <text class="small" y="31">{rule}</text>
         <text class="small" x="100%" y="14" text-anchor="end">

@@ -28,6 +28,7 @@ import { getValue, listCounted, splitArrivals } from '../../engine/voting/round.
 import { forecastVotes, getCountedValency } from '../../engine/voting/tally.ts';
 import { formatValency } from '../valency-style.ts';
 import { drawMerge } from './draw-hidden-input.ts';
+import { drawWash } from './draw-tallies.ts';
 import { drawSymbol, getPaint, tile } from './symbols.ts';
 
 /** Lemma 3 on the votes: the two orders in which the last two votes can reach one process. */
@@ -36,7 +37,7 @@ type Fork = Extract<ProofFacts, { part: 'fork' }>;
 
 export function drawFork(canvas: Canvas, fork: Fork, step: number): Drawing {
   const { p, start, atOnce, overtaken, late, decision } = fork;
-  const row = rows(canvas, { start: 120, steps: 58, results: 120, merge: '1fr' });
+  const row = rows(canvas, { start: 123, steps: 52, results: 123, merge: '1fr' });
   const width = canvas.pick(290, 172);
   const top = boxAt(row.start, [width, row.start.height]);
   const [left, right] = columns(row.results, 2).map((half) =>
@@ -106,7 +107,14 @@ export function drawFork(canvas: Canvas, fork: Fork, step: number): Drawing {
 }
 
 function layOutConfiguration(canvas: Canvas, box: Box) {
-  const row = rows(inset(box, 0, 4), { counted: 36, gap: 6, next: 32, names: 14, valency: '1fr' });
+  const row = rows(inset(box, 0, 3), {
+    counted: 32,
+    senders: 14,
+    gap: 5,
+    next: 32,
+    names: 14,
+    valency: '1fr',
+  });
   const [names, ...slots] = columns(inset(box, canvas.pick(10, 5), 0), [
     canvas.pick(106, 46),
     ...range(4).map(() => '1fr' as const),
@@ -133,20 +141,30 @@ function drawConfiguration(
       lineHeight: 13,
       isLarge: !canvas.isNarrow,
     });
-  const isNew = splitArrivals(state, p).counted.length === 2 && !isHidden;
+  const arrivals = splitArrivals(state, p);
+  const senders = ['own', ...[...arrivals.counted, ...arrivals.late].map(({ from }) => `p${from}`)];
+  const isNew = arrivals.counted.length === 2 && !isHidden;
   return group(
     [
-      rectangle(box, { paint: 'sheet' }),
+      valency === 'zero' ? drawWash(box, 'a') : rectangle(box, { paint: 'sheet' }),
       drawName(row.counted, [`p${p}`, 'counts']),
       isHidden
-        ? card(inset(cell(enclose(...slots), row.counted), 2, 4), bold(`only p${p} knows`), {
-            paint: 'ink',
-          })
+        ? card(
+            inset(cell(enclose(...slots), enclose(row.counted, row.senders)), 2, 6),
+            bold(`only p${p} knows`),
+            {
+              paint: 'ink',
+            },
+          )
         : range(3).map((slot) =>
             tile(cell(slots[slot]!, row.counted), counted[slot] ?? null, size, {
               isNew: slot === 2 && isNew,
             }),
           ),
+      !isHidden &&
+        senders.map((name, slot) =>
+          label(cell(slots[slot]!, row.senders), name, { paint: 'soft' }),
+        ),
       line([box.x, row.gap.y + 2], [box.x + box.width, row.gap.y + 2], { paint: 'sheet' }),
       drawName(row.next, ['next', 'votes']),
       forecastVotes(state).map((vote, q) => [

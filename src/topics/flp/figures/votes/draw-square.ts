@@ -87,7 +87,10 @@ function drawRule(canvas: Canvas, box: Box, { config }: FlpState): Drawing {
   });
 }
 
-/** A vote in flight has a dashed trail. Unless the seat is drawn, a counted vote leaves an arrow. */
+/**
+ * A vote in flight has a dashed trail. Unless the seat is drawn, a counted vote leaves an arrow
+ * in its colour, and a late one a grey arrow.
+ */
 function drawWires(canvas: Canvas, layout: SquareLayout, state: FlpState): Drawing {
   const trace = (vote: SentMessage) => traceWire(canvas, layout, toRoute(vote));
   if (state.round!.number === 0)
@@ -97,10 +100,15 @@ function drawWires(canvas: Canvas, layout: SquareLayout, state: FlpState): Drawi
   return [
     state.round!.arrived.map((vote) => {
       const { start, end } = trace(vote);
-      const isShown =
-        !state.config.hasCustomers && splitArrivals(state, vote.to).counted.includes(vote);
-      const paint = isShown ? getPaint(getValue(vote)) : 'sheet';
-      return arrow(start, end, { paint, thickness: isShown ? 2 : 1 });
+      if (state.config.hasCustomers) return arrow(start, end, { paint: 'sheet', thickness: 1 });
+      const isCounted = splitArrivals(state, vote.to).counted.includes(vote);
+      return arrow(
+        start,
+        end,
+        isCounted
+          ? { paint: getPaint(getValue(vote)), thickness: 2 }
+          : { paint: 'soft', thickness: 1.5 },
+      );
     }),
     listInFlight(state).map((vote) => {
       const { start, stop } = trace(vote);
