@@ -4,7 +4,7 @@ terms:
   "Compaction: merging SSTables": inputs, cursors, output
   "Deletes and tombstones": when space is freed
   "Leveled compaction: one key range at a time": why levels grow tenfold, overlap
-  "Write amplification: why six times": the general rule
+  "Write amplification: why six times": what each level costs
   "Leveled or tiered compaction?": space amplification
   "In practice: write stalls and disk space": settings, manual compaction
   "Going further": recovery, Bloom filters, snapshots, B-trees
@@ -304,7 +304,7 @@ lecture:
         - at: uniform/level-0-installed
           title: The output pushes L1 over its size limit, so some of its SSTables must move on.
         - at: uniform/level-1-pick
-          title: L2 may be ten times as large, so moving one SSTable rewrites about ten, here eight.
+          title: L2 may be ten times as large, so moving one SSTable rewrites up to about ten, here eight.
         - title: "The algorithm: leveled compaction"
           points:
             - "**When**: L0 has four SSTables, or a level exceeds its limit. Limits grow tenfold."
@@ -326,11 +326,13 @@ lecture:
           notes: These rewrites continue until the key is overwritten and compaction drops the entry. By then, the store has written this entry six times.
         - at: kilobyte/end
           title: In this store of 500 keys, the average is six writes too, so 10 MB per second become 60.
-          notes: The first part of each bar counts entries that move into a level, and the yellow part those that were already there. The first part can be below 1, because some entries are overwritten first.
+          text: Ten is only the ratio of the limits. L1 is hardly larger than L0, and L2 holds half of its limit.
+          notes: The first part of each bar counts entries that move into a level, and the yellow part those that were already there. The first part can be below 1, because some entries are overwritten first. An entry that enters L2 meets about three others. It replaces one, and two are rewritten.
         - at: kilobyte-deeper/end
           from: end
           title: A store of 5,000 keys needs one more level, and its average is 11.7.
           text: For each byte that moves into L2, compaction rewrites four that were already there. This ratio is the **overlap**.
+          notes: L2 is now full, but the overlap is still below ten. L1 is about 40% over its limit when it is compacted, and the key range whose turn has come has had the longest to fill, so it is about 1.7 times as dense as the average.
     Leveled or tiered compaction?:
       slides:
         - at: large-store/major-compaction

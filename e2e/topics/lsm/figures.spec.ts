@@ -143,7 +143,6 @@ test('the article’s bill starts at zero, ends with the average, and takes one 
   await bill.press('End');
   await expect(discs).toHaveCount(6);
   await expect(sum).toHaveText('6.0');
-  await expect(bill.locator('.formula')).toBeVisible();
   await bill.getByRole('button', { name: 'Add a level' }).click();
   await expect(bill).toHaveClass(/mid-story/);
   await figure.skipStory();

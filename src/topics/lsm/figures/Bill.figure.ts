@@ -4,7 +4,7 @@ import WriteCostStage from './write-cost/WriteCostStage.svelte';
 
 export default {
   title: 'Write amplification',
-  extraHeight: 70,
+  extraHeight: 10,
   stage: WriteCostStage,
   scenarios: writeCostScenarios,
 } satisfies FigureSpec;

@@ -327,9 +327,9 @@ describePicture(() => describeMap(view, extent));
     width: 100%;
   }
 }
-/* An article leaves to All controls the amplifications, and the numbers that no caption names. */
+/* An article leaves to All controls the amplifications, and the files' numbers. */
 :global(.figure.teaching > .side > .state):has(.gauges):not(:has(.next)),
-:global(.teaching):has(.gauges) .number:not(.fresh) {
+:global(.teaching):has(.gauges) .number {
   display: none;
 }
 :global([data-view='slide']) .number.optional {

@@ -64,6 +64,16 @@ test('a put waits above the full memtable from L0’s stop limit to the end of t
   });
 });
 
+test('the immutable memtable is drawn before the stall, and its empty row is closed during it', async () => {
+  const openRow = async (label: string) => {
+    const { frame, frames } = await openFrame('write-stall', label);
+    const options = { hasWal: false, pick: null, outputBelow: null };
+    return buildRows(frame, measureRun(frames, 1), options).find(({ id }) => id === 'immutable')!;
+  };
+  expect((await openRow('stalled')).hint).not.toBe((await openRow('end')).hint);
+  expect((await openRow('immutable')).boxes[0]!.cells).toHaveLength(3);
+});
+
 test('a replayed compaction accounts for the files flushed while it ran', async () => {
   const { caption, frame, frames } = await openFrame('real-store', 'first-wide');
   expect(frames[frame.index - 1]!.state).toHaveProperty('version.levels.0.length', 10);

@@ -334,6 +334,7 @@ export const letterScenarios: readonly AnyScenario[] = [
     phases: { writes: 0, compaction: 'compacting', stall: 'stalled' },
     labels: {
       compacting: hasEvent('merged'),
+      immutable: ({ state }) => state.immutable !== null && state.job?.kind === 'compaction',
       'stop-limit': ({ state }) => isAtStopLimit(state),
       stalled: ({ state }) => isWriteStalled(state),
       installed: installsLevel(0),

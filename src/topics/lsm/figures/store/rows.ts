@@ -170,7 +170,11 @@ function buildMemoryRows(step: Step, hasImmutableRow: boolean): readonly Row[] {
       ? describeFill(active.length, readSettings(config).memtableEntries, 'in RAM')
       : { note: ['in RAM', ''] }),
   };
-  const previousLabels: Partial<Row> = { name: ['Immutable', 'Imm'], note: ['memtable', ''] };
+  const previousLabels: Partial<Row> = {
+    name: ['Immutable', 'Imm'],
+    note: ['memtable', ''],
+    ...(isWriteStalled(state) && { hint: 'closed while L0 is at its limit' }),
+  };
   if (hasImmutableRow)
     return [
       markRead(step, build('memtable', active, activeLabels), ({ place }) => place === 'memtable'),

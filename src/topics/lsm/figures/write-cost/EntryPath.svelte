@@ -128,6 +128,18 @@ const height = $derived(getTop(lanes - 1));
     <path class="entry" data-part="entry" data-stays d="M0-9 9 0 0 9-9 0z" />
   </SharedElement>
 {/if}
+{#if kind === 'drop'}
+  <SharedElement
+    name="{prefix}-drop"
+    x={toPercent(entryX)}
+    y={getTop(tableWrite!.outputLevel) + LANE_PX / 2}
+  >
+    <g class="cross" data-part="drop">
+      <path class="halo" d="M-6-6 6 6M6-6-6 6" />
+      <path d="M-6-6 6 6M6-6-6 6" />
+    </g>
+  </SharedElement>
+{/if}
 {#each discs as { number, isRewrite, dx, y } (number)}
   <svg x={toPercent(laneWidth)} overflow="visible">
     <SharedElement name="{prefix}-write-{number}" from="{prefix}-entry" x={dx} {y} isDelayed>
@@ -169,6 +181,15 @@ path.rewritten,
   fill: var(--card);
   stroke: var(--ink);
   stroke-width: 2;
+}
+.cross {
+  stroke: var(--danger);
+  stroke-width: 3;
+  stroke-linecap: round;
+}
+.halo {
+  stroke: var(--card);
+  stroke-width: 7;
 }
 .disc text {
   font-size: 12px;

@@ -12,7 +12,7 @@ import AverageBars from './AverageBars.svelte';
 import EntryPath from './EntryPath.svelte';
 import { roundAverages } from './round-averages.ts';
 
-/** The writes of one entry, beside those of the average entry, and their general rule. */
+/** The writes of one entry, beside those of the average entry. */
 const stage = getStage<typeof writeCostEngine>();
 const { frame, controller } = $derived(stage);
 const { config, steps } = $derived(frame.state);
@@ -54,17 +54,6 @@ describePicture(() => ({
 }));
 </script>
 
-{#snippet panel()}
-  <p class="formula">
-    <span>In a large store:</span> write amplification ≈ 2 + levels below L0 × (1 + overlap)
-  </p>
-  <ul>
-    <li>2: the WAL and the flush</li>
-    <li><i class="moved"></i>1: the entry moves down</li>
-    <li><i class="rewritten"></i>overlap: bytes rewritten per byte moved</li>
-  </ul>
-{/snippet}
-
 {#snippet settings()}
   <Slider
     label="Follow another key"
@@ -77,15 +66,7 @@ describePicture(() => ({
 {/snippet}
 
 <div class="bill">
-  <Stage
-    height={HEIGHT.wide}
-    narrowHeight={HEIGHT.narrow}
-    hasLaneNames
-    panelPlace="below"
-    isPanelBrief
-    {panel}
-    {settings}
-  >
+  <Stage height={HEIGHT.wide} narrowHeight={HEIGHT.narrow} hasLaneNames {settings}>
     {#snippet picture()}
       <TwoLayouts>
         {#snippet children(layout)}
@@ -139,53 +120,5 @@ path {
   fill: var(--card);
   stroke: var(--ink);
   stroke-width: 2;
-}
-.formula {
-  margin: 0;
-  font-size: 15px;
-  font-weight: 700;
-  text-align: center;
-}
-span {
-  font-weight: 400;
-}
-ul {
-  display: flex;
-  flex-wrap: wrap;
-  justify-content: center;
-  gap: 0 18px;
-  margin: 2px 0 0;
-  padding: 0;
-  list-style: none;
-  font-size: 13px;
-  color: var(--soft);
-}
-li {
-  margin: 0;
-}
-i {
-  display: inline-block;
-  width: 11px;
-  height: 11px;
-  margin-right: 5px;
-  border-radius: 2px;
-}
-.moved {
-  background: var(--edge);
-}
-.rewritten {
-  background: var(--active);
-  box-shadow: inset 0 0 0 1px var(--active-line);
-}
-@container (max-width: 479px) {
-  .formula {
-    font-size: 13px;
-  }
-  ul {
-    font-size: 12px;
-  }
-  li:not(:last-child) {
-    display: none;
-  }
 }
 </style>
