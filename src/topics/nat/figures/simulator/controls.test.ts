@@ -112,6 +112,27 @@ test.each([0, 1, 2, 3, 5])('presses that are %i frames apart connect two cone NA
   expect(getConnection(player.frame.state)).toBe('direct');
 });
 
+// At frame 17, B's address is still on its way to A.
+test.each([
+  [17, 'a', 'b'],
+  [17, 'b', 'a'],
+  [18, 'a', 'b'],
+  [18, 'b', 'a'],
+] as const)('from frame %i, %s’s probe stops at its drop, and %s’s connects', (at, one, other) => {
+  const { player, act } = openSimulator('two-cones');
+  const probe = (host: PeerId) => {
+    act({ type: 'probe', host });
+    expect(player.refusedAction).toBeNull();
+    player.goto(player.playEnd ?? player.index);
+    return player.frame.events;
+  };
+  player.goto(at);
+  expect(probe(one)).toMatchObject([{ kind: 'drop', packet: { by: one } }]);
+  expect(probe(other)).toMatchObject([{ kind: 'receive', host: other }]);
+  expect(getConnection(player.frame.state)).toBe('direct');
+  player.destroy();
+});
+
 test('a packet that is sent during Play does not pause it', () => {
   const { player, act } = openSimulator('two-cones');
   player.send({ type: 'PLAY' });

@@ -1,7 +1,8 @@
 import type { StageController } from '#player/stage.ts';
+import type { ScheduledTask } from '../../engine/net/types.ts';
 import type { PairConfig, PeerId } from '../../engine/pair.ts';
-import type { TraversalAction, traversalEngine } from '../../engine/traversal/engine.ts';
-import { hasTraffic, listMessages } from '../../engine/traversal/manual.ts';
+import { type TraversalAction, traversalEngine } from '../../engine/traversal/engine.ts';
+import { listMessages } from '../../engine/traversal/manual.ts';
 import { indexInFlight } from '../../engine/traversal/packets.ts';
 import type { MessageKind, TraversalConfig } from '../../engine/traversal/types.ts';
 import type { TraversalFrame } from '../../scenarios/peer.ts';
@@ -49,23 +50,54 @@ export interface Position {
   readonly frame: TraversalFrame;
 }
 
-/** Returns the index of the next frame at which all traffic has been delivered or dropped. */
-function findQuietFrame({ frames, frame }: Position): number {
+/** Lists the tasks of a frame that another frame does not have, apart from timers. */
+const listTasksOnlyIn = (one: TraversalFrame, other: TraversalFrame): readonly ScheduledTask[] =>
+  one.state.net.queue.filter(
+    (task) => task.kind !== 'wake' && !other.state.net.queue.includes(task),
+  );
+
+/**
+ * Returns the index of the frame at which the packet that was just sent has met its fate: it was
+ * dropped, or it has arrived, as has every response and signal that it caused.
+ */
+function findFateFrame({ frames, frame }: Position): number {
   let { index } = frame;
-  while (index < frames.length - 1 && hasTraffic(frames[index]!.state.net)) index += 1;
+  let caused = listTasksOnlyIn(frame, frames[index - 1]!);
+  for (; index < frames.length - 1 && caused.length > 0; index += 1) {
+    const [before, after] = [frames[index]!, frames[index + 1]!];
+    const left = caused.filter((task) => after.state.net.queue.includes(task));
+    if (left.length < caused.length) caused = [...left, ...listTasksOnlyIn(after, before)];
+  }
   return index;
 }
 
-/** Takes an action. After a packet is sent, the figure plays until all traffic has arrived. */
+/** Returns the index of the frame at which a signal that is on its way makes a refused action legal. */
+function findSignalledFrame({ frames, frame }: Position, action: TraversalAction): number | null {
+  const isLegal = ({ state }: TraversalFrame): boolean =>
+    traversalEngine.refusalReason(state, action) === null;
+  const signals = frame.state.net.queue.filter(({ kind }) => kind === 'signal');
+  if (signals.length === 0 || isLegal(frame)) return null;
+  const signalled = frames
+    .slice(frame.index)
+    .find(({ state }) => !signals.some((signal) => state.net.queue.includes(signal)));
+  return signalled && isLegal(signalled) ? signalled.index : null;
+}
+
+/**
+ * Takes an action. A packet waits for an address that is being signalled, and the figure then plays
+ * to the packet's fate.
+ */
 export function press(
   controller: StageController<typeof traversalEngine>,
   position: Position,
   action: TraversalAction,
 ): void {
   const isSend = action.type === 'send' || action.type === 'probe';
+  const signalled = isSend ? findSignalledFrame(position, action) : null;
+  if (signalled !== null) controller.goToFrame(signalled);
   const before = position.frame;
   controller.act(action);
-  if (isSend && position.frame !== before) controller.playTo?.(findQuietFrame(position));
+  if (isSend && position.frame !== before) controller.playTo?.(findFateFrame(position));
 }
 
 /** Returns a table's number of rows: one each for the other host and for each server. */
