@@ -102,9 +102,11 @@ describePicture(() => ({
       >
         Checklists
       </Button>
-      <p aria-live="polite">
-        {#if picked}{@render candidate(picked.local)} → {@render candidate(picked.remote)}
-        {:else}Select a path to see its addresses.{/if}
+      <p>
+        <span aria-live="polite">
+          {#if picked}{@render candidate(picked.local)} → {@render candidate(picked.remote)}{/if}
+        </span>
+        {#if !picked}Select a path to see its addresses.{/if}
       </p>
     </div>
     {#if showsChecklists}

@@ -34,6 +34,9 @@ const MIN_EM: Point = { x: 4, y: 12 };
 /** `letter-spacing` of an address in `HeaderCard.svelte`, in `em`. */
 const ADDRESS_SPACING = -0.035;
 
+/** Room for text that is wider than measured, as it is by about 6% in WebKit, in `em`. */
+const SPARE_WIDTH = 0.7;
+
 /** Returns the width of an address on a card, in `em`. */
 export const measureAddress = (address: string): number =>
   measureText(address, 1, { isMono: true }) + address.length * ADDRESS_SPACING;
@@ -53,7 +56,7 @@ function measure({ title, fields, payload }: Header, isWrapped: boolean) {
   ];
   const lines = 1 + values.length + (payload ? 1.2 + Number(isWrapped) : 0);
   return {
-    width: Math.max(...widths) + 2 * CARD.padding + 0.2,
+    width: Math.max(...widths) + 2 * CARD.padding + SPARE_WIDTH,
     height: lines * CARD.line + CARD.padding,
   };
 }
