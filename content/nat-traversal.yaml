@@ -189,8 +189,8 @@ lecture:
         - at: two-cones/dies
           title: B’s NAT drops A’s first probe, but A’s NAT now has an entry for B.
           text: A **probe** is a small test packet. It must leave from the socket that was used for STUN.
-        - at: two-cones/enters
-          title: B sends its own probe without waiting, and the entry in A’s NAT accepts it.
+        - at: two-cones/arrives
+          title: B sends its own probe without waiting, and the entry in A’s NAT lets it through to A.
         - at: two-cones/connected
           show: timeline
           title: A’s reply passes B’s NAT too, so the direct path works in both directions.
@@ -240,8 +240,9 @@ lecture:
         - at: turn/permitted
           title: An open port would bypass A’s firewall, so A permits only B’s IP address to use it.
           text: A has signalled its relayed address to B. Without this **permission**, the server would drop B’s packets.
-        - at: turn/accepted
+        - at: turn/arrives
           title: B sends ordinary UDP to that port, and A’s NAT takes it for a reply from the server.
+          text: The server wraps B’s packet in a **Data indication**, which names its source.
         - at: turn/connected
           title: A relay works through any NAT, because each host receives only replies.
           text: The cost is a detour for every packet, and the server’s bandwidth for the whole call.
@@ -283,7 +284,7 @@ lecture:
           title: The carrier changes the port, and the home router checks it, so both probes are dropped.
         - at: home-and-phone/end
           title: With a relay, the call connects after all.
-          text: A TURN server is the fix that works behind every type of NAT.
+          text: Here both hosts reach it over TCP. A TURN server is the fix that works behind every type of NAT.
         - title: What a program has to do
           points:
             - Give ICE a **TURN server**, also over TLS on port 443 for networks that block UDP.

@@ -77,7 +77,7 @@ test('marks appear after the motion, and leave when the reader takes over', asyn
   });
   const passage = getPassage(page, 'punch', 'dies');
   await read(passage);
-  await expect(tag).toHaveText((await passage.locator('.points').textContent())!.trim());
+  await expect(tag).toHaveText('this entry stays');
   expect(await early.jsonValue()).toEqual([]);
   const faded = root.locator('[data-recedes~=fill][data-part]');
   const name = await faded.first().getAttribute('data-part');
@@ -224,7 +224,7 @@ test('a link with a run opens it beside its text, and scrolling keeps it', async
   const figure = new FigureView(page, 'punch');
   await expect(figure.root).toBeInViewport({ ratio: 0.99 });
   await figure.expectFrame(7);
-  await read(getPassage(page, 'punch', 'enters'));
+  await read(getPassage(page, 'punch', 'arrives'));
   await figure.expectFrame(7);
   await expect(figure.button('Follow the text')).toBeVisible();
 });

@@ -112,6 +112,7 @@ export const manualScenarios: readonly AnyScenario[] = [
       'b-sends': matchPacketEvent('emit', 'b', 'data'),
       wrapped: matchPacketEvent('emit', 'relay', 'turn-data'),
       accepted: matchPacketEvent('pass', 'relay', 'turn-data'),
+      arrives: matchPacketEvent('receive', 'relay', 'turn-data'),
       'a-sends': matchPacketEvent('emit', 'a', 'turn-send'),
       connected: matchPacketEvent('receive', 'relay', 'data'),
     },

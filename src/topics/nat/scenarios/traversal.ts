@@ -4,6 +4,7 @@ import { createPeerScenario, matchPacketEvent, type TraversalFrame } from './pee
 
 const dies = matchPacketEvent('drop', 'a', 'probe');
 const enters = matchPacketEvent('pass', 'b', 'probe');
+const arrives = matchPacketEvent('receive', 'b', 'probe');
 const expires = ({ events }: TraversalFrame): boolean =>
   events.some(({ kind }) => kind === 'expire');
 
@@ -32,6 +33,7 @@ const basicScenarios: readonly AnyScenario[] = [
       dies,
       'b-entry': matchPacketEvent('map', 'b', 'probe'),
       enters,
+      arrives,
       connected: matchPacketEvent('receive', 'a', 'probe-answer'),
     },
     poster: 'dies',
@@ -69,7 +71,7 @@ const basicScenarios: readonly AnyScenario[] = [
       'B starts a minute late, but A retries every 20 seconds, which keeps its entry from expiring.',
     isVariant: true,
     pair: { waits: { a: 0, b: 60_000 }, rounds: 6, interval: 20_000 },
-    labels: { dies, enters },
+    labels: { dies, enters, arrives },
     poster: 'enters',
   }),
 ];

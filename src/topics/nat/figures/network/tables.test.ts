@@ -26,6 +26,12 @@ test('the first probe has an entry in A’s NAT, and matches none in B’s', () 
   expect(b).toMatchObject({ isCurrent: true, unmatchedSource: `${ADDRESSES.a.outside}:40001` });
 });
 
+test('a table shows no refusal before the packet has arrived', () => {
+  const { frames, frame } = findLabelledFrame<TraversalFrame>(scenarios, 'two-cones', 'dies');
+  const [, b] = createLastTables(frames.slice(0, frame.index));
+  expect(b!.unmatchedSource).toBeNull();
+});
+
 test('each filter rule of a mapping shows its own time', () => {
   const frames = runScenario('idle').slice(0, 1);
   for (const action of [

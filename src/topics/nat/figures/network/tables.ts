@@ -1,6 +1,5 @@
 import { capitalize } from '#core/format.ts';
 import { formatEndpoint } from '../../engine/net/address.ts';
-import { processInbound } from '../../engine/net/nat-device.ts';
 import { listGateways } from '../../engine/net/topology.ts';
 import type { Device, NetState, Packet } from '../../engine/net/types.ts';
 import { findPortMismatch } from '../../engine/traversal/packet-drops.ts';
@@ -100,25 +99,10 @@ function createEntry(row: TableRow, now: number, tone: EntryView['tone']): Entry
   };
 }
 
-/** Returns the packet in focus if the device has dropped it, or would drop it on arrival. */
-function findRejected(net: NetState, id: string, focus: Focus | null): Packet | null {
-  if (!focus) return null;
-  const { packet, event } = focus;
-  if (event?.kind === 'drop') {
-    const isFiltered = ['filtered', 'no-mapping'].includes(event.reason.code);
-    return isFiltered && event.where === id ? packet : null;
-  }
-  const device = net.topology.devices[id]!;
-  const isApproaching = listInFlight(net).some(
-    (task) =>
-      task.kind === 'cross' &&
-      task.packet.id === packet.id &&
-      task.target === id &&
-      task.realm === device.outsideRealm,
-  );
-  return isApproaching && !processInbound(device, net.tables[id]!, packet, net.now, 0).ok
-    ? packet
-    : null;
+/** Returns the packet in focus if the device has just dropped it for lack of an entry. */
+function findRejected(device: string, focus: Focus | null): Packet | null {
+  if (focus?.event?.kind !== 'drop' || focus.event.where !== device) return null;
+  return ['filtered', 'no-mapping'].includes(focus.event.reason.code) ? focus.packet : null;
 }
 
 /** Lists the devices that have a table, from A to B. */
@@ -162,7 +146,7 @@ export function createTables(
   const current = devices.find(({ id }) => id === currentId) ?? devices[0];
   const hasRelay = showsRelay(cast, frames, index);
   return devices.map(({ id: device, name, rules, forwards }) => {
-    const rejected = findRejected(net, device, focus);
+    const rejected = findRejected(device, focus);
     const mismatch = rejected && findPortMismatch(net, device, rejected);
     const all = listEntries(net, device, hasRelay).map((row) => {
       const tone = row.id === mismatch?.id ? 'mismatch' : used.includes(row.id) ? 'used' : 'plain';
