@@ -57,8 +57,8 @@ export interface ScenarioSettings<Config, State, Action, Event> {
 /** Optional fields of a `Scenario` that say how Step and Play move through its run. */
 export interface ScenarioPacing<State, Action, Event> {
   /**
-   * Action that Step takes for the reader at the last frame, in a run that can go on without end;
-   * `null` if the run is over.
+   * Action that Step and Play take for the reader at the last frame, in a run that can go on without
+   * end; `null` if the run is over.
    */
   continuation?(state: State): Action | null;
   /** Returns the index after which a run only idles, as with heartbeats. The slider ends there. */

@@ -20,6 +20,8 @@ export interface PlayerContext {
   readonly speed: number;
   /** Frame at which `PLAY_TO` pauses, with the minimum speed to reach it in time; else `null`. */
   readonly playTarget: PlayTarget | null;
+  /** If present, Play waits at the last frame, and then calls it to extend the run. */
+  readonly extend?: (() => void) | undefined;
   /** The scenario's own pace of Play. */
   readonly planBeat?: (frame: number) => Beat | undefined;
 }
@@ -38,6 +40,8 @@ interface PlayTarget extends Passage {
 
 export type PlayerEvent =
   | { readonly type: 'STEP' | 'BACK' | 'FIRST' | 'LAST' | 'PLAY' | 'PAUSE' | 'TOGGLE' }
+  /** Plays like `PLAY`, but stays at the last frame instead of starting over. */
+  | { readonly type: 'PLAY_ON'; readonly extend: () => void }
   /** Plays up to a later frame, by default as a story whose first step is immediate. */
   | (Passage & {
       readonly type: 'PLAY_TO';
@@ -106,6 +110,7 @@ export const playerMachine = createMachine(
       SCRUB: { target: '.scrubbing', actions: 'move' },
       SPEED: { actions: 'setSpeed' },
       WHAT_IF: '.branching',
+      PLAY_ON: { target: '.playing', actions: 'clearPlayTarget' },
       PLAY_TO: [
         { guard: 'delaysFirstStep', target: '.playing', actions: 'setPlayTarget' },
         { target: '.playing', actions: ['setPlayTarget', 'playOn'] },
@@ -125,12 +130,12 @@ export const playerMachine = createMachine(
       playing: {
         after: {
           beat: [
-            { guard: 'atLast', target: 'ended' },
+            { guard: 'atLast', target: 'ended', actions: 'extendRun' },
             { target: 'playing', actions: 'playOn', reenter: true },
           ],
         },
         always: [
-          { guard: 'atLast', target: 'ended' },
+          { guard: 'hasEnded', target: 'ended' },
           { guard: 'hasArrived', target: 'paused' },
         ],
         on: {
@@ -140,8 +145,8 @@ export const playerMachine = createMachine(
             actions: 'clearPlayTarget',
             reenter: true,
           },
-          PAUSE: 'paused',
-          TOGGLE: 'paused',
+          PAUSE: 'settling',
+          TOGGLE: 'settling',
           SPEED: { target: 'playing', actions: 'setSpeed', reenter: true },
         },
       },
@@ -172,11 +177,13 @@ export const playerMachine = createMachine(
       delaysFirstStep: ({ event }) => event.type === 'PLAY_TO' && event.delayFirstStep === true,
       followsPress: ({ context }) => context.playTarget?.kind === 'consequences',
       atLast: ({ context }) => context.frame >= context.last,
+      hasEnded: ({ context }) => context.frame >= context.last && !context.extend,
       hasArrived: ({ context: { frame, playTarget } }) =>
         playTarget !== null && frame >= playTarget.frame,
     },
     actions: {
       setPlayTarget: assign({
+        extend: undefined,
         playTarget: ({ context, event }) => {
           if (event.type === 'PLAY_VIA') {
             const { via, beatMs } = event;
@@ -190,7 +197,11 @@ export const playerMachine = createMachine(
           return { kind, frame, speed: ahead.length / (FRAMES_PER_SECOND * MAX_PLAY_SECONDS) };
         },
       }),
-      clearPlayTarget: assign({ playTarget: null }),
+      clearPlayTarget: assign({
+        playTarget: null,
+        extend: ({ event }) => (event.type === 'PLAY_ON' ? event.extend : undefined),
+      }),
+      extendRun: ({ context }) => context.extend?.(),
       advance: assign({ frame: ({ context }) => getNextStop(context) }),
       playOn: assign({
         frame: ({ context }) =>

@@ -114,12 +114,28 @@ export class Narrator {
     else this.narrate(to, { delayFirstStep: false });
   }
 
-  /** Pauses or plays. A narrated story resumes at reading pace. */
-  togglePlayback(): void {
+  /**
+   * Pauses or plays. A narrated story resumes at reading pace. With `extendsRun`, playback goes on
+   * beyond the last frame as Step does, except that a main line first plays to its own end.
+   */
+  togglePlayback({ extendsRun = false } = {}): void {
     const { story } = this;
-    if (story?.heldCaption !== null) this.#player.send({ type: 'TOGGLE' });
+    const { mode, scenario, branchId, continuation } = this.#player;
+    const canExtend = continuation !== null || (scenario.continuation && branchId !== 0);
+    if (extendsRun && canExtend && mode !== 'playing') this.#playOn();
+    else if (story?.heldCaption !== null) this.#player.send({ type: 'TOGGLE' });
     else if (this.#player.mode === 'playing') this.#pause();
     else this.advanceStory();
+  }
+
+  /** Plays on, from the last frame by taking the scenario's continuation. */
+  #playOn(): void {
+    const player = this.#player;
+    if (player.index === player.last) {
+      if (player.continuation === null || player.frames.length >= player.scenario.maxFrames) return;
+      player.send({ type: 'STEP' });
+    }
+    player.send({ type: 'PLAY_ON', extend: () => this.#playOn() });
   }
 
   end(): void {

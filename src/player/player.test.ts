@@ -41,6 +41,26 @@ test('at the last frame Step takes the continuation, on one branch, but not in a
   expect(player.frames).toHaveLength(4);
 });
 
+test('Play repeats Step beyond the last frame, and a pause leaves no frames ahead', ({
+  onTestFinished,
+}) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const continuation = (state: never) => scenario.engine.enabled(state)[0]!;
+  const player = new Player({
+    scenario: { ...scenario, maxFrames: 10, course: () => null, continuation },
+  });
+  const playFor = (ms: number) => {
+    player.narrator.togglePlayback({ extendsRun: true });
+    vi.advanceTimersByTime(ms);
+    return [player.mode, player.index, player.last];
+  };
+  expect(playFor(2000)).toEqual(['playing', 3, 3]);
+  expect(playFor(2000)).toEqual(['ended', 3, 3]);
+  expect(playFor(60_000)).toEqual(['ended', 9, 9]);
+  expect(player.timeline.branches).toHaveLength(2);
+});
+
 test.each([false, true])('a long story has captions only with isNarrated: %s', (isNarrated) => {
   const course = (state: never) => scenario.engine.enabled(state)[0]!;
   const player = new Player({ scenario: { ...scenario, maxFrames: 13, course, isNarrated } });

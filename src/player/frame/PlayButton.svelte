@@ -1,17 +1,18 @@
 <script lang="ts">
 import Icon from '../Icon.svelte';
 import type { Player } from '../player.svelte.ts';
+import { canStep } from './figure-action.ts';
 
 const { player }: { player: Player } = $props();
-const isAtEnd = $derived(player.index === player.last);
 const isPlaying = $derived(player.mode === 'playing');
+const isAtEnd = $derived(!isPlaying && !canStep(player));
 </script>
 
 <button
   type="button"
   class="button play"
   aria-disabled={isAtEnd}
-  onclick={() => isAtEnd || player.narrator.togglePlayback()}
+  onclick={() => isAtEnd || player.narrator.togglePlayback({ extendsRun: true })}
 >
   <Icon name={isPlaying ? 'pause' : 'play'} />{isPlaying ? 'Pause' : 'Play'}
 </button>
