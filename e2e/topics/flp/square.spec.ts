@@ -36,5 +36,13 @@ describeScreens([PHONE, LAPTOP], (viewport) => {
     await figure.root.press('End');
     const undecided = Array(4).fill({ output: null });
     await expectShown(figure, { state: { round: { number: 100 }, localStates: undecided } });
+    await test.step('Play goes on after the reader has crashed a process', async () => {
+      await figure.root.press('Home');
+      await figure.press('Crash p3');
+      await expect(figure.root.getByRole('button', { name: /^Crash p/ })).toHaveCount(0);
+      await figure.press('Play');
+      await expect.poll(() => figure.getFrame()).toBeGreaterThan(2);
+      await expectShown(figure, { state: { stopped: [false, false, false, true] } });
+    });
   });
 });

@@ -17,18 +17,18 @@ import { getStage } from '#player/stage-context.ts';
 import type { flpEngine } from '../engine/run/engine.ts';
 import { getProtocolTitle, listProtocolChoices } from '../engine/run/settings.ts';
 import { exercisePage } from '../listing.ts';
-import CrashButtons from './events/CrashButtons.svelte';
 import ModeSwitch from './ModeSwitch.svelte';
 import SquareStage from './votes/SquareStage.svelte';
 import { SQUARE_HEIGHT_PX } from './votes/square-layout.ts';
 
 /** The square of votes, the adversary's game, or any protocol with the choice of its inputs. */
 const stage = getStage<typeof flpEngine>();
-const { config, inputs, round } = $derived(stage.frame.state);
+const { config, inputs, round, stopped } = $derived(stage.frame.state);
 const choices = $derived(listProtocolChoices(stage.scenario.config));
 const titles = $derived(choices.map(getProtocolTitle));
 const configure = $derived(stage.controller?.configure);
 const isGame = $derived(config.maxDelay !== undefined);
+const canCrash = $derived(stopped.filter(Boolean).length < config.faults);
 let sparePx = $state(0);
 
 $effect(() => {
@@ -71,20 +71,17 @@ $effect(() => {
   {#if config.isTieGame}
     <p>
       <b>Never let them decide.</b> Deliver every vote, but make each round end in a tie of two 0s and
-      two 1s. Step plays a good move for you, and What if can crash a process.
+      two 1s. Step plays a good move for you. Press a process to crash it.
     </p>
   {:else}
-    <p>Press a vote to deliver it.</p>
-    {#if config.faults > 0}
-      <CrashButtons state={stage.frame.state} act={stage.controller?.act} />
-    {/if}
+    <p>Press a vote to deliver it{config.faults > 0 ? ', or a process to crash it' : ''}.</p>
   {/if}
 {/snippet}
 
 {#if round}
   <div style:--picture-height="calc({SQUARE_HEIGHT_PX}px + var(--spare-height, 0px))">
     <SpareHeight bind:heightPx={sparePx} />
-    <SquareStage {settings} {sparePx} panel={goal} panelWidth={330} />
+    <SquareStage {settings} {sparePx} {canCrash} panel={goal} panelWidth={330} />
   </div>
 {:else if LoadedStage}
   <LoadedStage {settings} />

@@ -122,3 +122,13 @@ test('no caption uses the paper’s notation of events', () => {
   );
   expect(captions.filter((caption) => /\(p\d, /.test(caption))).toEqual([]);
 });
+
+test('Step goes on after a move of the reader’s, but a script ends where it does', () => {
+  const duel = scenarios.find(({ id }) => id === 'paxos-duel')!;
+  const frames = computeFrames(duel, createMainRun(duel));
+  expect(duel.continuation?.(frames.at(-1)!.state)).toBeNull();
+  let { state } = duel.engine.step(frames[0]!.state, { type: 'step', p: 1, message: null });
+  for (let action = duel.continuation!(state); action; action = duel.continuation!(state))
+    state = duel.engine.step(state, action).state;
+  expect(state.localStates).not.toContainEqual(expect.objectContaining({ output: null }));
+});

@@ -1,4 +1,5 @@
 import { type CourseContext, createScriptedCourse } from '#core/engine.ts';
+import { isSameValue } from '#core/timeline.ts';
 import type { Bit } from '../engine/protocol.ts';
 import {
   cacheAnalysis,
@@ -7,11 +8,13 @@ import {
   getStateValency,
   isCheapToAnalyse,
 } from '../engine/run/analysis-queries.ts';
+import { flpEngine } from '../engine/run/engine.ts';
 import type { ModelExtension } from '../engine/run/extensions.ts';
 import { scheduleOldestFirst } from '../engine/run/oldest-first.ts';
 import { createConfigSchema, describeSettings } from '../engine/run/settings.ts';
 import type { FlpAction, FlpConfig, FlpFrame, FlpState } from '../engine/run/types.ts';
 import type { Valency } from '../engine/valency.ts';
+import { applyActions } from '../engine/voting/schedules.ts';
 
 interface ScriptedRunOptions {
   readonly protocol: FlpConfig['protocol'];
@@ -32,7 +35,8 @@ const parseBits = (text: string) => [...text].map((bit) => Number(bit) as Bit);
 
 /**
  * Returns scenario options for a scripted run, which the reader takes over after a what-if. Other
- * settings run under a benign scheduler. A large analysis is loaded before the figure runs.
+ * settings run under a benign scheduler, which also continues the reader's run at each Step. A large
+ * analysis is loaded before the figure runs.
  */
 export function createScriptedRun({ seed = 1, moves, ...run }: ScriptedRunOptions) {
   const { protocol, faults = 1, hatch: extension, game, parties } = run;
@@ -47,6 +51,7 @@ export function createScriptedRun({ seed = 1, moves, ...run }: ScriptedRunOption
   };
   const script = createScriptedCourse(parseMoves(moves));
   const settings = describeSettings(config).join();
+  let end: FlpState | undefined;
   return {
     config,
     configSchema: createConfigSchema(config),
@@ -58,6 +63,10 @@ export function createScriptedRun({ seed = 1, moves, ...run }: ScriptedRunOption
       context.hasDeviated || describeSettings(state.config).join() === settings
         ? script(state, context)
         : scheduleOldestFirst(state),
+    continuation(state: FlpState): FlpAction | null {
+      end ??= applyActions(flpEngine.init(config, seed), parseMoves(moves));
+      return isSameValue(state, end) ? null : scheduleOldestFirst(state);
+    },
     ...(!isCheapToAnalyse(protocol) &&
       (!extension || extension === 'fair-coin') &&
       !game && { load: () => preloadAnalysis(config) }),

@@ -1,7 +1,13 @@
 import { type AnyScenario, defineScenario } from '#core/engine.ts';
 import { repeatCycle } from '../engine/run/cycle.ts';
 import { flpEngine } from '../engine/run/engine.ts';
+import { scheduleOldestFirst } from '../engine/run/oldest-first.ts';
+import type { FlpAction, FlpState } from '../engine/run/types.ts';
 import { createScriptedRun, hasCrash, hasDecision, isAtStep } from './scripted-run.ts';
+
+/** Repeats the run's cycle. Once the reader has left the cycle, a benign scheduler takes over. */
+const continueRun = (state: FlpState): FlpAction | null =>
+  repeatCycle(state) ?? scheduleOldestFirst(state);
 
 /** One round of 0, 0, 1, after which the estimates are the same again; p2’s tie makes 1. */
 const scriptRound = (n: number, toss = '') =>
@@ -24,7 +30,7 @@ const lasso = defineScenario(flpEngine, {
     'In Ben-Or’s protocol with a fixed coin, six events restore the same estimates in every round.',
   phases: { start: 0, 'round 1': 'begun', 'round 2': 'again' },
   labels: { start: isAtStep(0), begun: isAtStep(3), again: isAtStep(9), twice: isAtStep(15) },
-  continuation: repeatCycle,
+  continuation: continueRun,
   figures: ['Adversary', 'Game', 'Scheduler', 'Simulator'],
   poster: 'again',
 });
@@ -68,7 +74,7 @@ const coinLasso = defineScenario(flpEngine, {
   phases: { start: 0, 'round 1': 'begun', 'round 2': 'again' },
   labels: { start: isAtStep(0), begun: isAtStep(3), again: isAtStep(9), twice: isAtStep(15) },
   isVariant: true,
-  continuation: repeatCycle,
+  continuation: continueRun,
   figures: ['Adversary', 'Game', 'Scheduler', 'Simulator'],
   poster: 'again',
 });
@@ -119,7 +125,7 @@ const livelock = defineScenario(flpEngine, {
     again: isAtStep(6),
     twice: isAtStep(10),
   },
-  continuation: repeatCycle,
+  continuation: continueRun,
   figures: ['Adversary', 'Game', 'Simulator'],
   poster: 'again',
 });

@@ -53,6 +53,19 @@ test('Step never loses the game with which the simulator opens', () => {
   expect(state.round!.number).toBe(6);
 });
 
+test('after a crash in mid-round, each Step delivers one vote, until the survivors decide', () => {
+  const scenario = votingScenarios.find(({ id }) => id === 'keep-it-tied')!;
+  let state = applyActions(getState(scenario.id, 'start'), [
+    deliver([[0, 2]]),
+    { type: 'stop', p: 3 },
+  ]);
+  for (let action = scenario.continuation!(state); action; action = scenario.continuation!(state)) {
+    if (action.type === 'deliver') expect(action.votes).toHaveLength(1);
+    state = applyActions(state, [action]);
+  }
+  expect(listOutputs(state)).toEqual([0, 0, 0, null]);
+});
+
 test('a tie leads to every tally, and each other tally to four equal votes', () => {
   expect(getFacts('valency').links.map(({ valency, successors }) => [valency, successors])).toEqual(
     [

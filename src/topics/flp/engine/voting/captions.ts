@@ -118,6 +118,8 @@ function describeDelivery(state: FlpState, { p, from, before, after }: StepEvent
   }
   const count = `p${p} counts ${counted.join(', ')}`;
   if (!hasCounted(state, p)) {
+    const waiting = listLive(state).filter((each) => !hasCounted(state, each));
+    if (listInFlight(state).length === 0) return describeWait(state, waiting);
     const isOneShort = getQuorum(state.config.protocol.name) - counted.length === 1;
     if (hasRounds(state) && next[p] !== null)
       return `${count}. Whichever vote arrives third, the majority is ${next[p]}.`;

@@ -1,4 +1,4 @@
-import { range } from 'd3-array';
+import { least, range } from 'd3-array';
 import { VOTERS } from '../protocols/voting.ts';
 import { flpEngine } from '../run/engine.ts';
 import type { FlpAction, FlpState, SentMessage } from '../run/types.ts';
@@ -55,12 +55,18 @@ export function playRound(state: FlpState, slow?: number): FlpAction | null {
   return canStartRound(state) ? { type: 'next-round' } : null;
 }
 
+/** Like `playRound`, but delivers one vote at a time, by receiver, and the late votes last. */
+function playVote(state: FlpState): FlpAction | null {
+  const vote = least(listInFlight(state), ({ to }) => (hasCounted(state, to) ? VOTERS : to));
+  return vote ? deliver([toRoute(vote)]) : playRound(state);
+}
+
 const keepsBivalence = (state: FlpState, vote: SentMessage): boolean =>
   getCountedValency(applyActions(state, [deliver([toRoute(vote)])])) === 'bivalent';
 
 /** Returns a move that keeps the tie, and prefers the sides. Without a tie it plays to the decision. */
 export function keepTie(state: FlpState): FlpAction | null {
-  if (getCountedValency(state) !== 'bivalent') return playRound(state);
+  if (getCountedValency(state) !== 'bivalent') return playVote(state);
   const vote = listInFlight(state)
     .filter(({ to }) => !hasCounted(state, to))
     .toSorted((a, b) => a.to - b.to || +isDiagonal(toRoute(a)) - +isDiagonal(toRoute(b)))

@@ -17,7 +17,12 @@ import type { VoteSymbol as SymbolData } from './symbols.ts';
 import VoteSymbol from './VoteSymbol.svelte';
 
 /** A round of a voting protocol, in which the reader delivers a vote by pressing it. */
-const { sparePx = 0, ...parts }: StageParts & { sparePx?: number } = $props();
+interface Props extends StageParts {
+  sparePx?: number;
+  /** Whether a press on a process crashes it. */
+  canCrash?: boolean;
+}
+const { sparePx = 0, canCrash = false, ...parts }: Props = $props();
 const stage = getStage<typeof flpEngine>();
 const { frame, frames, controller } = $derived(stage);
 const { state } = $derived(frame);
@@ -84,6 +89,7 @@ describePicture(() => describeSquare(state));
       newest,
       hint: controller?.hintedAction ?? null,
       offers,
+      canCrash,
     })}
   height={SQUARE_HEIGHT_PX + sparePx}
   narrowHeight={428}

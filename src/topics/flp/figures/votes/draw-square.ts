@@ -41,9 +41,11 @@ export interface SquareView {
   readonly hint: FlpAction | null;
   /** Actions that get a button in the middle of the square. */
   readonly offers: readonly FlpAction[];
+  /** Whether a press on a process crashes it. */
+  readonly canCrash: boolean;
 }
 
-/** Side of a vote's button, in CSS pixels. */
+/** Side of the button of a vote or a process, in CSS pixels. */
 const TARGET = 46;
 
 const isSameRound = ({ state, held }: SquareView): boolean =>
@@ -71,6 +73,10 @@ export function drawSquare(canvas: Canvas, view: SquareView): Drawing {
     layout.cards.map((box, p) => drawCountedVotes(canvas, box, state, p, newest)),
     listInFlight(state).map((vote) => drawMessage(canvas, layout, view, vote)),
     drawOffers(layout, state, offers),
+    view.canCrash &&
+      layout.machines.map((place, p) =>
+        button(boxAt(place, [TARGET, TARGET]), { type: 'stop', p }, { name: `Crash p${p}` }),
+      ),
   ];
 }
 
