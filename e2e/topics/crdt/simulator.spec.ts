@@ -119,6 +119,12 @@ test('a reader deletes a character, adds a line, and shares the text', async ({ 
     await expect(figure.button('Add a line at the top for Ben')).toBeFocused();
   });
 
+  await test.step('an operation that is delivered early waits in the buffer', async () => {
+    await figure.root.getByRole('combobox', { name: 'Deliver one' }).selectOption({ index: 2 });
+    await expect(figure.root.locator('[data-slot="1"] .badge')).toContainText('buffered');
+    await expectEditors(figure, 'kept\n', '');
+  });
+
   await test.step('a third editor keeps the run, and eight merged lines are visible whole', async () => {
     await figure.press('Add Cleo');
     await page.keyboard.insertText('1\n2\n3\n4\n5\n6\n7');

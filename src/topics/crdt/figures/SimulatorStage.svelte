@@ -13,6 +13,7 @@ import { deriveUnlessHeld } from './session/hold.svelte.ts';
 import { createPanels } from './sideways/panels.ts';
 import RunLegend from './sideways/RunLegend.svelte';
 import RunPicture from './sideways/RunPicture.svelte';
+import DeliveryMenu from './writing/DeliveryMenu.svelte';
 import Editors from './writing/Editors.svelte';
 import { Editing } from './writing/editing.svelte.ts';
 import { Invitation, toolsByFigure } from './writing/invitation.svelte.ts';
@@ -38,6 +39,7 @@ const isRoomy = $derived(hasEditors && config.detail === 'edits');
 /** Clearing the editors leaves tombstones in the trees, which only a new document lacks. */
 const canRestart = $derived(canJoin && isRoomy && frame.state.undoStack.length > 0);
 const hasSwitch = $derived(controller && hasEditors && choice.options.length > 1);
+const canDeliver = $derived(controller && hasEditors && sharing?.author == null);
 const maxRows = $derived(isRoomy ? 6 : 10);
 /** Number of rows up to which the picture grows, instead of folding text away. */
 const ROW_LIMIT = 24;
@@ -125,13 +127,14 @@ onMount(() => {
   bind:this={desk}
   class:roomy={isRoomy && !isTrio}
   class:three={isTrio}
+  class:has-lines={isRoomy}
   class:compared={isCompared}
 >
   <RunPicture
     {panels}
     height={392}
-    top={isTrio ? 138 : isRoomy ? 172 : hasEditors ? 96 : 0}
-    minTop={isRoomy && !isTrio ? 104 : undefined}
+    top={isTrio ? (isRoomy ? 208 : 138) : isRoomy ? 172 : hasEditors ? 96 : 0}
+    minTop={isRoomy ? (isTrio ? 138 : 104) : undefined}
     {isTrio}
     minRows={4}
     {maxRows}
@@ -139,7 +142,7 @@ onMount(() => {
     remark={choice.remark}
     children={hasEditors ? editors : undefined}
     action={controller && hasEditors ? action : undefined}
-    settings={hasSwitch || canJoin ? settings : undefined}
+    settings={hasSwitch || canDeliver ? settings : undefined}
     panelPlace="below"
     {legend}
   />
@@ -194,12 +197,14 @@ onMount(() => {
           </li>{/if}
       </RunLegend>
     {/if}
+    {#if canDeliver}<DeliveryMenu {isBusy} />{/if}
     {#if hasSwitch}<AlgorithmSwitch {choice} label="The editors use" place="legend" />{/if}
   </div>
 {/snippet}
 
 {#snippet settings()}
   <div class="phone-settings">
+    {#if canDeliver}<DeliveryMenu {isBusy} />{/if}
     {#if hasSwitch}<AlgorithmSwitch {choice} label="The editors use" place="settings" />{/if}
     {#if canJoin}<Button onclick={addEditor}>Add a third editor</Button>{/if}
   </div>
@@ -220,7 +225,19 @@ onMount(() => {
     --button-size: 44px;
   }
   .three :global(.grid) {
-    --above: 164px;
+    grid-template-rows: calc(var(--above) + 26px) var(--panel-row);
+  }
+}
+/* Three editors are narrow. A touch screen keeps 16 px, below which iOS zooms into a field. */
+@media not (pointer: coarse) {
+  .three {
+    --editor-font: 14px/18px;
+  }
+}
+/* Beside a view the lines wrap, and the editors keep their full height. */
+@container desk (width >= 560px) {
+  :global([data-viewing]) .three.has-lines :global(.grid) {
+    grid-template-rows: 208px var(--panel-row);
   }
 }
 /* The button keeps its width when its text changes. */
@@ -234,6 +251,19 @@ onMount(() => {
   display: flex;
   align-items: center;
   gap: 12px;
+}
+.footer > :global(.delivery) {
+  width: 184px;
+  margin-left: auto;
+}
+:global(.simulator) .footer > :global(.delivery + *) {
+  margin-left: 0;
+}
+@media (width < 1000px) {
+  :global(.simulator) .footer {
+    flex-wrap: wrap;
+    row-gap: 4px;
+  }
 }
 i {
   width: 8px;
@@ -267,6 +297,9 @@ u {
 @media (width < 600px) {
   .desk {
     scroll-margin-bottom: 234px;
+  }
+  .footer.footer > :global(.delivery.delivery) {
+    display: none;
   }
   .footer :global(ul) {
     gap: 0 10px;
@@ -327,6 +360,13 @@ u {
   .three :global(section.grid.grid.grid) {
     grid-template: repeat(3, var(--editor-height)) / minmax(0, 1fr);
     grid-auto-rows: var(--panel-row);
+  }
+  /* Equal texts need to be shown whole only once. */
+  .three.compared :global(.sheet) {
+    --height: 790px;
+  }
+  .three.compared :global(section.grid.grid.grid) {
+    grid-template-rows: calc(var(--editor-height) + 100px) repeat(2, var(--editor-height));
   }
   .three :global(.grid.grid.grid > :is(.editor.editor, .tree-panel.tree-panel)) {
     grid-area: auto;

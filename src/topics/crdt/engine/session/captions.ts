@@ -1,4 +1,4 @@
-import { capitalize, formatList } from '#core/format.ts';
+import { capitalize, formatCount, formatList } from '#core/format.ts';
 import { isSameId, listVisible } from '../algorithm.ts';
 import { findIntrusion } from '../interleaving.ts';
 import { splitGraphemes } from '../script.ts';
@@ -206,10 +206,17 @@ function describePosition({ doc, insert }: StepContext): string {
 
 function describeArrival(
   state: SessionState,
-  { kind, to, value }: EventByKind<'arrive' | 'early' | 'duplicate' | 'removed' | 'restored'>,
+  {
+    kind,
+    to,
+    value,
+    releasedCount,
+  }: EventByKind<'arrive' | 'early' | 'duplicate' | 'removed' | 'restored'>,
 ): string {
   const receives = `${getAuthorName(state, to)} receives`;
   const character = quote(value);
+  if (releasedCount)
+    return `${receives} the missing operation on ${character}, and can now also apply ${formatCount(releasedCount, 'buffered operation')}.`;
   switch (kind) {
     case 'early':
       return `${receives} an operation on ${character} before the operations that it depends on, and buffers it.`;
@@ -220,7 +227,9 @@ function describeArrival(
     case 'restored':
       return `${receives} an undo of the deletion of ${character}. The character is restored unless another deletion remains.`;
     case 'arrive':
-      return `${receives} ${character}. ${describeBeat(state, state.merging!)}`;
+      return state.merging
+        ? `${receives} ${character}. ${describeBeat(state, state.merging)}`
+        : `${receives} ${character}, and inserts it at once, because no operation that it depends on is missing.`;
   }
 }
 

@@ -43,23 +43,30 @@ export function deliverAll(
 ): SessionStep {
   const [sender, receiver] = [getReplicaIndex(state, from), getReplicaIndex(state, to)];
   const id = last && refToId(state, last);
+  const networks = state.networks.map((network) => send(network, sender, receiver, id));
+  // The operations after `last` may all have been waiting in the receiver's buffer.
+  const isDrained =
+    !last ||
+    (getReplica(state, 0, to).buffered.length > 0 &&
+      listUndelivered({ ...state, networks }, from, to).length === 0);
   const after: SessionState = {
     ...state,
-    networks: state.networks.map((network) => send(network, sender, receiver, id)),
+    networks,
     focusedAuthor: to,
-    queue: last ? state.queue : state.queue.filter(([a, b]) => a !== from || b !== to),
+    queue: isDrained ? state.queue.filter(([a, b]) => a !== from || b !== to) : state.queue,
     history: [...state.history, { type: 'deliver', from, to, ...(last && { which: last }) }],
   };
   const count = getReplica(after, 0, to).log.length - getReplica(state, 0, to).log.length;
   return { state: after, events: [{ kind: 'delivered', from, to, count }] };
 }
 
-/** Delivers one named operation, which may be early or a duplicate. */
+/** Delivers one named operation, which may be early or a duplicate. `isAlone` omits the beats. */
 export function deliver(
   state: SessionState,
   from: number,
   to: number,
   ref: OperationRef,
+  isAlone = false,
 ): SessionStep {
   const deliveries: DeliveryStatus[] = [];
   const algorithmMerges: AlgorithmMerge[] = [];
@@ -73,7 +80,7 @@ export function deliver(
     );
     const { operation } = message;
     deliveries.push(delivery);
-    if (delivery === 'applied' && operation.kind === 'insert') {
+    if (!isAlone && delivery === 'applied' && operation.kind === 'insert') {
       algorithmMerges.push(
         createAlgorithmMerge(network.algorithm, doc, operation, state.config.detail),
       );
@@ -91,13 +98,19 @@ export function deliver(
     networks,
     merging,
     focusedAuthor: to,
-    history: [...state.history, { type: 'deliver', from, to, which: ref }],
+    history: [
+      ...state.history,
+      { type: 'deliver', from, to, which: ref, ...(isAlone && { alone: true }) },
+    ],
   };
   const kind = deliveries[0] === 'applied' ? APPLIED_EVENT_KINDS[operation.kind] : deliveries[0]!;
   const done = !merging || merging.beatCount === 1;
   const { state: queued, events } = dequeueIfDrained(after, from, to, done);
   const merge: readonly SessionEvent[] = merging ? [{ kind: 'merge', settled: done }] : [];
-  return { state: queued, events: [{ kind, from, to, value }, ...merge, ...events] };
+  const releasedCount =
+    getReplica(state, 0, to).buffered.length - getReplica(after, 0, to).buffered.length;
+  const released = isAlone && releasedCount > 0 && { releasedCount };
+  return { state: queued, events: [{ kind, from, to, value, ...released }, ...merge, ...events] };
 }
 
 /** Removes a direction from the queue once all its operations are delivered and merged. */

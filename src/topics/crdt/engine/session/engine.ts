@@ -55,6 +55,8 @@ function applyAction(state: SessionState, action: SessionAction): SessionStep {
     case 'redo':
       return applyRevert(before, action);
     case 'deliver':
+      if (action.alone && action.which)
+        return deliver(before, action.from, action.to, action.which, true);
       if (state.config.detail === 'edits')
         return deliverAll(before, action.from, action.to, action.which);
       return action.which

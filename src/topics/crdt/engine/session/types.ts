@@ -101,7 +101,13 @@ export const sessionActions = v.variant('type', [
    * Delivers the next operation, or `which`, even early or as a duplicate. At the `edits` detail it
    * delivers all missing operations, or those up to `which`.
    */
-  actionSchema('deliver', { from: author, to: author, which: v.exactOptional(ref) }),
+  actionSchema('deliver', {
+    from: author,
+    to: author,
+    which: v.exactOptional(ref),
+    /** Whether only `which` is delivered, in one frame, at any detail. */
+    alone: v.exactOptional(v.literal(true)),
+  }),
   /** Replays the session with another order of replica IDs. */
   actionSchema('order', { order: authors }),
   /** Changes to the `edits` detail, since a long text has too many comparisons to step through. */
@@ -185,6 +191,8 @@ export type SessionEvent =
       readonly from: number;
       readonly to: number;
       readonly value: string;
+      /** Number of buffered operations that were applied after this one, if it was delivered alone. */
+      readonly releasedCount?: number;
     }
   /** Frame of a merge. `settled` once every featured algorithm has placed the element. */
   | { readonly kind: 'merge'; readonly settled: boolean }

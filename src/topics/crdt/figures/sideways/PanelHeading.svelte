@@ -66,6 +66,10 @@ b {
   font-weight: 700;
   line-height: 19px;
 }
+.active {
+  border-color: var(--active-line);
+  background: var(--active-wash);
+}
 .bad {
   border-color: var(--danger);
   background: color-mix(in oklab, var(--danger) 12%, var(--card));

@@ -2,7 +2,7 @@ import type { Id, ListElement } from '../../engine/algorithm.ts';
 import { findIntrusion, hasConcurrentInserts } from '../../engine/interleaving.ts';
 import { getStepAtBeat } from '../../engine/session/merge.ts';
 import { getReplica, isFullySynced } from '../../engine/session/references.ts';
-import { formatAlgorithm } from '../../engine/session/step-captions.ts';
+import { formatAlgorithm, formatCharacter } from '../../engine/session/step-captions.ts';
 import type { SessionState } from '../../engine/session/types.ts';
 import { getStructure, splitIntoRuns } from '../../engine/structure.ts';
 import type { SessionFrame } from '../../scenarios/scripted-session.ts';
@@ -20,7 +20,7 @@ import { createRows, findRow, type Row, type RowOptions } from './rows.ts';
 
 export interface Badge {
   readonly text: string;
-  readonly tone: 'good' | 'bad' | 'plain';
+  readonly tone: 'good' | 'bad' | 'plain' | 'active';
 }
 
 /** One tree of a picture, with its heading. */
@@ -114,6 +114,16 @@ function layOut(
 const showsCharacters = ({ config }: SessionState): boolean =>
   config.algorithms.length === 1 && config.detail !== 'edits';
 
+/** Creates the badge of a replica in which operations wait for those that they depend on. */
+function createBufferBadge(state: SessionState, author: number): Badge | null {
+  const { buffered } = getReplica(state, 0, author);
+  const first = buffered[0]?.operation;
+  if (!first) return null;
+  const isOneCharacter = buffered.length === 1 && first.kind === 'insert';
+  const subject = isOneCharacter ? formatCharacter(first.value) : buffered.length;
+  return { text: `${subject} buffered`, tone: 'active' };
+}
+
 /**
  * Creates panels for all of three replicas, or for the focused one and the one that sends to it, in
  * the algorithm at this index.
@@ -138,7 +148,8 @@ function createReplicaPanels(input: PanelInput, algorithm: number): readonly Pan
       title: `${name}’s ${kind.startsWith('Fugue') ? `${kind} tree` : kind}`,
       note: getNotes(source.algorithm).rule[0],
       author,
-      badge: isOffline ? { text: 'offline', tone: 'plain' } : null,
+      badge:
+        createBufferBadge(state, author) ?? (isOffline ? { text: 'offline', tone: 'plain' } : null),
       rows: layOut(input, slot, tree, { opensAll: showsCharacters(state) }),
     };
   });

@@ -233,7 +233,7 @@ textarea {
   margin: 0;
   padding: 4px 8px 4px 24px;
   border: 0;
-  font: 500 16px/20px var(--sans);
+  font: 500 var(--editor-font, 16px/20px) var(--sans);
   white-space: pre-wrap;
   overflow-wrap: anywhere;
   unicode-bidi: plaintext;
