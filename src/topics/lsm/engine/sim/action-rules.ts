@@ -75,6 +75,10 @@ function checkCommand(state: SimState, command: Command): string | null {
       if (state.memtable.entries.length > 0) return checkRotate(state);
       if (state.counters.tableBytes > 0) return checkClientIdle(state);
       return 'The store is empty, so there is nothing to compact. Put a key first.';
+    case 'snapshot':
+      return getRefusalReason(state, { type: 'snapshot' });
+    case 'release':
+      return state.snapshots.length > 0 ? null : 'No snapshot is held, so take one first.';
     case 'crash':
       return null;
   }

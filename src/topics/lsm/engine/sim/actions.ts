@@ -26,7 +26,8 @@ const commands = v.variant('kind', [
     /** Makes the range half-open. */
     excludesTo: v.exactOptional(v.literal(true)),
   }),
-  v.strictObject({ kind: v.picklist(['flush', 'compact-all', 'crash']) }),
+  /** `release` ends the oldest snapshot. */
+  v.strictObject({ kind: v.picklist(['flush', 'compact-all', 'crash', 'snapshot', 'release']) }),
 ]);
 export type Command = ActionOf<typeof commands>;
 

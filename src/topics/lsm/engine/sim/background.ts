@@ -173,12 +173,12 @@ function installMove(draft: StepDraft, job: CompactionJob): void {
 
 function installCompaction(draft: StepDraft, job: CompactionJob): void {
   const { state } = draft;
-  const { decision, outputs } = job;
+  const { decision, outputs, oldestSnapshot } = job;
   const { level, inputs } = decision;
   const { counters } = state;
   const read = sum(listInputTables(decision), (table) => table.bytes);
   const written = sum(outputs, (table) => table.bytes);
-  draft.events.push({ kind: 'installed', decision, outputs, written });
+  draft.events.push({ kind: 'installed', decision, outputs, written, oldestSnapshot });
   // The files go before the thread does anything else (`DBImpl::DeleteObsoleteFiles`).
   const deleting = (state.config.timing.deleteMicros ?? 0) * (inputs[0].length + inputs[1].length);
   draft.state = {

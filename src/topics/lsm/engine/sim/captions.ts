@@ -73,6 +73,8 @@ function describeCommand(config: SimConfig, command: Command): string {
     'random-writes': `${RANDOM_WRITE_COUNT} random writes`,
     flush: 'Flush the memtable',
     'compact-all': 'Compact all levels',
+    snapshot: 'Take a snapshot',
+    release: 'Release the oldest snapshot',
     crash: 'Crash the process',
   }[command.kind];
 }

@@ -44,7 +44,7 @@ export function describeBackgroundStep(state: SimState, events: readonly SimEven
     case 'moved':
       return `${nameTable(config, event.table)} moves from L${event.from} to L${event.to} without being rewritten. This is a trivial move.`;
     case 'installed':
-      return describeTrackedKey(state, event) ?? describeInstall(config, event);
+      return describeTrackedKey(state, event) ?? describeInstall(state, event);
     default:
       return `Before it is flushed, the memtable becomes immutable, and a new memtable ${logsWrites(config) ? 'and WAL take' : 'takes'} the next writes.`;
   }
@@ -167,7 +167,21 @@ function describeTrackedKey(
     : `Compaction drops the tombstone, although L${below} still holds an older value.`;
 }
 
-function describeInstall(config: SimConfig, { decision, outputs }: Event<'installed'>): string {
+/** Explains the tombstones that a compaction had to keep for a snapshot; `null` if it has none. */
+function describeHeldTombstone(
+  { snapshots }: SimState,
+  { outputs, oldestSnapshot }: Event<'installed'>,
+): string | null {
+  const held = outputs
+    .flatMap(({ entries }) => entries)
+    .filter(({ type, seq }) => type === 'delete' && seq > oldestSnapshot);
+  if (held.length === 0) return null;
+  const kept = formatUngroupedCount(held.length, 'tombstone');
+  return `Compaction ends. It has kept ${kept}, because an older snapshot ${snapshots.includes(oldestSnapshot) ? 'is' : 'was'} open.`;
+}
+
+function describeInstall(state: SimState, event: Event<'installed'>): string {
+  const [{ config }, { decision, outputs }] = [state, event];
   const inputs = listInputTables(decision);
   const read = sum(inputs, ({ entries }) => entries.length);
   const dropped = read - sum(outputs, ({ entries }) => entries.length);
@@ -178,7 +192,8 @@ function describeInstall(config: SimConfig, { decision, outputs }: Event<'instal
       ? `deletes its ${countTables(inputs.length)} and has no output`
       : `replaces ${countTables(inputs.length)} with ${outputs.length} in L${decision.level + 1}`;
   // A key leaves a compaction entirely only if its newest version was a tombstone.
-  return removed && config.hasLetterKeys
-    ? `Compaction ${result}. The tombstone for ${nameKey(config, removed.key)} is gone.`
-    : `Compaction ${result}. It has dropped ${dropped ? `${dropped} of ${formatUngroupedCount(read, 'entry')}` : 'nothing'}.`;
+  if (removed && config.hasLetterKeys)
+    return `Compaction ${result}. The tombstone for ${nameKey(config, removed.key)} is gone.`;
+  const count = dropped ? `${dropped} of ${formatUngroupedCount(read, 'entry')}` : 'nothing';
+  return describeHeldTombstone(state, event) ?? `Compaction ${result}. It has dropped ${count}.`;
 }

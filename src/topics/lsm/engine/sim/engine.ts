@@ -42,6 +42,7 @@ import { applyCommand, getPendingAction, writeRandomly } from './manual.ts';
 import { getMarkKind, getStepSize, MARK_KINDS, STEP_SIZES } from './marks.ts';
 import { advanceScan } from './range-scan.ts';
 import { crash, recover } from './recovery.ts';
+import { releaseSnapshot, takeSnapshot } from './snapshots.ts';
 import type { SimAction, SimConfig, SimEvent, SimState, Table } from './types.ts';
 
 /** The simulated store: LevelDB's rules, one step at a time. */
@@ -213,28 +214,4 @@ function unfinishedBytes({ job }: SimState): number {
   if (merging === null) return flushing;
   const finished = sum(merging.outputs, ({ bytes }) => bytes);
   return flushing + finished + merging.openBytes;
-}
-
-function takeSnapshot(draft: StepDraft): void {
-  const { state } = draft;
-  draft.events.push({ kind: 'snapshot-taken', seq: state.seq });
-  draft.state = {
-    ...state,
-    snapshots: [...state.snapshots, state.seq],
-    snapshotModels:
-      state.snapshotModels === null || state.acknowledged === null
-        ? state.snapshotModels
-        : [...state.snapshotModels, state.acknowledged],
-  };
-}
-
-function releaseSnapshot(draft: StepDraft, seq: number): void {
-  const { state } = draft;
-  const at = state.snapshots.indexOf(seq);
-  draft.events.push({ kind: 'snapshot-released', seq });
-  draft.state = {
-    ...state,
-    snapshots: state.snapshots.toSpliced(at, 1),
-    snapshotModels: state.snapshotModels === null ? null : state.snapshotModels.toSpliced(at, 1),
-  };
 }

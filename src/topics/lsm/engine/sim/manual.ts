@@ -18,6 +18,7 @@ import { listInputTables } from './merge.ts';
 import { startScan } from './range-scan.ts';
 import { lookUp } from './read.ts';
 import { crash } from './recovery.ts';
+import { releaseSnapshot, takeSnapshot } from './snapshots.ts';
 import type { Command, CompactionJob, Entry, ManualControl, SimAction, SimState } from './types.ts';
 
 /** The reader's commands, and the work that the store does after each. */
@@ -29,9 +30,9 @@ const RANDOM_LETTER_KEYS = 12;
 export function applyCommand(draft: StepDraft, command: Command): void {
   const { kind } = command;
   const before = draft.state.manual;
-  // A read does not interrupt the previous command.
+  // A read or a snapshot does not interrupt the previous command.
   const manual =
-    (kind === 'get' || kind === 'scan') && before
+    ['get', 'scan', 'snapshot', 'release'].includes(kind) && before
       ? before
       : {
           command: kind,
@@ -65,6 +66,12 @@ export function applyCommand(draft: StepDraft, command: Command): void {
     case 'compact-all':
       if (state.memtable.entries.length > 0) rotateMemTable(draft);
       else startCompaction(draft);
+      return;
+    case 'snapshot':
+      takeSnapshot(draft);
+      return;
+    case 'release':
+      releaseSnapshot(draft, state.snapshots[0]!);
       return;
     case 'crash':
       crash(draft);

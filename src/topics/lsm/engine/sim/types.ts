@@ -347,6 +347,7 @@ export type SimEvent = LabEvent &
         readonly decision: CompactionPick<Table>;
         readonly outputs: readonly Table[];
         readonly written: number;
+        readonly oldestSnapshot: number;
       }
     | { readonly kind: 'crashed'; readonly lost: number; readonly logged: number }
     | {

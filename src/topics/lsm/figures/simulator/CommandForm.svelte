@@ -27,10 +27,11 @@ interface Props {
 let { key = $bindable(), hasMore = $bindable(), onlist }: Props = $props();
 const stage = getStage<typeof simEngine>();
 const { frame, frames, controller } = $derived(stage);
-const { config, isCrashed, version } = $derived(frame.state);
+const { config, isCrashed, version, snapshots } = $derived(frame.state);
 const hasTombstoneOnDisk = $derived(
   version.levels.flat().some(({ entries }) => entries.some(({ type }) => type === 'delete')),
 );
+const hasSnapshot = $derived(snapshots.length > 0);
 const scan = $derived(findScan(frame));
 /** Message about a wrong field, until the next input or frame; `null` if there is none. */
 let error = $derived<string | null>(frame && null);
@@ -127,6 +128,10 @@ function paste(event: ClipboardEvent): void {
         <div class="row rare">
           {@render button('flush', 'Flush')}
           {@render button('compact-all', 'Compact all')}
+          {@render button(
+            hasSnapshot ? 'release' : 'snapshot',
+            hasSnapshot ? 'Release' : 'Snapshot',
+          )}
           {@render button('crash', 'Crash')}
         </div>
       {/if}
@@ -145,6 +150,8 @@ function paste(event: ClipboardEvent): void {
     <p class="result">
       Result: {scan.result.map((entry) => nameEntry(config, entry)).join(', ') || 'no keys'}
     </p>
+  {:else if hasSnapshot && !hasMore}
+    <p>To end the snapshot: More…, then Release.</p>
   {:else if config.keyNames && !hasMore}
     <p>Numbers sort by value, then words by bytes.</p>
   {:else if hasTombstoneOnDisk && !hasMore}
@@ -202,6 +209,13 @@ form {
   background: var(--card);
   color: var(--soft);
   cursor: text;
+}
+.rare {
+  --control-padding: 3px;
+}
+/* One button takes and releases the snapshot, and keeps its width. */
+.rare > :global(:is(.snapshot, .release)) {
+  flex-basis: 74px;
 }
 .row > label {
   flex-basis: 66px;

@@ -64,7 +64,7 @@ export function hasPendingFrame(frames: readonly SimFrame[], index: number): boo
  * memtable cannot, so that the SSTables do not depend on how fast the reader types.
  */
 function canOverlap({ manual, memtable, config }: SimState, { kind }: Command): boolean {
-  if (!manual || kind === 'get' || kind === 'crash') return true;
+  if (!manual || ['get', 'crash', 'snapshot', 'release'].includes(kind)) return true;
   if (manual.command === 'random-writes' || manual.command === 'compact-all') return false;
   const hasRoom = memtable.entries.length + 1 < readSettings(config).memtableEntries;
   return hasRoom && (kind === 'put' || kind === 'delete');

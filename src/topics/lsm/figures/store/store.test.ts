@@ -86,7 +86,8 @@ describe.each(['leveled', 'tiered'] as const)('a %s store', (strategy) => {
       const { layout, columns } = draw(index);
       expect(layout.height).toBe(384);
       expect(layout.boxHeight).toBeGreaterThanOrEqual(28);
-      expect(columns.slots).toBeLessThanOrEqual(31);
+      // Snapshots keep further versions of a key, and each needs a slot.
+      expect(columns.slots).toBeLessThanOrEqual(40);
       const faults = layout.rows.flatMap(({ kind, boxes }) => {
         const cells = boxes.flatMap((box) => box.cells);
         return cells.filter(({ x, entry }, i) => {

@@ -88,9 +88,11 @@ function run(newSizes?: Sizes): void {
       <Button onclick={onclose}>Close</Button>
     </div>
     <p {id}>
-      A list runs from the current frame. A scan includes both ends; scan [a, c) excludes c. Put a
-      name with spaces or punctuation in quotes. Comments start with #, // or --. Up to {MAX_OPERATIONS}
-      operations (put, get, delete, scan, flush, compact) on {NAME_LIMITS.keys} keys. Names have up to
+      A list runs from the current frame. A scan includes both ends; scan [a, c) excludes c. A
+      release ends the oldest snapshot. Put a name with spaces or punctuation in quotes. Comments
+      start with #, // or --. Up to {MAX_OPERATIONS}
+      operations (put, get, delete, scan, flush, compact, snapshot, release) on {NAME_LIMITS.keys} keys.
+      Names have up to
       {NAME_LIMITS.characters} characters. Numbers sort by value, then words by UTF-8 bytes: 9, 10, Z,
       a, k10, k9.
     </p>

@@ -2,11 +2,12 @@ import { isNumeric } from '../../../engine/sim/names.ts';
 import { findColonKey } from './colon-keys.ts';
 import { checkName, createPair, createScan, type ListEntry } from './entries.ts';
 import { formatName } from './format.ts';
-import { findVerb, JOINING_WORD, KEY_NOUN, type Verb } from './keywords.ts';
+import { findVerb, isBareVerb, JOINING_WORD, KEY_NOUN, type Verb } from './keywords.ts';
 import { checkLookups, checkProse, isLongWord, refuseWord } from './stray-words.ts';
 import { isMark, isWord, ListError, type Token } from './tokens.ts';
 
-const UNKNOWN_VERB = 'this is not an operation. Use put, get, delete, scan, flush or compact.';
+const UNKNOWN_VERB =
+  'this is not an operation. Use put, get, delete, scan, flush, compact, snapshot or release.';
 const READ_FORMS = { get: 'get(key)', scan: 'scan first..last' } as const;
 /** Verbs that take a key and a value, rather than two keys. */
 const CALL = /(put|set|update)$/i;
@@ -183,7 +184,7 @@ export class ClauseParser {
     const reason =
       this.#previous === 'get' || this.#previous === 'scan'
         ? `the ${this.#previous} ends before this word. Write ${READ_FORMS[this.#previous]}, and start a comment with #`
-        : `${this.#previous === 'flush' ? 'flush' : 'compact'} takes no arguments`;
+        : `${this.#previous!.replace('-all', '')} takes no arguments`;
     throw new ListError(token, `${reason}. If this is a key to put, write a semicolon before it.`);
   }
 
@@ -201,9 +202,9 @@ export class ClauseParser {
     if (isWord(at, /^range$/i) && this.#findVerb() && this.#findVerb() !== 'flush')
       throw new ListError(at, `only a scan takes a range. Write ${READ_FORMS.scan}.`);
     if (verb === 'scan') this.#readScan(at);
-    else if (verb === 'flush' || verb === 'compact-all') {
+    else if (isBareVerb(verb)) {
       if (this.#skip('(') && !this.#skip(')')) throw new ListError(at, 'it takes no arguments.');
-      while (this.#skipWord(/^(the|memtable|all)$/i));
+      while (this.#skipWord(verb === 'release' ? /^(the|snapshot)$/i : /^(the|memtable|all)$/i));
       this.entries.push({ kind: verb, at });
     } else if (this.#skip('(')) this.#readArguments(verb, at);
     else {
@@ -329,6 +330,7 @@ export class ClauseParser {
     const isArgument =
       previous === 'get' ||
       previous === 'scan' ||
+      ((previous === 'snapshot' || previous === 'release') && nameCount === 1) ||
       (previous === 'compact-all' && (!hasSeries || nameCount < 3)) ||
       (previous === 'flush' && !hasSeries && nameCount === 1);
     if (isArgument) this.#refuseArgument(first);

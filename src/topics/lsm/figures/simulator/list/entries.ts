@@ -1,5 +1,5 @@
 import { compareNames, isShortName, NAME_LIMITS } from '../../../engine/sim/names.ts';
-import { TOMBSTONE } from './keywords.ts';
+import { type BareVerb, TOMBSTONE } from './keywords.ts';
 import { isWord, ListError, type Token } from './tokens.ts';
 
 /** An operation with the reader's names. */
@@ -12,7 +12,7 @@ export type Operation =
       readonly to: string | null;
       readonly excludesTo?: true;
     }
-  | { readonly kind: 'flush' | 'compact-all' };
+  | { readonly kind: BareVerb };
 
 /** An operation of a typed list. `at` is its first token. */
 export type ListEntry = Operation & { readonly at: Token };

@@ -25,7 +25,7 @@ export function formatOperation(operation: Operation, write = formatName): strin
     if (operation.excludesTo) return `scan [${from || '..'}${from && ', '}${to})`;
     return ['scan', from && `from ${from}`, to && `to ${to}`].filter(Boolean).join(' ');
   }
-  if (!('key' in operation)) return operation.kind === 'flush' ? 'flush' : 'compact';
+  if (!('key' in operation)) return operation.kind.replace('-all', '');
   const value = 'value' in operation && operation.value ? `=${write(operation.value)}` : '';
   return `${operation.kind} ${write(operation.key)}${value}`;
 }

@@ -2,7 +2,13 @@ import { isWord, type Token } from './tokens.ts';
 
 /** The words of a list that are not names, unless they are in quotes. */
 
-export type Verb = 'put' | 'get' | 'delete' | 'scan' | 'flush' | 'compact-all';
+const BARE_VERBS = ['flush', 'compact-all', 'snapshot', 'release'] as const;
+/** Verb that takes no arguments. */
+export type BareVerb = (typeof BARE_VERBS)[number];
+export type Verb = 'put' | 'get' | 'delete' | 'scan' | BareVerb;
+
+export const isBareVerb = (verb: string | null): verb is BareVerb =>
+  BARE_VERBS.some((each) => each === verb);
 
 const VERB_WORDS: Readonly<Record<Verb, string>> = {
   put: 'put|set|insert|add|write|update',
@@ -11,6 +17,8 @@ const VERB_WORDS: Readonly<Record<Verb, string>> = {
   scan: 'scan|range',
   flush: 'flush',
   'compact-all': 'compact|compaction|merge',
+  snapshot: 'snapshot|getSnapshot',
+  release: 'release|releaseSnapshot',
 };
 const VERB_PATTERNS = Object.entries(VERB_WORDS).map(
   ([verb, words]) => [verb as Verb, new RegExp(`^(\\w+\\.)?(${words})$`, 'i')] as const,

@@ -298,3 +298,41 @@ test.each(simulator.presets.filter((id) => id.startsWith('empty')))(
     expect(await typist.followLink()).toEqual(typist.state);
   },
 );
+
+function getClosingCaption({ stage }: Typist): string {
+  const { state, events } = stage.frames.findLast((frame) =>
+    frame.events.some(({ kind }) => kind === 'installed'),
+  )!;
+  return simEngine.caption(state, events);
+}
+
+test('a snapshot keeps a tombstone and its value, until it is released', async () => {
+  const typist = new Typist();
+  expect(typist.type('cat=1 dog=2 snapshot; delete cat; compact')).toBeNull();
+  expect(typist.listLevels().flat()).toEqual(['cat=del cat=1 dog=2']);
+  expect(getClosingCaption(typist)).toMatch(/1 tombstone.*snapshot/);
+
+  expect(typist.type('release snapshot; ant=3; compact')).toBeNull();
+  expect(typist.listLevels().flat()).toEqual(['ant=3 dog=2']);
+  expect(getClosingCaption(typist)).not.toMatch(/snapshot/);
+  expect(await typist.followLink()).toEqual(typist.state);
+
+  const copy = new Typist();
+  expect(copy.type(rebuildList(typist.stage))).toBeNull();
+  expect(copy.state).toEqual(typist.state);
+});
+
+test('a snapshot that follows the delete is no reason to keep its tombstone', () => {
+  const typist = new Typist();
+  expect(typist.type('cat=1 dog=2; delete cat; snapshot; compact')).toBeNull();
+  expect(typist.listLevels().flat()).toEqual(['dog=2']);
+  expect(getClosingCaption(typist)).not.toMatch(/snapshot/);
+});
+
+test('a release ends the oldest snapshot, and needs one', () => {
+  const typist = new Typist();
+  expect(typist.type('a=1; take a snapshot; a=2; snapshot(); release the snapshot')).toBeNull();
+  expect(typist.state.snapshots).toEqual([2]);
+  expect(typist.type('release; release')).toMatch(/No snapshot/);
+  expect(typist.type('release 2')).toMatch(/release takes no arguments/);
+});

@@ -61,8 +61,9 @@ export function cleanText(text: string): string {
 
 /** A bullet or number at the start of a line, and a full stop at its end. */
 const DECORATION = /^\s*(?:[*•]|-(?=\s+\S)|\d+[.)](?=\s+\S))\s+|(?<!\.)\.\s*$/g;
-/** Forms in which a colon is part of a key, as in “user:1”, or in which the arguments have labels. */
+/** Forms in which a colon is part of a key, as in “user:1”, or which have labels or further words. */
 const REWRITES: readonly (readonly [RegExp, string])[] = [
+  [/\btake\s+(?:a\s+)?(?=snapshot\b)/gi, ''],
   [/\bkey\s*[=:]\s*("[^"]*"|[^\s,]+)[\s,]+val(?:ue)?\s*[=:]/gi, '$1='],
   [/\b((?:get|delete)[\s(]+)key\s*[=:]/gi, '$1'],
   [/(^|[\s,;])(\w+(?::\w+)+)(?=\s*(?:=|->|→))/g, '$1"$2"'],

@@ -17,7 +17,7 @@ export const getScenario = (id: string): AnyScenario =>
 
 export const BUTTONS = [
   ...['put', 'put', 'put', 'get', 'get', 'delete', 'delete'],
-  ...['random-writes', 'flush', 'compact-all', 'crash', 'scan'],
+  ...['random-writes', 'flush', 'compact-all', 'crash', 'scan', 'snapshot', 'release'],
 ] as readonly Command['kind'][];
 
 /** A simulator without its page. */
