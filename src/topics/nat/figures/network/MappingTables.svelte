@@ -31,7 +31,12 @@ provideFacts(() =>
   {#each getTables() as table (table.device)}
     {@const { device, name, isFirewall, hasForward, entries, hiddenCount, unmatchedSource } = table}
     {@const isAllTcp = entries.length > 0 && entries.every(({ isTcp }) => isTcp)}
-    <div class="device" class:current={table.isCurrent} class:firewall={isFirewall}>
+    <div
+      class="device"
+      class:current={table.isCurrent}
+      class:firewall={isFirewall}
+      class:shared={device === 'carrier'}
+    >
       <table data-device-table={device}>
         <caption>
           <b>{name}: {isFirewall ? 'state' : 'mapping'} table</b>
@@ -54,7 +59,11 @@ provideFacts(() =>
               data-part-of={entry.tone === 'plain' ? undefined : 'packet'}
               data-current={entry.tone !== 'plain' || undefined}
             >
-              <td><span class="ip">{entry.privateIp}</span>{entry.privatePort}</td>
+              <td>
+                {#if entry.owner}<b>{entry.owner}</b>{/if}<span class="ip">
+                  {entry.privateIp}
+                </span>{entry.privatePort}
+              </td>
               {#if !isFirewall}<td>{entry.publicPort}</td>{/if}
               <td>
                 {entry.remoteAddress}<span class="port">{entry.remotePort}</span>{entry.isTcp &&
@@ -112,6 +121,11 @@ provideFacts(() =>
 .firewall {
   --host-width: 13.2em;
 }
+/* A shared NAT's entries start with their host's letter. */
+.shared {
+  --owner-width: 0.9em;
+  --host-width: 12.4em;
+}
 table {
   width: 100%;
   border-collapse: collapse;
@@ -147,7 +161,9 @@ td {
   line-height: var(--row);
   letter-spacing: -0.04em;
 }
-.private,
+.private {
+  width: calc(3.6em + 10px + var(--owner-width, 0px));
+}
 .public {
   width: calc(3.6em + 10px);
 }

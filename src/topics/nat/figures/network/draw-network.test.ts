@@ -95,6 +95,28 @@ describe.each(ORIENTATIONS)('%s', (orientation) => {
     }
   });
 
+  test('a hole in a shared wall has one owner, and names it', () => {
+    const frames = runScenario('same-carrier');
+    const { holes } = drawRun(frames, getFullCast(frames[0]!.state)).at(-1)![orientation];
+    const shared = holes.filter(({ id }) => id.startsWith('hole carrier'));
+    // A's TCP mapping and B's UDP mapping both have port 40002.
+    expect(shared.map(({ text }) => text).sort()).toEqual([
+      'A :40001',
+      'A :40002 TCP',
+      'B :40002',
+      'B :40003 TCP',
+    ]);
+  });
+
+  test.each([
+    ['same-carrier', 'no hairpinning'],
+    ['same-carrier-hairpin', 'hairpin'],
+  ])('the turn at the shared wall of %s is labelled “%s”', (id, text) => {
+    const frames = runScenario(id);
+    const { labels } = drawRun(frames, getFullCast(frames[0]!.state)).at(-1)![orientation];
+    expect(labels.filter((label) => label.text.includes('hairpin'))).toMatchObject([{ text }]);
+  });
+
   test('a hole keeps its place while other holes open', () => {
     const frames = runScenario('home-and-phone');
     const holes = drawRun(frames, findCast(frames)).flatMap((scenes) => scenes[orientation].holes);

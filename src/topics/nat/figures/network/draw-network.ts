@@ -12,6 +12,7 @@ import { getHistory, getRoute, listPacketEvents, type NetFrame } from './history
 import type { Layout } from './layout.ts';
 import { drawOpenings } from './openings.ts';
 import { findOwnAddress } from './own-address.ts';
+import { type Context, getRefusedTurn } from './places.ts';
 import { drawPackets, drawSignal, type PacketToken } from './traffic.ts';
 import { drawBlockedPath, drawTurnServer, writeRelayedPort } from './turn-server.ts';
 
@@ -21,9 +22,13 @@ export interface NetworkScene extends Scene {
   readonly packets: readonly PacketToken[];
 }
 
-/** Tests whether a frame shows the relay. Hosts connect to it long before they need it. */
+/**
+ * Tests whether a frame shows the mappings for the relay. Hosts connect to it long before they need
+ * it, and at a shared wall these idle mappings would cross the direct path.
+ */
 export function showsRelay(cast: Cast, frames: readonly NetFrame[], index: number): boolean {
-  if (cast.showsIdleRelay || getHistory(frames, index).hasUsedRelay) return true;
+  if (cast.showsIdleRelay && !cast.topology.devices.carrier) return true;
+  if (getHistory(frames, index).hasUsedRelay) return true;
   const frame = frames[index]!;
   const packets = [...listPacketEvents(frame), ...listInFlight(frame.state.net)];
   return packets.some(({ packet }) => packet.payload.is === 'syn');
@@ -49,6 +54,18 @@ function writeStunResults({ orientation, cast, walls, hosts }: Layout, net: NetS
     ];
   });
   return { labels };
+}
+
+/** Says why a shared NAT has dropped a packet for its own public address. */
+function writeRefusedTurn({ layout, history }: Context): Layer {
+  const wall = layout.walls.find(({ side }) => !side);
+  if (!wall || !history.drops.some(({ event }) => event.reason.code === 'no-hairpin')) return {};
+  const { x, y } = getRefusedTurn(wall);
+  const place =
+    layout.orientation === 'wide'
+      ? ({ x, y: y + 40, anchor: 'middle' } as const)
+      : ({ x, y: y + 4, dx: 40, anchor: 'start' } as const);
+  return { labels: [{ ...place, id: 'no hairpin', kind: 'wrong', text: 'no hairpinning' }] };
 }
 
 /** Returns the ID of the part from which the packet of a frame starts, if it is new. */
@@ -80,14 +97,14 @@ export function drawNetwork(
       ? abbreviate(net)
       : formatEndpoint;
 
-  const layers = [...backdrop, writeStunResults(layout, net)];
+  const layers = [...backdrop, writeStunResults(layout, net), writeRefusedTurn(context)];
   const relay = layout.servers.find(({ id }) => id === 'relay');
   if (layout.turn) {
     const allocation = findAllocation(net);
     const isChanged = allocation !== findAllocation((frames[index - 1] ?? frame).state.net);
     layers.push(drawTurnServer(layout, { allocation, isChanged, used, format }));
     if (!cast.turn!.hasDirectPath && !signal) layers.push(drawBlockedPath(layout));
-  } else if (relay && context.showsRelay) {
+  } else if (relay && (cast.showsIdleRelay || context.showsRelay)) {
     layers.push(drawServer(layout, relay, !cast.showsIdleRelay));
     if (cast.turn) layers.push(writeRelayedPort(layout, relay, findAllocation(net)));
   }

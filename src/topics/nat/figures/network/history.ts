@@ -2,7 +2,7 @@ import { processInbound } from '../../engine/net/nat-device.ts';
 import type { NetEvent, NetState, Packet } from '../../engine/net/types.ts';
 import { findAllocation } from '../../engine/traversal/turn.ts';
 import type { DropEvent } from '../../engine/traversal/types.ts';
-import { assignSlots, type Slots } from './slots.ts';
+import { assignSlots, nameHole, type Slots } from './slots.ts';
 
 /** What the picture remembers of earlier frames. Each frame extends its predecessor's history. */
 
@@ -22,6 +22,7 @@ export interface Stop {
   readonly node: string;
   readonly port: number | null;
   readonly ip?: string;
+  readonly protocol?: Packet['protocol'];
 }
 
 export interface Route {
@@ -87,6 +88,7 @@ export function findWorkingRoute({ tables }: NetState, { working }: History): Ro
 }
 
 function getStop(net: NetState, event: PacketEvent): Stop | null {
+  const { protocol } = event.packet;
   switch (event.kind) {
     case 'receive':
       return { node: event.host, ...event.packet.to };
@@ -94,10 +96,10 @@ function getStop(net: NetState, event: PacketEvent): Stop | null {
       return { node: event.device, port: event.outside?.port ?? null };
     case 'map': {
       const mapping = net.tables[event.device]!.mappings.find(({ id }) => id === event.mapping);
-      return { node: event.device, port: mapping?.outside.port ?? null };
+      return { node: event.device, port: mapping?.outside.port ?? null, protocol };
     }
     case 'pass':
-      return { node: event.device, port: event.packet.to.port };
+      return { node: event.device, port: event.packet.to.port, protocol };
     case 'rewrite':
       return net.topology.devices[event.device]!.rules.translation === 'clat'
         ? { node: event.device, port: null }
@@ -166,7 +168,9 @@ function extendHistory(before: History, frame: NetFrame): History {
   for (const id of routes.keys()) if (!live.includes(id)) routes.delete(id);
   const stops = events.flatMap((event) => getStop(net, event) ?? []);
   const slots = Object.keys(net.tables).map((device) => {
-    const used = stops.flatMap(({ node, port }) => (node === device && port !== null ? port : []));
+    const used = stops.flatMap(({ node, port, protocol }) =>
+      node === device && port !== null ? nameHole(node, port, protocol) : [],
+    );
     return [device, assignSlots(net, device, before.slots[device] ?? [], used)];
   });
   return { routes, drops, working, toRelay, hasUsedRelay, slots: Object.fromEntries(slots) };

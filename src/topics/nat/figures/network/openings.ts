@@ -6,7 +6,7 @@ import { attachLayer, type Label, type Layer, type Pipe } from '../picture/scene
 import type { Stop } from './history.ts';
 import type { WallPlace } from './layout.ts';
 import { type Context, findHole, findWall, getHairpinTurn, goOutward, locate } from './places.ts';
-import { getOwner, parseRemote, servesRelay } from './slots.ts';
+import { getOwner, nameHole, parseRemote, servesRelay } from './slots.ts';
 
 /** A hole in its wall for each public port, and a pipe from it for each entry of its filter. */
 
@@ -46,12 +46,15 @@ function findTarget(
   const realm = net.topology.realms[wall.device.outsideRealm]!;
   const node = realm.nodeByIp[ip] ?? realm.gateway;
   if (node === null) return null;
-  if (node !== realm.gateway) return { node, port, ip };
+  const { protocol } = mapping;
+  if (node !== realm.gateway) return { node, port, ip, protocol };
   const outer = net.tables[node]!.mappings.find(
-    ({ inside, destinationScope }) =>
-      isSameEndpoint(inside, mapping.outside) && covers(destinationScope, ip, port),
+    (each) =>
+      each.protocol === protocol &&
+      isSameEndpoint(each.inside, mapping.outside) &&
+      covers(each.destinationScope, ip, port),
   );
-  return { node, port: outer?.outside.port ?? null };
+  return { node, port: outer?.outside.port ?? null, protocol };
 }
 
 /** Tests whether the hole at the other end accepts packets from this one. */
@@ -133,6 +136,14 @@ function nameRelaySocket({ layout, net }: Context, { wall, hole, side }: Opening
   return { labels };
 }
 
+/** Names the turn of the pipes at a shared wall. On a phone, the wall's name is beside the turn. */
+function nameHairpin({ layout }: Context, wall: WallPlace, turn: Point): Label {
+  const common = { id: 'hairpin', kind: 'name', text: 'hairpin' } as const;
+  return layout.orientation === 'wide'
+    ? { ...common, x: turn.x, y: turn.y - 15, anchor: 'middle' }
+    : { ...common, x: wall.from.x, y: turn.y + 4, dx: 14, anchor: 'start' };
+}
+
 /** Draws one entry, and names its source if that is the other host. */
 function drawEntry(
   context: Context,
@@ -159,7 +170,13 @@ function drawEntry(
 
   const end = locate(context, target, mapping);
   const far = findWall(layout, target.node);
-  if (far === wall) return { pipes: [createPipe(getHairpinTurn(wall, hole, end))] };
+  if (far === wall) {
+    const turn = getHairpinTurn(wall, hole, end);
+    return {
+      pipes: [createPipe(turn)],
+      labels: wall.side ? [] : [nameHairpin(context, wall, turn)],
+    };
+  }
   if (far?.device.insideRealm === wall.device.outsideRealm) return { pipes: [createPipe(end)] };
   if (!far && !layout.hosts.some(({ id }) => id === target.node)) {
     const to = moveTowards(
@@ -207,7 +224,8 @@ function listOpenings(context: Context): readonly Opening[] {
   const { net, layout, showsRelay } = context;
   return layout.walls.flatMap((wall) =>
     net.tables[wall.device.id]!.mappings.flatMap((mapping) => {
-      const hole = findHole(context, { node: wall.device.id, port: mapping.outside.port });
+      const { outside, protocol } = mapping;
+      const hole = findHole(context, { node: wall.device.id, port: outside.port, protocol });
       if (!hole || (!showsRelay && servesRelay(net.topology, mapping))) return [];
       return [{ wall, mapping, hole, side: wall.side ?? getOwner(net, wall.device.id, mapping) }];
     }),
@@ -224,12 +242,16 @@ export function drawOpenings(context: Context, used: readonly Stop[]): readonly 
     const { wall, mapping, hole, side } = opening;
     const [{ id: node }, { port }] = [wall.device, mapping.outside];
     const isOpen = openings.some((each) => each.hole === hole && acceptsAnyone(each.mapping));
-    const isUsed = used.some((stop) => stop.node === node && stop.port === port);
+    const name = nameHole(node, port, mapping.protocol);
+    const isUsed = used.some(
+      (stop) =>
+        stop.node === node && stop.port === port && nameHole(node, port, stop.protocol) === name,
+    );
     const holes = [
       {
         ...hole,
-        id: `hole ${node} ${port}`,
-        text: `:${port}`,
+        id: `hole ${node} ${name}`,
+        text: wall.side ? `:${name}` : `${side.toUpperCase()} :${name}`,
         part: `port ${port}`,
         side,
         isOpen,

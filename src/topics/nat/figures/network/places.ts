@@ -3,7 +3,7 @@ import { TURN_PORT } from '../../engine/pair.ts';
 import { getDistance, mix, moveTowards, type Point } from '../picture/geometry.ts';
 import type { History, Stop } from './history.ts';
 import type { Layout, WallPlace } from './layout.ts';
-import { listPreferredSlots } from './slots.ts';
+import { listPreferredSlots, nameHole } from './slots.ts';
 
 /** Where the stops of a route are in the picture. */
 
@@ -11,7 +11,7 @@ export interface Context {
   readonly net: NetState;
   readonly layout: Layout;
   readonly history: History;
-  /** Whether the relay is drawn, with the holes that lead to it. */
+  /** Whether the holes that lead to the relay are drawn. */
   readonly showsRelay: boolean;
 }
 
@@ -26,13 +26,18 @@ const HEAD = [13, 14] as const;
 const CLOSED_WALL = [12, 12] as const;
 /** Distance from a shared wall at which a hairpinned packet turns. */
 const HAIRPIN_REACH = 44;
+const REFUSAL_GAP = 24;
 
 export const findWall = ({ walls }: Layout, id: string): WallPlace | undefined =>
   walls.find(({ device }) => device.id === id);
 
 /** Returns the position of a port's hole; `undefined` if the wall shows none. */
-export function findHole({ history, layout }: Context, { node, port }: Stop): Point | undefined {
-  const slot = port === null ? -1 : (history.slots[node]?.indexOf(port) ?? -1);
+export function findHole(
+  { history, layout }: Context,
+  { node, port, protocol }: Stop,
+): Point | undefined {
+  const slot =
+    port === null ? -1 : (history.slots[node]?.indexOf(nameHole(node, port, protocol)) ?? -1);
   return findWall(layout, node)?.slots[slot];
 }
 
@@ -65,6 +70,12 @@ export function locate(context: Context, stop: Stop, mapping?: Mapping): Place {
 export function getHairpinTurn({ outward }: WallPlace, from: Point, to: Point): Place {
   const { x, y } = mix(from, to, 0.5);
   return { x: x + outward.x * HAIRPIN_REACH, y: y + outward.y * HAIRPIN_REACH, size: [0, 0] };
+}
+
+/** Returns the point inside a shared wall at which a packet ends if the NAT has no hairpinning. */
+export function getRefusedTurn({ from, to, outward }: WallPlace): Point {
+  const { x, y } = mix(from, to, 0.5);
+  return { x: x - outward.x * REFUSAL_GAP, y: y - outward.y * REFUSAL_GAP };
 }
 
 export function listWaypoints(context: Context, stops: readonly Stop[]): readonly Place[] {

@@ -3,8 +3,12 @@ import type { Mapping, NetState, Topology } from '../../engine/net/types.ts';
 
 /** Which public port has which place on a wall. A hole keeps its place for as long as it exists. */
 
-/** The port in each place of one wall; `null` where the wall is closed. */
-export type Slots = readonly (number | null)[];
+/** The name of the hole in each place of one wall; `null` where the wall is closed. */
+export type Slots = readonly (string | null)[];
+
+/** Names a port's hole. On a shared wall, the TCP and UDP ports of one number can have two owners. */
+export const nameHole = (device: string, port: number, protocol?: Mapping['protocol']): string =>
+  device === 'carrier' && protocol === 'tcp' ? `${port} TCP` : `${port}`;
 
 /** Returns the IP address of a filter's `ip` or `ip:port`, with the port if it has one. */
 export function parseRemote(remote: string): { readonly ip: string; readonly port: number | null } {
@@ -41,10 +45,10 @@ export function listPreferredSlots(
   const { hosts } = net.topology;
   const isRelay = mapping !== undefined && servesRelay(net.topology, mapping);
   if (device === 'carrier') {
-    const order = isRelay ? [1, 0, 2, 3] : [0, 1, 2, 3];
+    const order = isRelay ? [0, 1, 3, 2] : [1, 0, 2, 3];
     const isOfB = mapping && getOwner(net, device, mapping) === 'b';
-    // Both hosts have their hole for the STUN server nearer to it than their hole for the relay.
-    return isOfB ? order.map((slot) => (slot + 2) % 4) : order;
+    // The hosts' own holes are neighbours, so that nothing lies inside the hairpin between them.
+    return isOfB ? order.map((slot) => 3 - slot) : order;
   }
   if (!hosts.b) return [0, 1, 2, 3];
   if (hosts.relay?.agent.is === 'turn-server') return [0, 1];
@@ -52,28 +56,27 @@ export function listPreferredSlots(
 }
 
 /**
- * Frees the places of expired ports, and gives one to each new port. On a full wall, a port in `used`
+ * Frees the places of expired ports, and gives one to each new port. On a full wall, a hole in `used`
  * takes the place of the port that expires first.
  */
 export function assignSlots(
   net: NetState,
   device: string,
   before: Slots,
-  used: readonly number[],
+  used: readonly string[],
 ): Slots {
   const { mappings } = net.tables[device]!;
-  const getExpiry = (port: number | null | undefined): number =>
-    Math.max(
-      0,
-      ...mappings.flatMap(({ outside, expires }) => (outside.port === port ? expires : [])),
-    );
-  const slots = before.map((port) => (getExpiry(port) > 0 ? port : null));
+  const getHole = ({ outside, protocol }: Mapping): string =>
+    nameHole(device, outside.port, protocol);
+  const getExpiry = (hole: string | null | undefined): number =>
+    Math.max(0, ...mappings.flatMap((each) => (getHole(each) === hole ? each.expires : [])));
+  const slots = before.map((hole) => (getExpiry(hole) > 0 ? hole : null));
   for (const mapping of mappings.toReversed()) {
-    const { port } = mapping.outside;
-    if (slots.includes(port)) continue;
+    const hole = getHole(mapping);
+    if (slots.includes(hole)) continue;
     const preferred = listPreferredSlots(net, device, mapping);
     const oldest = preferred.toSorted((a, b) => getExpiry(slots[a]) - getExpiry(slots[b]))[0]!;
-    if (!slots[oldest] || used.includes(port)) slots[oldest] = port;
+    if (!slots[oldest] || used.includes(hole)) slots[oldest] = hole;
   }
   return slots;
 }

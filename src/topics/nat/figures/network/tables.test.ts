@@ -55,3 +55,14 @@ test('each filter rule of a mapping shows its own time', () => {
     { remotePort: ':40002', timeLeft: '29 s' },
   ]);
 });
+
+test('a shared NAT’s table names the owner of each entry, and omits an unused relay', () => {
+  const [, carrier] = createLastTables(runScenario('same-carrier-hairpin'));
+  expect(carrier!.hiddenCount).toBe(0);
+  expect(carrier!.entries.map(({ owner, publicPort }) => owner + publicPort).sort()).toEqual([
+    'A:40001',
+    'A:40001',
+    'B:40002',
+    'B:40002',
+  ]);
+});

@@ -9,13 +9,15 @@ import type { Cast } from './cast.ts';
 import { showsRelay } from './draw-network.ts';
 import { type Focus, findFocus } from './focus.ts';
 import { getHistory, getRoute, type NetFrame } from './history.ts';
-import { parseRemote, servesRelay } from './slots.ts';
+import { getOwner, parseRemote, servesRelay } from './slots.ts';
 
 /** Entry of a device's table. Each port is written with its colon. */
 export interface EntryView {
   readonly id: number;
   /** Key in actions; `null` for a port mapping, which stays until its lifetime ends. */
   readonly key: string | null;
+  /** Letter of the host that the entry serves, if both are behind the device; else empty. */
+  readonly owner: string;
   readonly privateIp: string;
   readonly privatePort: string;
   readonly publicPort: string;
@@ -78,7 +80,12 @@ function splitRemote(remote: string): readonly [address: string, port: string] {
   return port === null ? [remote, ':any'] : [remote.slice(0, remote.lastIndexOf(':')), `:${port}`];
 }
 
-function createEntry(row: TableRow, now: number, tone: EntryView['tone']): EntryView {
+function createEntry(
+  net: NetState,
+  device: string,
+  row: TableRow,
+  tone: EntryView['tone'],
+): EntryView {
   const { id, key, mapping, filterRule, localFlow } = row;
   const remote = localFlow ? formatEndpoint(localFlow.remote) : (filterRule?.remote ?? '*');
   const [remoteAddress, remotePort] = splitRemote(remote);
@@ -88,13 +95,14 @@ function createEntry(row: TableRow, now: number, tone: EntryView['tone']): Entry
   return {
     id,
     key: mapping?.isExplicit ? null : key,
+    owner: mapping && device === 'carrier' ? getOwner(net, device, mapping).toUpperCase() : '',
     privateIp,
     privatePort,
     publicPort: `:${(mapping ?? localFlow!).outside.port}`,
     remoteAddress,
     remotePort,
     isTcp: (mapping ?? localFlow!).protocol === 'tcp',
-    timeLeft: formatTimeLeft((filterRule ?? mapping ?? localFlow!).expires - now),
+    timeLeft: formatTimeLeft((filterRule ?? mapping ?? localFlow!).expires - net.now),
     tone,
   };
 }
@@ -150,7 +158,7 @@ export function createTables(
     const mismatch = rejected && findPortMismatch(net, device, rejected);
     const all = listEntries(net, device, hasRelay).map((row) => {
       const tone = row.id === mismatch?.id ? 'mismatch' : used.includes(row.id) ? 'used' : 'plain';
-      return createEntry(row, net.now, tone);
+      return createEntry(net, device, row, tone);
     });
     const hidden = all
       .filter(({ tone }) => tone === 'plain')

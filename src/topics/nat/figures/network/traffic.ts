@@ -21,6 +21,7 @@ import {
   type Context,
   findHole,
   findWall,
+  getRefusedTurn,
   goOutward,
   listWaypoints,
   locate,
@@ -54,10 +55,12 @@ function locateNext(context: Context, packet: Packet, realm: string, last: Stop)
   if (node === null)
     return { ...goOutward(layout, last, locate(context, last), 120), size: [0, 0] };
   const device = net.topology.devices[node];
-  if (!device || device.insideRealm !== realm) return locate(context, { node, ...packet.to });
+  const { protocol } = packet;
+  if (!device || device.insideRealm !== realm)
+    return locate(context, { node, ...packet.to, protocol });
   const result = processOutbound(device, net.tables[node]!, packet, net.now, net.random, 0);
   const mapping = result.ok && device.rules.translation !== 'clat' ? result.mapping : undefined;
-  return locate(context, { node, port: mapping?.outside.port ?? null }, mapping);
+  return locate(context, { node, port: mapping?.outside.port ?? null, protocol }, mapping);
 }
 
 /** Places a packet just after its last stop. */
@@ -99,16 +102,20 @@ function followDrop(context: Context, { event, stops }: PastDrop): Journey {
   const last = stops.at(-1)!;
   if (realms[where])
     return leave(context, stops, packet, where, event.reason.code === 'no-route' ? LOST_GAP : GAP);
+  const wall = findWall(context.layout, where);
+  if (event.reason.code === 'no-hairpin' && wall && !wall.side) {
+    const [points, cross] = [listWaypoints(context, stops), getRefusedTurn(wall)];
+    return { points: [...points, cross], angle: getAngle(points.at(-1)!, cross) };
+  }
   const isHairpin = devices[where]?.pool.includes(packet.to.ip) && event.reason.code !== 'by-hand';
   if (last.node === where && !isHairpin) return approach(listWaypoints(context, stops));
   const lastRealm = hosts[last.node]?.realm ?? devices[last.node]!.outsideRealm;
   const isOutbound = lastRealm === devices[where]?.insideRealm;
   const places = listWaypoints(context, [
     ...stops,
-    { node: where, ...packet.to, ...(isOutbound && { port: null }) },
+    { node: where, ...packet.to, protocol: packet.protocol, ...(isOutbound && { port: null }) },
   ]);
   const [from, to] = places.slice(-2) as [Place, Place];
-  const wall = findWall(context.layout, where);
   if (!wall?.side || isOutbound || from.x === to.x || from.y === to.y) return approach(places);
   // A packet that comes at a slant stops beside the hole, and so clear of that hole's own pipe.
   const isWide = context.layout.orientation === 'wide';

@@ -20,6 +20,9 @@ import { createTables, type TableView } from '../network/tables.ts';
 import { drawRun, listSceneFaults } from '../testing/scenes.ts';
 import { countSimulatorRows, toggleTurn, WAIT_CONTROLS } from './controls.ts';
 
+/** Returns a hole's port, without the owner and protocol that a shared wall adds. */
+const readPort = (text: string): string | undefined => /:\d+/.exec(text)?.[0];
+
 /** The simulator's picture and tables agree with the engine and the caption in random runs. */
 
 const ACTION_COUNT = 200;
@@ -106,7 +109,9 @@ const PROPERTIES: Readonly<Record<string, (shown: Shown) => readonly unknown[]>>
     if (event?.kind !== 'map' && event?.kind !== 'pass') return [];
     const table = tables.find(({ device }) => device === event.device);
     const entry = table?.entries.find(({ id }) => id === event.permission);
-    const hasHole = scene.holes.some(({ text, isUsed }) => isUsed && text === entry?.publicPort);
+    const hasHole = scene.holes.some(
+      ({ text, isUsed }) => isUsed && readPort(text) === entry?.publicPort,
+    );
     return entry?.tone === 'used' && hasHole ? [] : [event.device];
   },
   'the table of a device that the caption starts with is shown': ({ frame, caption, tables }) =>
@@ -116,7 +121,7 @@ const PROPERTIES: Readonly<Record<string, (shown: Shown) => readonly unknown[]>>
   'each hole is a port of its device': ({ frame, scene }) =>
     scene.holes.filter(({ id, text }) => {
       const table = frame.state.net.tables[id.split(' ')[1]!];
-      return table && !table.mappings.some(({ outside }) => text === `:${outside.port}`);
+      return table && !table.mappings.some(({ outside }) => readPort(text) === `:${outside.port}`);
     }),
   'each entry is either counted as older, or shown with its values': ({ frame, tables }) =>
     tables.filter(({ device, entries, hiddenCount }) => {
