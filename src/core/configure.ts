@@ -149,8 +149,9 @@ export function changeConfig(timeline: Timeline, change: ConfigChange): Configur
   const counterpart = goesToEnd ? last : Math.min(counterparts[frame] ?? frame, last);
   const { parent, origin: earlierOrigin = parent ?? 0 } = getBranch(timeline, change.branch);
   const origin = existing ? change.branch : repeats === id ? earlierOrigin : repeats;
+  const kept = branch.id === timeline.nextId ? dropSuperseded(timeline, change.branch) : timeline;
   const stored =
-    existing?.id === change.branch ? timeline : storeBranch(timeline, { ...branch, origin });
+    existing?.id === change.branch ? timeline : storeBranch(kept, { ...branch, origin });
   const presses = { ...Object.fromEntries(repeated.map((at) => [at, false])), ...branch.presses };
   return {
     timeline: addPresses({ timeline: stored, branch: branch.id }, presses),
@@ -201,6 +202,26 @@ function choosePlace(
     .filter(({ id }) => !branches.some(({ parent, repeats }) => parent === id || repeats === id));
   const reused = spare.find(({ id, repeats }) => id === shown || repeats === shown);
   return { id: reused?.id ?? nextId, repeats: reused?.repeats ?? shown };
+}
+
+/**
+ * Removes the run from which a change of setting has led to the shown one, if the shown one has all
+ * of its actions. Otherwise a reader who acts between changes would get a run for each of them.
+ */
+function dropSuperseded(timeline: Timeline, id: number): Timeline {
+  const { scenario, branches } = timeline;
+  const shown = getBranch(timeline, id);
+  const earlier = branches.find((each) => each.id === shown.origin);
+  if (!earlier || earlier.id === 0) return timeline;
+  const listActions = (branch: Branch): readonly unknown[] =>
+    listOwnFrames(scenario, branch).map((index) => branch.frames[index]!.action);
+  const actions = listActions(earlier);
+  const isNeeded = branches.some(({ parent, repeats, stop }) =>
+    [parent, repeats, stop?.source].includes(earlier.id),
+  );
+  if (isNeeded || !isSameValue(actions, listActions(shown).slice(0, actions.length)))
+    return timeline;
+  return { ...timeline, branches: branches.filter((each) => each !== earlier) };
 }
 
 function storeBranch(timeline: Timeline, branch: Branch): Timeline {
