@@ -133,6 +133,21 @@ test.each([
   player.destroy();
 });
 
+test.each([
+  ['allocated', 'a', 'permit'],
+  ['permitted', 'b', 'relay'],
+  ['arrives', 'a', 'relay'],
+] as const)('at the TURN frame “%s”, the next message can be sent', (label, host, message) => {
+  const { player, act } = openSimulator('turn');
+  player.goto(label);
+  act({ type: 'send', host, message });
+  expect(player.refusedAction).toBeNull();
+  player.goto(0);
+  act({ type: 'send', host, message });
+  expect(player.refusedAction).not.toBeNull();
+  player.destroy();
+});
+
 test('a packet that is sent during Play does not pause it', () => {
   const { player, act } = openSimulator('two-cones');
   player.send({ type: 'PLAY' });

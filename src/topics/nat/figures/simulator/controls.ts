@@ -50,42 +50,41 @@ export interface Position {
   readonly frame: TraversalFrame;
 }
 
-/** Lists the tasks of a frame that another frame does not have, apart from timers. */
-const listTasksOnlyIn = (one: TraversalFrame, other: TraversalFrame): readonly ScheduledTask[] =>
-  one.state.net.queue.filter(
-    (task) => task.kind !== 'wake' && !other.state.net.queue.includes(task),
+/** Lists a frame's packets and signals, apart from those that an `earlier` frame has too. */
+const listTraffic = (
+  { state }: TraversalFrame,
+  earlier?: TraversalFrame,
+): readonly ScheduledTask[] =>
+  state.net.queue.filter(
+    (task) => task.kind !== 'wake' && !earlier?.state.net.queue.includes(task),
   );
 
 /**
- * Returns the index of the frame at which the packet that was just sent has met its fate: it was
- * dropped, or it has arrived, as has every response and signal that it caused.
+ * Returns the index of the frame at which some traffic has met its fate: it was dropped, or it has
+ * arrived, as has every response and signal that it caused.
  */
-function findFateFrame({ frames, frame }: Position): number {
+function findFateFrame({ frames, frame }: Position, traffic: readonly ScheduledTask[]): number {
   let { index } = frame;
-  let caused = listTasksOnlyIn(frame, frames[index - 1]!);
+  let caused = traffic;
   for (; index < frames.length - 1 && caused.length > 0; index += 1) {
     const [before, after] = [frames[index]!, frames[index + 1]!];
     const left = caused.filter((task) => after.state.net.queue.includes(task));
-    if (left.length < caused.length) caused = [...left, ...listTasksOnlyIn(after, before)];
+    if (left.length < caused.length) caused = [...left, ...listTraffic(after, before)];
   }
   return index;
 }
 
-/** Returns the index of the frame at which a signal that is on its way makes a refused action legal. */
-function findSignalledFrame({ frames, frame }: Position, action: TraversalAction): number | null {
-  const isLegal = ({ state }: TraversalFrame): boolean =>
-    traversalEngine.refusalReason(state, action) === null;
-  const signals = frame.state.net.queue.filter(({ kind }) => kind === 'signal');
-  if (signals.length === 0 || isLegal(frame)) return null;
-  const signalled = frames
-    .slice(frame.index)
-    .find(({ state }) => !signals.some((signal) => state.net.queue.includes(signal)));
-  return signalled && isLegal(signalled) ? signalled.index : null;
+/** Returns the index of the first frame at which an action is legal, as the traffic in flight arrives. */
+function findLegalFrame(position: Position, action: TraversalAction): number | undefined {
+  const { frames, frame } = position;
+  return frames
+    .slice(frame.index, findFateFrame(position, listTraffic(frame)) + 1)
+    .find(({ state }) => traversalEngine.refusalReason(state, action) === null)?.index;
 }
 
 /**
- * Takes an action. A packet waits for an address that is being signalled, and the figure then plays
- * to the packet's fate.
+ * Takes an action. A packet waits for an address or an allocation that is on its way, and the figure
+ * then plays to the packet's fate.
  */
 export function press(
   controller: StageController<typeof traversalEngine>,
@@ -93,11 +92,13 @@ export function press(
   action: TraversalAction,
 ): void {
   const isSend = action.type === 'send' || action.type === 'probe';
-  const signalled = isSend ? findSignalledFrame(position, action) : null;
-  if (signalled !== null) controller.goToFrame(signalled);
+  const legal = isSend ? findLegalFrame(position, action) : undefined;
+  if (legal !== undefined && legal > position.frame.index) controller.goToFrame(legal);
   const before = position.frame;
   controller.act(action);
-  if (isSend && position.frame !== before) controller.playTo?.(findFateFrame(position));
+  const { frames, frame } = position;
+  if (isSend && frame !== before)
+    controller.playTo?.(findFateFrame(position, listTraffic(frame, frames[frame.index - 1])));
 }
 
 /** Returns a table's number of rows: one each for the other host and for each server. */
