@@ -50,7 +50,8 @@ function describeForcedAction(state: GameState, event: GameEvent): string {
 function describeInitialState({ config: { board } }: GameState): string {
   const needed = `${getMinQuorumSize(board.quorums2)} of ${board.acceptors}`;
   const [rule, ...others] = listBrokenRules(board);
-  if (!rule) {
+  // A single ballot has no lower one to ask about, so it is safe without phase 1.
+  if (!rule || (rule === 'skip-phase-1' && others.length === 0 && board.ballots === 1)) {
     return `No ballot has started. A value is chosen once ${needed} acceptors accept it in the same ballot.`;
   }
   const fault =
