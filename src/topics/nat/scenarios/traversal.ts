@@ -109,7 +109,7 @@ const natTypeScenarios: readonly AnyScenario[] = [
     pair: { a: 'symmetric', rounds: 2, relay: true },
     questions: {
       meets: {
-        text: 'Both hosts send probes. What happens to A’s retry?',
+        text: 'After both hosts’ first probes, A retries. What happens to the retry?',
         at: 'a-sends',
         reveal: 'wrong-port',
         choices: () => ['It is delivered', 'A’s NAT drops it', 'B’s NAT drops it'],
