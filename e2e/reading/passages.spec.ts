@@ -252,6 +252,13 @@ test('steps, pointers and predictions move the figure beside the text', async ({
     expect(await page.evaluate(() => window.scrollY)).toBe(scrollY);
   });
 
+  await test.step('a figure that takes the focus from a removed control does not come back', async () => {
+    await page
+      .locator('#opening')
+      .evaluate((figure: HTMLElement) => figure.focus({ preventScroll: true }));
+    await expect(page.locator('.figure-slot.current .figure')).toHaveId('punch');
+  });
+
   await test.step('a screen reader that moves through a figure does not change it', () =>
     checkExploring(page, new FigureView(page, 'punch'), [
       getPassage(page, 'punch', 'a-sends'),

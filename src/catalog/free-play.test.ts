@@ -198,6 +198,16 @@ describe('a Raft cluster', () => {
     expect(player.frame.action).toEqual(crash(0));
   });
 
+  test('drops a passage’s marks when the reader chooses another drawing', async () => {
+    const player = open('crdt', 'tunnel');
+    const follower = new TextFollower(player, [player.scenario], (show) => show());
+    const marks = { at: 'BAKERY', keep: undefined, note: '' };
+    await follower.handle({ figure: 'fan', frame: 'start', marks, cause: 'press' });
+    expect(follower.marks).toEqual(marks);
+    player.display.choose('algorithm', 'fugue');
+    expect(follower.marks).toBeUndefined();
+  });
+
   test('keeps the settings that the next change has overwritten', () => {
     const player = open('raft', 'new-cluster');
     for (const broken of ['forget-vote', 'cut-every-time'])

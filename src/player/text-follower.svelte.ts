@@ -3,6 +3,7 @@ import { capitalize } from '#core/format.ts';
 import { runInSlices, yieldToEventLoop } from '#core/slices.ts';
 import { resolveFrame, type Timeline } from '#core/timeline.ts';
 import { planCatchUp } from './catch-up.ts';
+import type { DisplayValues } from './display-choices.svelte.ts';
 import type { FrameRequest } from './figure-events.ts';
 import type { Marks } from './marks/marks.ts';
 import { isMotionOff } from './motion/preference.ts';
@@ -31,6 +32,8 @@ export class TextFollower {
   /** Frame that the text has asked for. */
   #target = $state.raw<{ readonly timeline: Timeline; readonly index: number }>();
   #marks = $state.raw<Marks>();
+  /** Display choices under which the marks were asked for. Another drawing may make them untrue. */
+  #markedDisplay = $state.raw<DisplayValues>();
   #ownRun = $state.raw<Position>();
   /** Whether a request has yet to be shown, and whether that is because its run is not ready. */
   isLoading = $state(false);
@@ -63,7 +66,8 @@ export class TextFollower {
 
   /** Marks that the text has asked for, while the figure rests at their frame. */
   get marks(): Marks | undefined {
-    const { timeline, index, mode, isOwnRun } = this.#player;
+    const { timeline, index, mode, isOwnRun, display } = this.#player;
+    if (display.values !== this.#markedDisplay) return undefined;
     const isThere = timeline === this.#target?.timeline && index === this.#target.index;
     const isResting = mode !== 'playing' && mode !== 'scrubbing';
     return isThere && isResting && !isOwnRun ? this.#marks : undefined;
@@ -146,7 +150,7 @@ export class TextFollower {
     const before = player.stops.findLast((stop) => stop < named) ?? named;
     const index = isOpening ? (opening ?? named) : isLeadIn ? before : named;
     this.#target = { timeline, index };
-    this.#marks = marks;
+    [this.#marks, this.#markedDisplay] = [marks, player.display.values];
     const remarks = { notice, isUntouched: Boolean(isOpening), isUnannounced: cause === 'scroll' };
     if (isSameRun && index > player.index && !isOpening && !isMotionOff()) {
       const { isContinuous = false } = timeline.scenario.engine;

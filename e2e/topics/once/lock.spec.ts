@@ -29,7 +29,7 @@ test('the piece answers its question with the lost line', async ({ page }) => {
   await page.goto('/pieces/fencing-tokens/');
   await page.locator('a[data-frame=admitted]').click();
   await page.locator('#piece[data-ready][data-frame="6"]').press('End');
-  await expect(page.locator('#piece').getByRole('row', { name: 'Stored file' })).toContainText(
+  await expect(page.locator('#piece .state tr', { hasText: 'Stored file' })).toContainText(
     'line B',
   );
 });

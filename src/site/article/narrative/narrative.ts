@@ -255,6 +255,8 @@ export class Narrative {
   #onFocus(target: Element): void {
     const scene = this.#scenes.find(({ mount }) => mount.contains(target));
     if (scene && scene !== this.#current.scene) {
+      // A figure takes the focus itself when a clicked control disappears, perhaps after a scroll.
+      if (target.matches('.figure')) return;
       for (const { slot } of this.#guests.values()) slot.classList.remove('current');
       for (const { slot } of this.#scenes) slot.classList.toggle('current', slot === scene.slot);
     } else if (scene) {
