@@ -33,7 +33,7 @@ test('a what-if forks the run, keeps the old future as a tab, and marks where it
   await expect(figure.tabs.nth(1)).toBeFocused();
   await expect(figure.tabs.nth(1)).toHaveAttribute('aria-selected', 'true');
 
-  await figure.press('Close this branch');
+  await figure.press('Close this run');
   await expect(figure.tabs).toHaveCount(0);
   await figure.expectFrame(fork + 1);
   await expect(figure.caption).toHaveText(run.captionAt(fork + 1));
@@ -73,11 +73,11 @@ test('a what-if can be cancelled, nested and compared, and a preset starts anew'
     await expect(figure.root.locator('.compared-caption')).toHaveText(run.captionAt(3));
     await figure.press('Compare');
     await expect(figure.root.locator('.opposite')).toHaveCount(0);
-    await figure.press('Close this branch');
+    await figure.press('Close this run');
     await figure.press(UNDO);
     await expect(figure.tabs).toHaveCount(3);
     await figure.tabs.nth(1).click();
-    await figure.press('Close this branch');
+    await figure.press('Close this run');
     await expect(figure.tabs).toHaveCount(0);
   });
 
@@ -113,28 +113,53 @@ test('a what-if can be cancelled, nested and compared, and a preset starts anew'
   });
 });
 
-test('on a phone no tab is cut, with two branches and with six', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+test('a simulator’s runs fit their row, and What if and Compare fit the window', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1440, height: 800 });
   const figure = await FigureView.open(page, '/simulators/paxos/', 'simulator');
-  const listCutTabs = () =>
-    figure.tabs.evaluateAll((tabs) =>
-      tabs
-        .filter((tab) => tab.scrollWidth > tab.clientWidth || tab.scrollHeight > tab.clientHeight)
-        .map((tab) => tab.textContent),
-    );
-  const selected = figure.root.getByRole('tab', { selected: true });
-  for (let count = 2; count <= 6; count += 1) {
-    await figure.slider.fill(String(count));
+  const getBox = async (selector: string) => (await figure.root.locator(selector).boundingBox())!;
+  const getBottom = ({ y, height }: { y: number; height: number }) => y + height;
+  for (let frame = 2; frame <= 7; frame += 1) {
+    if (frame > 2) await figure.tabs.first().click();
+    await figure.slider.fill(String(frame));
     await figure.takeFirstChoice();
-    await expect(figure.tabs).toHaveCount(count);
-    await figure.root.locator('.branches').scrollIntoViewIfNeeded();
-    await expect(selected).toBeInViewport({ ratio: 0.99 });
-    expect(await listCutTabs()).toEqual([]);
-    // Right goes from the last tab to the first.
-    await selected.press('ArrowRight');
-    await expect(figure.tabs.first()).toBeInViewport({ ratio: 0.99 });
-    expect(await listCutTabs()).toEqual([]);
   }
+
+  await test.step('What if covers neither picture nor caption', async () => {
+    await figure.press('What if…');
+    const [menu, stage] = [await getBox('.what-if'), await getBox('> .stage')];
+    expect(menu.x).toBeGreaterThanOrEqual(stage.x + stage.width - 1);
+    expect(getBottom(menu)).toBeLessThanOrEqual((await getBox('> .caption')).y + 1);
+    await figure.press('Cancel');
+  });
+
+  await test.step('compared Timelines have one size, above the caption', async () => {
+    await figure.press('Timeline');
+    await figure.press('Compare');
+    await expect(async () => {
+      const [own, other] = [await getBox('> .stage .canvas'), await getBox('.opposite .canvas')];
+      // A legend may have a line more.
+      expect(Math.abs(own.height - other.height)).toBeLessThan(30);
+      expect(getBottom(await getBox('> .stage'))).toBeLessThan((await getBox('> .caption')).y + 1);
+    }).toPass({ timeout: 10_000 });
+    await figure.press('Compare');
+  });
+
+  for (const width of [1440, 390])
+    await test.step(`at ${width} px, each run has a tab or is in the menu`, async () => {
+      await page.setViewportSize({ width, height: 800 });
+      const menu = figure.root.getByRole('combobox', { name: 'Other runs' });
+      const others = menu.locator('option:enabled');
+      await expect(figure.tabs).toHaveCount(width === 390 ? 2 : 5);
+      await expect(others).toHaveCount(width === 390 ? 5 : 2);
+      await menu.scrollIntoViewIfNeeded();
+      for (const control of [menu, ...(await figure.tabs.all())])
+        await expect(control).toBeInViewport({ ratio: 0.95 });
+      const name = (await others.first().textContent())!;
+      await menu.selectOption({ index: 1 });
+      await expect(figure.root.getByRole('tab', { selected: true })).toContainText(name);
+    });
 });
 
 test('a setting that prevents an action says so, and is compared with the failure', async ({
@@ -158,7 +183,7 @@ test('a setting that prevents an action says so, and is compared with the failur
   });
 
   await test.step('Undo still works after a reload', async () => {
-    await figure.press('Close this branch');
+    await figure.press('Close this run');
     await page.waitForFunction(() => history.state.figures.piece.canUndo);
     await page.reload();
     await expect(figure.tabs).toHaveCount(2);

@@ -96,8 +96,6 @@ export interface ScenarioPresentation<State, Action, Event> {
    * Default: the labels.
    */
   readonly phases?: Readonly<Record<string, string | number>>;
-  /** Name of the reader's branches. Default: “Your run”. */
-  readonly branchName?: string;
   /** Whether the bar counts moves without a total, as the reader determines the run's length. */
   readonly hidesLength?: true;
   /** Prediction questions for articles, by name. */

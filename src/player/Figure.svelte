@@ -121,7 +121,7 @@ $effect(() => {
   class:stage-bar={stageBar}
   class:expanded={fullScreen.isActive}
   class:comparing={figure.comparedBranch}
-  class:sharing={figure.drawer === 'share' || figure.drawer === 'type'}
+  class:sharing={figure.drawer === 'share' || figure.drawer === 'type' || figure.isChoosing}
   class:inviting={figure.invitation && player.isUntouched}
   class:unplayed={player.isUntouched || player.isUnannounced}
   class:mid-story={player.story}
@@ -153,7 +153,10 @@ $effect(() => {
     isBrief={figure.isTeaching}
     {...source}
   >
-    {#if Pane}<Pane onrange={(range) => (views.range = range)} />{/if}
+    {#if Pane}<Pane
+        comparedLength={figure.comparedBranch?.frames.length}
+        onrange={(range) => (views.range = range)}
+      />{/if}
   </StageFrame>
   {#if figure.comparedBranch}
     {@const branch = figure.comparedBranch}
@@ -179,14 +182,13 @@ $effect(() => {
       action={outlet.parts.action}
       hasWhatIf={hasWhatIf && !figure.isTeaching}
       isTeaching={figure.isTeaching}
-      isSimulator={Boolean(props.simulator)}
       keepsPlay={outlet.parts.hasClock}
       range={views.range}
       onnext={figure.openNext}
     />
     {#if player.mode === 'branching'}
       {#await retryLoad(() => import('./frame/WhatIf.svelte'), figure.closePanel) then { default: WhatIf }}
-        <WhatIf {player} oncancel={figure.closePanel} />
+        <WhatIf {figure} />
       {/await}
     {/if}
   {/if}

@@ -6,7 +6,6 @@ const SHAPES = {
   forward: 'm6 3 5 5-5 5',
   play: 'M4.5 2.8v10.4L13 8z',
   pause: 'M4 3h3v10H4zM9 3h3v10H9z',
-  fork: 'M4 2.5v11M4 9c0-3 7-1.5 7-5.5M8.7 5 11 2.7 13.3 5',
   close: 'm4 4 8 8M12 4l-8 8',
   expand: 'M9.5 2.5h4v4M13.5 2.5 9.5 6.5M6.5 13.5h-4v-4M2.5 13.5l4-4',
   more: 'M2.5 8h.5M7.75 8h.5M13 8h.5',

@@ -35,7 +35,7 @@ import { type Bounds, type Clip, getBounds, listStops } from './stops.ts';
 import type { Story } from './story.ts';
 import { describeViolation } from './violation.ts';
 
-const NEW_RUN_NOTE = 'This setting starts a new run. Your earlier run stays on its tab.';
+const NEW_RUN_NOTE = 'This setting starts a new run. Your earlier run stays open.';
 
 /**
  * Reactive state of a figure: its timeline, the current branch, and the playback machine, which

@@ -132,6 +132,8 @@ export interface FigureSpec {
   readonly keepsPanel?: boolean;
   /** Whether the Preset menu is left out, because the panel’s controls reach every scenario. */
   readonly hidesPresets?: boolean;
+  /** Each `type` of action that the picture or its panel offers in full. What if lists others first. */
+  readonly pictureActions?: readonly string[];
   /** Loads the source of the Timeline view. */
   readonly loadTimeline?: () => Promise<{ readonly default: TimelineSource }>;
   /** Loads the source of the Algorithm view. */

@@ -64,7 +64,7 @@ describeScreens([PHONE, LAPTOP], (viewport) => {
       expect(hints).toBe(2);
       await expect(locateControl(figure, 'score')).toContainText('∞');
       await expect(locateControl(figure, 'goal')).toContainText('You won');
-      await expect(figure.root.getByRole('tab', { name: 'Your game' })).toBeVisible();
+      await expect(figure.tabs).toHaveCount(2);
       for (const part of [figure.picture, figure.caption, figure.button('Go round again')])
         await expect(part).toBeInViewport({ ratio: 1 });
       await figure.press('Step');

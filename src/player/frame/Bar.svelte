@@ -9,7 +9,6 @@ import type { FrameRange } from '../views/view.ts';
 import {
   canStep,
   getFigureAction,
-  getSimulatorReturn,
   getTeachingAction,
   isReadersTurn,
   REPLAY_LABEL,
@@ -29,7 +28,6 @@ interface Props {
   hasWhatIf: boolean;
   /** Whether the bar has only Back, Step, the scrubber and one button. */
   isTeaching?: boolean;
-  isSimulator?: boolean;
   /** Whether Play stays in the bar of a narrow figure. */
   keepsPlay?: boolean | undefined;
   /** Frames that the scrubber marks. */
@@ -43,7 +41,6 @@ const {
   action,
   hasWhatIf,
   isTeaching = false,
-  isSimulator = false,
   keepsPlay = false,
   range = null,
   onnext,
@@ -60,7 +57,6 @@ const hasButton = $derived(Boolean(next || nextPage || storyAction));
 const isOffering = $derived(
   player.mode !== 'scrubbing' && Boolean(next || nextPage || player.isUntouched || player.story),
 );
-const returnAction = $derived(isSimulator ? getSimulatorReturn(player) : undefined);
 const isOfferingReturn = $derived(
   storyAction?.label === RETURN_LABEL && player.mode !== 'scrubbing' && isReadersTurn(player),
 );
@@ -85,12 +81,7 @@ const longestLabel = $derived(
   style:--digits={String(player.last).length}
 >
   <Transport {player} isBrief={isTeaching} {range} />
-  <div class="actions" class:empty={!hasWhatIf && !action && !hasButton && !returnAction}>
-    {#if returnAction}
-      <button type="button" class="button return" onclick={returnAction.run}>
-        {returnAction.label}
-      </button>
-    {/if}
+  <div class="actions" class:empty={!hasWhatIf && !action && !hasButton}>
     {#if hasWhatIf}
       <WhatIfButton {player} />
     {/if}
@@ -164,10 +155,6 @@ a {
 @container (--narrow) {
   .actions {
     flex-direction: row-reverse;
-  }
-  /* The scrubber keeps its place, and `ExtraControls` has this button. */
-  .return {
-    display: none;
   }
   .action,
   .actions > :global(.what-if-button:only-child) {

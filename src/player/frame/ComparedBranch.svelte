@@ -4,11 +4,15 @@ import { alignRuns } from '#core/align-runs.ts';
 import { describeConfigChange, getBranchConfig, getConfiguredScenario } from '#core/configure.ts';
 import type { Branch } from '#core/timeline.ts';
 import Button from '#drawing/controls/Button.svelte';
-import { PanelOutlet, setPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
+import { type Fact, PanelOutlet, setPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
 import StageFrame from '../StageFrame.svelte';
+import { provideStage, type StageSource } from '../stage-context.ts';
+import type { LoadedView } from '../views/view.ts';
 import BranchMenu from './BranchMenu.svelte';
 import { describeDifference, getBranchName } from './branch-title.ts';
+import { listDifferingFacts } from './differing-facts.ts';
 import type { FigureState } from './figure-state.svelte.ts';
+import { fitComparison } from './fit-comparison.ts';
 
 /** Another branch at the same frame, beside the one that is shown; on a phone below it. */
 interface Props {
@@ -16,12 +20,12 @@ interface Props {
   branch: Branch;
   stage: Component;
   /** View that covers the picture. */
-  pane: Component | undefined;
+  pane: LoadedView['pane'] | undefined;
 }
 const { figure, branch, stage, pane: Pane }: Props = $props();
 const { player, comparableBranches } = $derived(figure);
-// A separate outlet discards this stage's panel: only the current branch shows one.
-setPanelOutlet(new PanelOutlet());
+// Only the current branch shows its panel. This stage's panel supplies the facts that differ.
+const outlet = setPanelOutlet(new PanelOutlet());
 const config = $derived(getBranchConfig(player.timeline, branch));
 const scenario = $derived(getConfiguredScenario(player.timeline.scenario, config));
 const shownBranch = $derived(player.branch);
@@ -33,6 +37,25 @@ const counterparts = $derived.by(() => {
   return isRepeated && !scenario.engine.isContinuous ? alignRuns(frames, branch.frames) : null;
 });
 const frame = $derived(branch.frames[findCounterpart()] ?? branch.frames.at(-1)!);
+const source: StageSource = {
+  get frame() {
+    return frame;
+  },
+  get frames() {
+    return branch.frames;
+  },
+  get scenario() {
+    return scenario;
+  },
+  get display() {
+    return player.display;
+  },
+};
+provideStage(source);
+const listFacts = ({ factSources }: PanelOutlet): readonly Fact[] =>
+  factSources.flatMap((getFacts) => getFacts());
+const shownFacts = $derived(listFacts(figure.outlet));
+const comparedFacts = $derived(listFacts(outlet));
 const place = $derived.by(() => {
   if (frame.index === player.index) return '';
   return frame === branch.frames.at(-1) ? 'at its last frame' : `at frame ${frame.index}`;
@@ -64,8 +87,9 @@ function repeatRun(): void {
 
 /** Two runs can differ from the shown one in the same setting, so an option names its run too. */
 function getOptionTitle(option: Branch): string {
-  const [title, name] = [getTitle(option), getBranchName(player.timeline, option)];
-  return title.includes(name) || title === option.title ? title : `${title} (${name})`;
+  const title = getTitle(option);
+  if (comparableBranches.filter((each) => getTitle(each) === title).length === 1) return title;
+  return `${title} · ${getBranchName(player.timeline, option)}`;
 }
 
 /** Under other settings the same events take more or fewer frames, so the outcomes are compared. */
@@ -100,15 +124,27 @@ function findCounterpart(): number {
   {/if}
 {/snippet}
 
+{#snippet facts(own: readonly Fact[], other: readonly Fact[])}
+  {#each listDifferingFacts(own, other) as { name, value }, i (i)}
+    <span>{name}: <strong>{value}</strong></span>
+  {/each}
+{/snippet}
+
 <div class="headings">
   <div class="title"><b>{getTitle(player.branch, branch)}</b></div>
   <div class="title wide">{@render heading()}</div>
+  {#if shownFacts.length > 0}
+    <div class="facts">{@render facts(shownFacts, comparedFacts)}</div>
+    <div class="facts wide">{@render facts(comparedFacts, shownFacts)}</div>
+  {/if}
 </div>
-<div class="opposite">
+<div class="opposite" {@attach fitComparison}>
   <div class="title narrow">{@render heading()}</div>
-  <StageFrame {stage} {frame} frames={branch.frames} {scenario} display={player.display}>
-    {#if Pane}<Pane />{/if}
+  <div class="facts narrow">{@render facts(comparedFacts, shownFacts)}</div>
+  <StageFrame {stage} {...source}>
+    {#if Pane}<Pane comparedLength={player.frames.length} />{/if}
   </StageFrame>
+  <div hidden>{@render outlet.parts.panel?.()}</div>
   <p class="narrow">{caption}</p>
 </div>
 
@@ -133,6 +169,14 @@ function findCounterpart(): number {
   flex: none;
   color: var(--soft);
   font-weight: 400;
+}
+.facts {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 14px;
+  padding-inline: var(--inset);
+  font-size: 14px;
+  line-height: 18px;
 }
 .repeat {
   flex: none;
@@ -160,7 +204,14 @@ function findCounterpart(): number {
   .narrow {
     display: none;
   }
+  /* The line keeps its place at a frame at which no fact differs. */
+  .facts {
+    min-height: 18px;
+  }
+  /* A view takes the height of its stage, so both halves need the same. */
   .opposite {
+    display: grid;
+    grid-template-columns: 100%;
     border-top: 0;
     border-left: 1px dashed var(--accent);
   }

@@ -2,7 +2,6 @@
 import { MediaQuery } from 'svelte/reactivity';
 import { LOW_WINDOW } from '../layout/breakpoints.ts';
 import FirstButton from './FirstButton.svelte';
-import { getSimulatorReturn } from './figure-action.ts';
 import type { FigureState } from './figure-state.svelte.ts';
 import PlayButton from './PlayButton.svelte';
 import ScenarioMenu from './ScenarioMenu.svelte';
@@ -21,7 +20,6 @@ interface Props {
 }
 const { figure, hasBar, hasWhatIf }: Props = $props();
 const { player, isTeaching, options } = $derived(figure);
-const returnAction = $derived(options.simulator && getSimulatorReturn(player));
 
 /** Windows in which the caption has the scrubber's place. */
 const lowWindow = new MediaQuery(LOW_WINDOW);
@@ -48,11 +46,6 @@ const lowWindow = new MediaQuery(LOW_WINDOW);
       <PlayButton {player} />
     {/if}
     {#if hasWhatIf && figure.shows('what-if')}<WhatIfButton {player} />{/if}
-    {#if returnAction}
-      <button type="button" class="button return" onclick={returnAction.run}>
-        {returnAction.label}
-      </button>
-    {/if}
   {/if}
 </div>
 
@@ -83,11 +76,6 @@ label {
 @container (--narrow) {
   .extra-controls > :global(:is(.play, .what-if-button)) {
     flex-grow: 1;
-  }
-}
-@container (--not-narrow) {
-  .return {
-    display: none;
   }
 }
 @container (--wide) {

@@ -86,7 +86,7 @@ async function exportAs(kind: 'svg' | 'png' | 'json') {
       disabled={figure.comparableBranches.length === 0}
       onclick={figure.toggleComparison}
     >
-      Compare branches
+      Compare runs
     </button>
     <button type="button" class="button" onclick={figure.fullScreen.toggle}>
       {figure.fullScreen.isActive ? 'Shrink' : 'Expand'}

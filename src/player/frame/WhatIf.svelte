@@ -1,17 +1,34 @@
 <script lang="ts">
 import { onMount } from 'svelte';
-import type { Player } from '../player.svelte.ts';
 import { groupChoices } from './choice-groups.ts';
 import { listChoices } from './choices.ts';
+import type { FigureState } from './figure-state.svelte.ts';
 
-const { player, oncancel }: { player: Player; oncancel: () => void } = $props();
-const choices = $derived(listChoices(player));
+/** All that can happen next. On a wide page it is beside the picture, and elsewhere above the bar. */
+const { figure }: { figure: FigureState } = $props();
+const { player, spec, outlet } = $derived(figure);
+const choices = $derived(listChoices(player, spec.pictureActions));
+const onlyHere = $derived(groupChoices(choices.filter((each) => !each.isOnPicture)));
+const onPicture = $derived(groupChoices(choices.filter((each) => each.isOnPicture)));
+const MIN_WIDTH_PX = 280;
 let box: HTMLElement;
 
 onMount(() => box.querySelector<HTMLElement>('button')?.focus());
 </script>
 
-<div class="anchor">
+{#snippet rows(groups: typeof onlyHere)}
+  {#each groups as { actor, choices: group }, row (row)}
+    <div class="row">
+      <!-- Each label names the actor too. -->
+      {#if groups.length > 1}<b aria-hidden="true">{actor ?? 'Other'}</b>{/if}
+      {#each group as choice, i (i)}
+        <button type="button" class="button" onclick={choice.take}>{choice.label}</button>
+      {/each}
+    </div>
+  {/each}
+{/snippet}
+
+<div class="anchor" style:--side-width="{Math.max(MIN_WIDTH_PX, outlet.parts.panelWidth ?? 300)}px">
   <div
     class="what-if small-controls"
     bind:this={box}
@@ -21,21 +38,19 @@ onMount(() => box.querySelector<HTMLElement>('button')?.focus());
   >
     <p>
       {#if choices.length > 0}
-        Choose what happens after frame {player.index}. The current run stays open in a tab.
+        Choose step {player.index + 1}:
       {:else}
         Nothing else is possible at frame {player.index}.
       {/if}
     </p>
     <div class="choices">
-      {#each groupChoices(choices) as group, row (row)}
-        <div class="row">
-          {#each group as choice, i (i)}
-            <button type="button" class="button" onclick={choice.take}>{choice.label}</button>
-          {/each}
-        </div>
-      {/each}
+      {@render rows(onlyHere)}
+      {#if onlyHere.length > 0 && onPicture.length > 0}
+        <p class="also">Also in the picture or its panel:</p>
+      {/if}
+      {@render rows(onPicture)}
     </div>
-    <button type="button" class="button as-text leave" onclick={oncancel}> Cancel </button>
+    <button type="button" class="button as-text leave" onclick={figure.closePanel}>Cancel</button>
   </div>
 </div>
 
@@ -48,14 +63,21 @@ onMount(() => box.querySelector<HTMLElement>('button')?.focus());
   position: absolute;
   inset: auto 0 0;
   z-index: 3;
+  display: flex;
+  flex-direction: column;
   border-top: 1px solid var(--rule);
   background: var(--well);
   padding: 10px var(--inset) 6px;
 }
 p {
-  margin: 0 80px 6px 0;
+  margin: 0 70px 6px 0;
   color: var(--soft);
   font-size: 14px;
+}
+.also {
+  margin: 4px 0 0;
+  padding-top: 6px;
+  border-top: 2px solid var(--edge);
 }
 .choices {
   max-height: 204px;
@@ -66,11 +88,15 @@ p {
 .row {
   display: flex;
   flex-wrap: wrap;
+  align-items: center;
   gap: 6px;
   padding-block: 5px;
 }
 .row + .row {
   border-top: 1px solid var(--rule);
+}
+b {
+  font-size: 14px;
 }
 button {
   padding: 4px 14px;
@@ -81,5 +107,40 @@ button {
   position: absolute;
   top: 0;
   right: 8px;
+}
+/* Beside the picture, the menu has the picture's height, and the width of the panel that it replaces. */
+@container (--wide) {
+  :global([data-js] .figure.on-page.sharing) > .anchor {
+    position: relative;
+    bottom: auto;
+    z-index: 1;
+    flex: 0 0 var(--side-width);
+    order: -1;
+    min-height: 260px;
+    margin: 4px var(--inset) 0 0;
+
+    & .what-if {
+      inset: 0;
+      padding-inline: 12px;
+      border: 0;
+      border-radius: 6px;
+    }
+    & .choices {
+      max-height: none;
+    }
+    & .row {
+      gap: 4px;
+    }
+    & b {
+      flex-basis: 100%;
+    }
+    & .row > button {
+      padding-inline: 8px;
+      text-align: left;
+    }
+    & .leave {
+      right: 0;
+    }
+  }
 }
 </style>

@@ -1,40 +1,81 @@
 import { describeConfigChange, getBranchConfig } from '#core/configure.ts';
 import type { AnyScenario } from '#core/engine.ts';
-import { formatCount } from '#core/format.ts';
-import { type Branch, isSameValue, type Timeline } from '#core/timeline.ts';
+import { listOwnFrames } from '#core/line-of-play.ts';
+import { type Branch, getBranch, isSameValue, type Timeline } from '#core/timeline.ts';
 
-/** Lists a branch's changed settings, starting with those that no earlier branch has. */
-function listSettings(branches: readonly Branch[], { id, title }: Branch): readonly string[] {
-  const earlier = branches.flatMap((each) => (each.id < id ? each.title.split('; ') : []));
-  return title
+/** How a run differs from the original and from the reader's other runs. */
+export interface BranchName {
+  /** The changed settings, and the action that sets the run apart. One of them may be missing. */
+  readonly parts: readonly string[];
+  /** All changed settings, and the reader's latest action. */
+  readonly details: string;
+}
+
+/** Lists a run's changed settings, first those that no earlier run has. A fork has its parent's. */
+function listSettings(timeline: Timeline, branch: Branch): readonly string[] {
+  if (branch.parent !== null) return listSettings(timeline, getBranch(timeline, branch.parent));
+  if (isSameValue(getBranchConfig(timeline, branch), timeline.scenario.config)) return [];
+  const earlier = timeline.branches.filter(({ id }) => id < branch.id);
+  const known = earlier.flatMap(({ title }) => title.split('; '));
+  return branch.title
     .split('; ')
-    .sort((a, b) => Number(earlier.includes(a)) - Number(earlier.includes(b)));
+    .sort((a, b) => Number(known.includes(a)) - Number(known.includes(b)));
 }
 
-/** Returns the short name of a branch: “Your run 2” for a fork, or else a changed setting. */
-export function getBranchName({ scenario, branches }: Timeline, branch: Branch): string {
-  const getName = (each: Branch): string => {
-    if (each.parent !== null) return scenario.branchName ?? 'Your run';
-    const [first, ...others] = listSettings(branches, each);
-    return others.length > 0 ? `${first} (+${formatCount(others.length, 'setting')})` : first!;
+function describeAction({ scenario }: Timeline, { frames }: Branch, index: number): string {
+  return scenario.engine.describe(frames[index - 1]!.state, frames[index]!.action);
+}
+
+/** Returns the index of the first frame whose action differs in another run; else the run's length. */
+function findDivergence({ frames }: Branch, other: Branch): number {
+  const index = frames.findIndex(
+    (frame, i) => frame !== other.frames[i] && !isSameValue(frame.action, other.frames[i]?.action),
+  );
+  return index < 0 ? frames.length : index;
+}
+
+const addCount = (text: string, others: number): string =>
+  others > 0 ? `${text} (+${others})` : text;
+
+/** Names a run after its newest setting, and after its first action that no other run shares. */
+function listNameParts(timeline: Timeline, branch: Branch): readonly string[] {
+  const [setting, ...otherSettings] = listSettings(timeline, branch);
+  const siblings = timeline.branches.filter(
+    ({ id, run }) => id !== branch.id && isSameValue(run.config, branch.run.config),
+  );
+  const shared = Math.max(0, ...siblings.map((each) => findDivergence(branch, each)));
+  const own = listOwnFrames(timeline.scenario, branch);
+  const index = own.find((each) => each >= shared) ?? own.at(-1);
+  return [
+    ...(setting ? [addCount(setting, otherSettings.length)] : []),
+    ...(index ? [addCount(describeAction(timeline, branch, index), own.length - 1)] : []),
+  ];
+}
+
+function getDetails(timeline: Timeline, branch: Branch): string {
+  const latest = listOwnFrames(timeline.scenario, branch).at(-1);
+  const action = latest && `${describeAction(timeline, branch, latest)} from frame ${latest - 1}`;
+  return [...listSettings(timeline, branch), ...(action ? [action] : [])].join('; ');
+}
+
+/** Names each run of a timeline, by its ID. No two names are the same. */
+export function nameBranches(timeline: Timeline): ReadonlyMap<number, BranchName> {
+  const counts = new Map<string, number>();
+  const name = (branch: Branch): BranchName => {
+    if (branch.id === 0) return { parts: [branch.title], details: '' };
+    const [first = branch.title, ...rest] = listNameParts(timeline, branch);
+    const key = [first, ...rest].join();
+    const count = (counts.get(key) ?? 0) + 1;
+    counts.set(key, count);
+    const parts = [count > 1 ? `No. ${count}: ${first}` : first, ...rest];
+    return { parts, details: getDetails(timeline, branch) };
   };
-  const name = getName(branch);
-  const number = branches.filter((each) => each.id <= branch.id && getName(each) === name).length;
-  if (number <= 1) return name;
-  return branch.parent === null ? `${name} (${number})` : `${name} ${number}`;
+  return new Map(timeline.branches.map((branch) => [branch.id, name(branch)]));
 }
 
-/** Returns what a branch's name leaves out: further settings, and the reader's latest action. */
-export function getBranchDetails({ scenario, branches }: Timeline, branch: Branch): string {
-  const { parent, run, frames } = branch;
-  const settings = parent === null ? listSettings(branches, branch).slice(1) : [];
-  const own = run.deviations.filter(({ action }) => !scenario.isAutomatic?.(action));
-  const latest = own.at(-1);
-  if (!latest) return settings.join('; ');
-  const label = scenario.engine.describe(frames[latest.at]!.state, latest.action);
-  const earlier = own.length > 1 ? `, after ${own.length - 1} more of your actions` : '';
-  return [...settings, `${label} from frame ${latest.at}${earlier}`].join('; ');
-}
+/** Returns a run's name in one line. The run of another scenario has its title. */
+export const getBranchName = (timeline: Timeline, { id, title }: Branch): string =>
+  nameBranches(timeline).get(id)?.parts.join(', ') ?? title;
 
 /** Returns the title of a branch beside another: the settings, or else the first action, that differ. */
 export function describeDifference(
@@ -44,19 +85,13 @@ export function describeDifference(
   describeSettings?: AnyScenario['describeSettings'],
 ): string {
   const { scenario } = timeline;
-  if (branch.run.scenario !== other.run.scenario)
-    return branch.id === 0 ? scenario.title : getBranchName(timeline, branch);
+  const name = getBranchName(timeline, branch);
+  if (branch.run.scenario !== other.run.scenario) return branch.id === 0 ? scenario.title : name;
   const [config, otherConfig] = [branch, other].map((each) => getBranchConfig(timeline, each));
   if (!isSameValue(config, otherConfig))
-    return (
-      describeConfigChange(scenario, config, otherConfig, describeSettings) ??
-      getBranchName(timeline, branch)
-    );
-  const name = getBranchName(timeline, branch);
-  const first = branch.frames.find(
-    (frame, i) => frame !== other.frames[i] && !isSameValue(frame.action, other.frames[i]?.action),
-  );
-  if (!first) return name;
-  const label = scenario.engine.describe(branch.frames[first.index - 1]!.state, first.action);
-  return `${name}: “${label}” in step ${first.index}`;
+    return describeConfigChange(scenario, config, otherConfig, describeSettings) ?? name;
+  const index = findDivergence(branch, other);
+  if (index === branch.frames.length) return name;
+  const difference = `“${describeAction(timeline, branch, index)}” in step ${index}`;
+  return branch.id === 0 ? `${name}: ${difference}` : difference;
 }

@@ -7,11 +7,16 @@ const FOLLOW_UP_FRAMES = 100;
 
 export interface Choice {
   readonly label: string;
+  /** Whether the picture or its panel offers the choice too. */
+  readonly isOnPicture: boolean;
   take(): void;
 }
 
 /** Lists the entries of the what-if menu: legal actions other than the next, and other settings. */
-export function listChoices(player: Player): readonly Choice[] {
+export function listChoices(
+  player: Player,
+  pictureActions: readonly string[] = [],
+): readonly Choice[] {
   const { scenario } = player;
   const { engine, alternatives } = scenario;
   const config = getBranchConfig(player.timeline, player.branch);
@@ -22,6 +27,7 @@ export function listChoices(player: Player): readonly Choice[] {
     .filter((action: unknown) => JSON.stringify(action) !== nextActionJson)
     .map((action: unknown) => ({
       label: engine.describe(state, action),
+      isOnPicture: pictureActions.includes((action as { type: string }).type),
       take: () => {
         chooseAction(player, action);
         // In continuous time, an action has no visible effect until the clock advances.
@@ -30,6 +36,7 @@ export function listChoices(player: Player): readonly Choice[] {
     }));
   const others = (alternatives?.(config) ?? []).map((other: unknown) => ({
     label: describeConfigChange(scenario, other, config) ?? UNNAMED_SETTINGS,
+    isOnPicture: false,
     take: () => player.configure(other),
   }));
   return [...actions, ...others];

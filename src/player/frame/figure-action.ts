@@ -82,9 +82,3 @@ export function getTeachingAction(
   };
   return { label, isMain: false, run };
 }
-
-/** A simulator has no button for a story, and some of its presets have no example. */
-export const getSimulatorReturn = (player: Player): FigureAction | undefined =>
-  player.branchId !== 0 && player.timeline.branches[0]!.frames.length > 1
-    ? getReturnAction(player)
-    : undefined;

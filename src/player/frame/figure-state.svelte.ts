@@ -194,12 +194,18 @@ export class FigureState {
     return createInvitation(scenario, last, (frame) => resolveFrame(timeline, 0, String(frame)));
   });
 
+  /** Whether What if is open on a page, where it takes the place of the panel or the compared run. */
+  get isChoosing(): boolean {
+    const { text, simulator } = this.options;
+    return this.player.mode === 'branching' && Boolean(text ?? simulator) && !this.isTeaching;
+  }
+
   readonly comparableBranches: readonly Branch[] = $derived.by(() =>
     getComparableBranches(this.player.timeline, this.player.branchId, this.scenarios),
   );
   get comparedBranch(): Branch | null {
     const compared = this.#compared;
-    if (!compared) return null;
+    if (!compared || this.isChoosing) return null;
     // A new branch is compared with the one that it came from.
     if (compared.beside !== this.player.branchId) return this.comparableBranches[0] ?? null;
     return this.comparableBranches.find(({ id }) => id === compared.id) ?? null;

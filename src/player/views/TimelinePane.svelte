@@ -8,7 +8,7 @@ import type { ViewProps } from './view.ts';
 interface Props extends ViewProps {
   source: TimelineSource;
 }
-const { source, isStatic, hidesLaterFrames, onrange }: Props = $props();
+const { source, isStatic, hidesLaterFrames, comparedLength, onrange }: Props = $props();
 const stage = getStage();
 const { frame, frames, scenario, controller } = $derived(stage);
 </script>
@@ -20,6 +20,7 @@ const { frame, frames, scenario, controller } = $derived(stage);
   {scenario}
   {isStatic}
   {hidesLaterFrames}
+  {comparedLength}
   onselect={(index) => controller?.goToFrame(index)}
   onrange={(range) => onrange?.(range)}
 />

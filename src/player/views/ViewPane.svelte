@@ -9,12 +9,12 @@ import type { ViewProps } from './view.ts';
  * A view on a page. It lies over the stage, which stays mounted with its keys and settings. In a
  * wide figure the stage is narrowed to its phone layout, and the view lies beside the picture.
  */
-interface Props extends Pick<ViewProps, 'onrange'> {
+interface Props extends Pick<ViewProps, 'onrange' | 'comparedLength'> {
   view: Component<ViewProps>;
   /** Whether the view replaces only the picture, at every width. */
   keepsPanel: boolean;
 }
-const { view: View, keepsPanel, onrange }: Props = $props();
+const { view: View, keepsPanel, comparedLength, onrange }: Props = $props();
 const stage = getStage();
 let element = $state<HTMLElement>();
 
@@ -25,7 +25,7 @@ const hidesLaterFrames = $derived(figureId === undefined || isQuestionOpen(figur
 
 <div class="view" bind:this={element} {@attach (view) => takePlace(view, keepsPanel)}>
   <div class="content">
-    <View isStatic={false} {hidesLaterFrames} {onrange} />
+    <View isStatic={false} {hidesLaterFrames} {comparedLength} {onrange} />
   </div>
 </div>
 

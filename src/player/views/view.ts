@@ -17,6 +17,8 @@ export interface ViewProps {
   readonly isStatic: boolean;
   /** Whether the frames after the current one would give away the answer to a question. */
   readonly hidesLaterFrames: boolean;
+  /** Number of frames of the run beside this one, whose view has to have the same scale. */
+  readonly comparedLength?: number | undefined;
   /** Called with the frames in view, by a view that shows several. */
   readonly onrange?: ((range: FrameRange) => void) | undefined;
 }
@@ -25,7 +27,7 @@ export interface ViewProps {
 export interface LoadedView {
   readonly name: ViewName;
   /** The view on a page, as a child of the picture's `StageFrame`. */
-  readonly pane: Component<Pick<ViewProps, 'onrange'>>;
+  readonly pane: Component<Pick<ViewProps, 'onrange' | 'comparedLength'>>;
   /** The view as a stage, which takes the picture's place on slides and in exports. */
   readonly stage: Component;
 }

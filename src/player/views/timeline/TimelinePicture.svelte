@@ -28,6 +28,7 @@ interface Props {
   sheet: Sheet;
   index: number;
   isStatic: boolean;
+  spareFrames: number;
   /** Returns the caption of a frame, which describes one without messages. */
   getCaption: (frame: number) => string;
   onselect: (index: number) => void;
@@ -38,6 +39,7 @@ const {
   sheet,
   index,
   isStatic,
+  spareFrames,
   getCaption,
   onselect,
   onrange,
@@ -61,6 +63,7 @@ const axis = $derived(
     bandSize: plot.lineHeight + 4,
     hopSize: getHopSize(plot),
     isStatic,
+    spareFrames,
   }),
 );
 const scrolling = new Scrolling(() => ({ axis, plot, index }));

@@ -21,6 +21,8 @@ interface Props {
   isStatic?: boolean;
   /** Whether the frames after the current one are left out, as while a prediction is open. */
   hidesLaterFrames?: boolean;
+  /** Number of frames of a compared run. Both axes leave room for the longer run. */
+  comparedLength?: number | undefined;
   onselect?: ((index: number) => void) | undefined;
   /** Receives the visible frames whenever they change. */
   onrange?: ((range: FrameRange) => void) | undefined;
@@ -32,6 +34,7 @@ const {
   scenario,
   isStatic = false,
   hidesLaterFrames = false,
+  comparedLength = 0,
   onselect,
   onrange,
 }: Props = $props();
@@ -77,6 +80,7 @@ function setRange(visible: FrameRange): void {
           {sheet}
           {index}
           {isStatic}
+          spareFrames={Math.max(0, comparedLength - frames.length)}
           {getCaption}
           onselect={(frame) => onselect?.(frame)}
           onrange={setRange}

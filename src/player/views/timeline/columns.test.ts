@@ -88,3 +88,10 @@ test('a static view has the last 30 columns', () => {
   const columns = listVisible(axis, ROOM, endAtFrame(axis, ROOM, 200));
   expect([columns[0]!.first, columns.at(-1)!.first]).toEqual([171, 200]);
 });
+
+test('a run beside a longer one has its scale', () => {
+  const [short, longer] = [3, 9].map((rounds) => recordScript(createRounds('write', rounds)));
+  const spareFrames = longer!.routines.length - short!.routines.length;
+  expect(layOut(short!).pitch).not.toBe(layOut(longer!).pitch);
+  expect(layOut(short!, { spareFrames }).pitch).toBe(layOut(longer!).pitch);
+});

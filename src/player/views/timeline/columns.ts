@@ -36,6 +36,8 @@ export interface AxisOptions {
   /** Least extent of a hop that leaves room for its label, in CSS pixels. */
   readonly hopSize: number;
   readonly isStatic: boolean;
+  /** Number of frames by which a compared run is longer, and for which the axis leaves room. */
+  readonly spareFrames?: number;
 }
 
 const MIN_FOLDED_FRAMES = 9;
@@ -85,17 +87,17 @@ function describeBand({ routines, roundStarts }: History, { first, last }: Frame
 
 /** Returns the extent of a frame's column. It does not depend on the current frame. */
 function findPitch(history: History, options: AxisOptions): number {
-  const { opened, room, bandSize, hopSize, isStatic } = options;
+  const { opened, room, bandSize, hopSize, isStatic, spareFrames = 0 } = options;
   if (history.hops) {
-    const pitches = history.hops.reduce((sum, hops) => sum + hops + 1, 0);
+    const pitches = history.hops.reduce((sum, hops) => sum + hops + 1, spareFrames);
     return clamp(room / pitches, hopSize, MAX_HOP_PX);
   }
   const ranges = fold(history, opened);
   const folded = ranges.filter(({ first, last }) => last > first).length;
   // The current round may split a band in two.
   const bands = folded > 0 ? folded + 1 : 0;
-  const frames =
-    ranges.length - folded + history.hiddenFrames + (folded > 0 ? MIN_FOLDED_FRAMES : 0);
+  const undrawn = history.hiddenFrames + spareFrames;
+  const frames = ranges.length - folded + undrawn + (folded > 0 ? MIN_FOLDED_FRAMES : 0);
   const fitted = (room - bands * bandSize) / frames;
   if (isStatic) return clamp(Math.max(fitted, room / STATIC_COLUMNS), PITCH_PX.min, PITCH_PX.max);
   return fitted < PITCH_PX.min ? PITCH_PX.scrolling : Math.min(fitted, PITCH_PX.max);

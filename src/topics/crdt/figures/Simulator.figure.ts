@@ -22,4 +22,5 @@ export default {
   pictureName: 'Editors',
   loadAlgorithm: () => import('./session/algorithm-source.ts'),
   loadMoreControls: () => import('./writing/MoreControls.svelte'),
+  pictureActions: ['edit', 'undo', 'redo', 'send', 'online'],
 } satisfies FigureSpec;

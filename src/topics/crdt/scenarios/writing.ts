@@ -148,7 +148,6 @@ function createPlayedMerge(edits: readonly SessionAction[], start?: SessionConfi
       online: ({ state }: SessionFrame) => state.online.every(Boolean),
       merged: ({ events }: SessionFrame) => events[0]?.kind === 'compared',
     },
-    branchName: 'Your version',
     figures: ['Simulator'],
     poster: 'merged',
   };

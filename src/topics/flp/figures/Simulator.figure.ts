@@ -11,4 +11,5 @@ export default {
   extraHeight: 100,
   stage: SimulatorStage,
   scenarios: [...votingScenarios, ...scenarios, ...proofScenarios],
+  pictureActions: ['deliver', 'step', 'stop'],
 } satisfies FigureSpec;

@@ -24,7 +24,6 @@ const GAME = {
   continuation: continueGame,
   isSchedule: true,
   maxFrames: 1000,
-  branchName: 'Your game',
   figures: FIGURES,
 } as const;
 

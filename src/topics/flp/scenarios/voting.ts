@@ -181,7 +181,6 @@ const sidesFirst = defineScenario(flpEngine, {
     buttonLabel: 'Show a solution',
   },
   hidesLength: true,
-  branchName: 'Your game',
   poster: 'forever',
 });
 
@@ -196,7 +195,6 @@ const keepItTied = defineScenario(flpEngine, {
   phases: {},
   labels: { start: isFrame(0), 'last-move': isFrame(7), tied: isFrame(9) },
   hidesLength: true,
-  branchName: 'Your game',
   poster: 'last-move',
 });
 

@@ -12,4 +12,5 @@ export default {
   pictureName: 'Network',
   loadTimeline: () => import('./views/timeline-source.ts'),
   loadAlgorithm: () => import('./views/algorithm-source.ts'),
+  pictureActions: ['send', 'drop', 'duplicate'],
 } satisfies FigureSpec;

@@ -8,4 +8,5 @@ export default {
   extraHeight: 140,
   stage: SimulatorStage,
   scenarios: [...boardScenarios, yourHandler],
+  pictureActions: ['watch', 'edit', 'client', 'hang-up'],
 } satisfies FigureSpec;

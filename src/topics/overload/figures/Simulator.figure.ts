@@ -6,4 +6,5 @@ export default {
   title: 'Retry storm simulator',
   stage: SimulatorStage,
   scenarios: liveScenarios,
+  pictureActions: ['restart', 'switch'],
 } satisfies FigureSpec;

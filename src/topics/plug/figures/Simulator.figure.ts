@@ -7,4 +7,5 @@ export default {
   extraHeight: 150,
   stage: SimulatorStage,
   scenarios: [...saveScenarios, ...strangerScenarios],
+  pictureActions: ['cut'],
 } satisfies FigureSpec;

@@ -12,4 +12,5 @@ export default {
   ...networkViews,
   loadRunField: () => import('./PastedGame.svelte'),
   typedEngine: anyGame.engine,
+  pictureActions: ['timeout', 'crash', 'restart', 'partition', 'write', 'deliver', 'drop'],
 } satisfies FigureSpec;

@@ -1,5 +1,6 @@
 <script lang="ts">
 import Button from '#drawing/controls/Button.svelte';
+import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
 import { hold } from '#player/motion/hold.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../../engine/sim/engine.ts';
@@ -58,6 +59,11 @@ const columns = $derived(
 );
 const getHeldColumns = hold(() => columns);
 const hasGets = $derived(getHeldColumns().every(({ costs }) => costs.get !== null));
+const rows = $derived(hasGets ? [ROWS[0], GET_ROW, ROWS[2]] : ROWS);
+provideFacts(() => {
+  const { costs } = getHeldColumns().find(({ isShown }) => isShown)!;
+  return rows.map(({ field, name }) => ({ name, value: costs[field]?.toFixed(1) ?? '–' }));
+});
 const isWorking = hold(() => idleIndex > frame.index);
 let table: HTMLTableElement;
 </script>
@@ -91,7 +97,7 @@ let table: HTMLTableElement;
     </tr>
   </thead>
   <tbody>
-    {#each hasGets ? [ROWS[0], GET_ROW, ROWS[2]] : ROWS as { field, name, meaning } (field)}
+    {#each rows as { field, name, meaning } (field)}
       <tr>
         <th scope="row" title={meaning}>{name}</th>
         {#each getHeldColumns() as { name, isShown, costs } (name)}

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { describe, expect, test, vi } from 'vitest';
 import { createDraw } from '#core/random.ts';
-import { getBranchDetails, getBranchName } from '#player/frame/branch-title.ts';
+import { getBranchName, nameBranches } from '#player/frame/branch-title.ts';
 import type { SharedRun } from '#player/share/shared-run.svelte.ts';
 import { createTalkItems } from '#player/share/talk-items.ts';
 import { simEngine } from '../../../engine/sim/engine.ts';
@@ -133,7 +133,7 @@ test.each(['empty-ratio-4', 'three-segments'])('a list in %s names its tab and i
   const typist = new Typist(id);
   const { player } = typist;
   typist.type('owl=1 elk=2');
-  expect(getBranchName(player.timeline, player.branch)).toBe('Your list');
+  expect(getBranchName(player.timeline, player.branch)).toMatch(/^Your list/);
   typist.configure({ level0Trigger: 5 });
   const run = {
     player,
@@ -237,7 +237,7 @@ describe('a new name', () => {
     typist.type('zebra=striped ant=small ?zebra');
     const { timeline, branch, frames, frame } = typist.player;
     expect(branch.title).toBe('Your list');
-    expect(getBranchDetails(timeline, branch)).toContain('zebra');
+    expect(nameBranches(timeline).get(branch.id)!.details).toContain('zebra');
     const notes = JSON.stringify(algorithm.read(frames.at(-2)!.state, frame));
     expect(notes).toMatch(/key zebra.*found striped/);
   });
