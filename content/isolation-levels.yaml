@@ -4,9 +4,11 @@ terms:
   "Lost updates": row lock, serialization failure, SQLSTATE 40001
   "Write skew": SELECT FOR UPDATE
   "Isolation levels and SSI": serializable, rw-dependency, read-only anomaly
-  "Phantoms": double booking, unique constraint, exclusion constraint, tsrange, tstzrange
-  "Differences between databases": MariaDB, MySQL, InnoDB, SQLite, error 1020
+  "Phantoms": double booking, unique constraint
+  "Differences between databases": MySQL, InnoDB, consistent read, locking read
   "In practice": retry, deadlock
+  "Exclusion constraints": tsrange, tstzrange
+  "MariaDB, InnoDB and SQLite": error 1020, two-phase locking
 
 decisions:
   - topic: Tables
@@ -46,24 +48,29 @@ formerIds:
   what-each-level-does: isolation-levels-and-ssi
   the-report-that-ruins-it: isolation-levels-and-ssi
   the-same-name-another-thing: differences-between-databases
-  the-lock-that-comes-too-late: phantoms
-  bookings-that-overlap: phantoms
+  the-lock-that-comes-too-late: locking-at-repeatable-read
+  bookings-that-overlap: exclusion-constraints
   what-to-do-on-monday: in-practice
-  who-has-to-see-whom: differences-between-databases
+  who-has-to-see-whom: mariadb-innodb-and-sqlite
   lines: snapshots
   report: ssi
   late: booking
   overlap: yours
   seventy: innodb
-  models: differences-between-databases
+  models: mariadb-innodb-and-sqlite
 
 lecture:
   sections:
     Introduction:
       slides:
-        - at: serial-run/0
+        - at: write-skew/0
           title: One doctor must stay on call, and both Ann and Bob ask to leave.
           text: "Each request is a transaction: count the doctors on call, and go off call only if there are two."
+        - at: write-skew/read
+          title: Both transactions count two doctors, so both checks pass.
+        - at: write-skew/end
+          title: Both commit without an error, and no doctor is on call.
+          text: Each request would have been correct alone. The default levels of PostgreSQL and MySQL both allow this.
     "Two sessions: a serial run":
       title: A serial run
       slides:
@@ -122,7 +129,7 @@ lecture:
       slides:
         - at: write-skew/0
           title: Does snapshot isolation also protect our doctors?
-          text: This time, both transactions count before either one writes.
+          text: They run at repeatable read, and both count before either one writes.
         - at: write-skew/first-write
           title: Both have counted two, and T1 has taken Ann off call. What happens to T2?
           choices: [It waits for T1, It is aborted, It commits]

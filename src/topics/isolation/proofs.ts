@@ -4,7 +4,16 @@ export const proofs: readonly Proof[] = [
   {
     id: 'databases',
     comparisonFiles: ['postgresql', 'mariadb', 'mysql', 'sqlite', 'duckdb'],
-    figures: ['Sessions', 'Interleavings', 'Simulator', 'Orders', 'Consoles', 'Break', 'Yours'],
+    figures: [
+      'Doctors',
+      'Sessions',
+      'Interleavings',
+      'Simulator',
+      'Orders',
+      'Consoles',
+      'Break',
+      'Yours',
+    ],
     summary:
       'transaction schedules give the same results as in PostgreSQL, MariaDB, MySQL, SQLite and DuckDB',
     title: 'Transaction schedules: five databases and our simulation',

@@ -11,11 +11,12 @@ import { findSystem } from '../engine/systems/levels.ts';
 import { changeSettings, replayOrder } from './commands.ts';
 import DatabaseMenu from './panel/DatabaseMenu.svelte';
 import FixMenu from './panel/FixMenu.svelte';
+import RunSummary from './panel/RunSummary.svelte';
 import { createGridView } from './picture/grid-view.ts';
 import { measureGrid } from './picture/layout.ts';
 import TileButtons from './picture/TileButtons.svelte';
 import Tiles from './picture/Tiles.svelte';
-import SessionsStage from './SessionsStage.svelte';
+import SimulatorPicture from './SimulatorPicture.svelte';
 import SqlEditor from './SqlEditor.svelte';
 
 /** Sessions, row versions and all interleavings, with every setting and the SQL editor. */
@@ -49,20 +50,28 @@ function applyFix(fix: Setup['fix']): void {
 </script>
 
 <div class:covered={isEditing} inert={isEditing}>
-  <SessionsStage {grid} settings={controller && settings}>
-    <div class="phone-grid">
-      <svg width="100%" height={measureGrid(grid, 'narrow')} overflow="visible" aria-hidden="true">
-        <Tiles view={grid} layout="narrow" top={0} />
-      </svg>
-      {#if controller}
-        <TileButtons
-          view={grid}
-          tops={{ wide: 0, narrow: 0 }}
-          onselect={(order) => replayOrder(controller, order)}
-        />
-      {/if}
-    </div>
-  </SessionsStage>
+  <SimulatorPicture hasVersions {grid} settings={controller && settings}>
+    {#snippet panel()}
+      <RunSummary hasCounts />
+      <div class="phone-grid">
+        <svg
+          width="100%"
+          height={measureGrid(grid, 'narrow')}
+          overflow="visible"
+          aria-hidden="true"
+        >
+          <Tiles view={grid} layout="narrow" top={0} />
+        </svg>
+        {#if controller}
+          <TileButtons
+            view={grid}
+            tops={{ wide: 0, narrow: 0 }}
+            onselect={(order) => replayOrder(controller, order)}
+          />
+        {/if}
+      </div>
+    {/snippet}
+  </SimulatorPicture>
 </div>
 {#if isEditing}
   <SqlEditor

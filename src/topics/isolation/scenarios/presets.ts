@@ -19,6 +19,8 @@ interface PresetOptions extends Pick<AnyScenario, 'id' | 'title' | 'summary'> {
   readonly phases: NonNullable<AnyScenario['phases']>;
   /** Kind of the article's figure; absent if only the simulator has the preset. */
   readonly figure?: 'Sessions' | 'Interleavings';
+  /** Whether the figure of the doctors without their SQL can show the preset too. */
+  readonly hasDoctorsFigure?: boolean;
 }
 
 function definePreset(options: PresetOptions): AnyScenario {
@@ -46,7 +48,11 @@ function definePreset(options: PresetOptions): AnyScenario {
       ]),
     ),
     phases,
-    figures: figure ? [figure, 'Simulator'] : ['Simulator'],
+    figures: [
+      ...(figure ? [figure] : []),
+      'Simulator',
+      ...(options.hasDoctorsFigure ? ['Doctors'] : []),
+    ],
     isVariant: !figure,
     poster: Object.keys(labels).at(-1)!,
   });
@@ -65,6 +71,7 @@ export const presetScenarios: readonly AnyScenario[] = [
     labels: { read: 2, 'first-write': 3, end: 6, 'second-write': 4 },
     phases: { 'both read': 0, 'both write': 3, 'both commit': 5 },
     figure: 'Sessions',
+    hasDoctorsFigure: true,
   }),
   definePreset({
     id: 'serial-run',
@@ -76,6 +83,7 @@ export const presetScenarios: readonly AnyScenario[] = [
     labels: { read: 1, write: 2, committed: 3, 'second-read': 4, skipped: 5, end: 6 },
     phases: { 'T1 runs': 0, 'T2 runs': 4 },
     figure: 'Sessions',
+    hasDoctorsFigure: true,
   }),
   definePreset({
     id: 'non-repeatable-read',

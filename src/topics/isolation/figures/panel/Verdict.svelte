@@ -73,12 +73,6 @@ p {
 p:last-child {
   min-height: 3lh;
 }
-/* The caption names the outcome too. */
-@media (width < 600px) {
-  :global(.teaching) p:last-child {
-    display: none;
-  }
-}
 @container (max-width: 299px) {
   p:last-child {
     min-height: 4lh;

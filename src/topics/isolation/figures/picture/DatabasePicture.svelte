@@ -4,6 +4,9 @@ import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
 import { formatSystemAndLevel } from '../../engine/display/level-names.ts';
 import type { State } from '../../engine/state.ts';
+import Cards from '../doctors/Cards.svelte';
+import { SMALL_CARDS } from '../doctors/layout.ts';
+import type { DoctorsView } from '../doctors/view.ts';
 import { createArrowsView, describeArrow } from './arrows-view.ts';
 import type { GridView } from './grid-view.ts';
 import Layouts from './Layouts.svelte';
@@ -24,13 +27,16 @@ import Versions from './Versions.svelte';
 import { createVersionsView } from './versions-view.ts';
 
 /**
- * The sessions, and below them the row versions, the grid of interleavings, or both. With both, a
- * phone and a slide leave the grid out. A teaching figure on a phone abridges the statements, so that
- * the text has room under it.
+ * The sessions, and below them the doctors, the row versions or the grid of interleavings. With
+ * both versions and grid, a phone and a slide leave the grid out. A teaching figure on a phone
+ * abridges the statements, so that the text has room under it.
  */
 interface Props extends Pick<StageParts, 'panel' | 'panelHeight' | 'settings' | 'action'> {
   database: State;
+  doctors?: DoctorsView | undefined;
   hasVersions?: boolean;
+  /** Whether the arrows include dependencies, or only waits for a lock. */
+  hasDependencies?: boolean;
   /** Whether a statement can wait for a lock, which the legend then explains. */
   canWait?: boolean;
   grid?: GridView | undefined;
@@ -44,7 +50,9 @@ interface Props extends Pick<StageParts, 'panel' | 'panelHeight' | 'settings' | 
 }
 const {
   database,
+  doctors,
   hasVersions = false,
+  hasDependencies = true,
   canWait = true,
   grid,
   hasLegend = true,
@@ -58,12 +66,17 @@ const {
 const sessions = $derived(createSessionsView(database, usesSourceLines));
 const versions = $derived(hasVersions ? createVersionsView(database) : null);
 const hasGuards = $derived(database.program.flat(2).some(({ kind }) => kind === 'guard'));
-const arrows = $derived(hasLegend ? createArrowsView(database) : null);
+const arrows = $derived(
+  hasLegend
+    ? createArrowsView(database).filter(({ kind }) => hasDependencies || kind === 'wait')
+    : null,
+);
 
 /** Returns the top edges of the parts and the picture's height, in CSS pixels. */
 function measure(layout: Layout) {
   const versionsTop = layOutSessions(sessions, layout, hasLegend).height;
-  const gridTop = versionsTop + (versions ? measureVersions(versions, layout) : 0);
+  const doctorsHeight = doctors ? SMALL_CARDS[layout].height : 0;
+  const gridTop = versionsTop + (versions ? measureVersions(versions, layout) : doctorsHeight);
   return { versionsTop, gridTop, height: gridTop + (grid ? measureGrid(grid, layout) : 0) };
 }
 /** Height up to which the picture fills a slide only in a narrower layout. */
@@ -128,6 +141,11 @@ describePicture(() => ({
           {/if}
           <g class="lower">
             {#if versions}<Versions view={versions} {layout} top={sizes[layout].versionsTop} />{/if}
+            {#if doctors}
+              <g transform="translate(0 {sizes[layout].versionsTop})">
+                <Cards view={doctors} boxes={SMALL_CARDS[layout]} {layout} hasLocks />
+              </g>
+            {/if}
             {#if grid}<g class="grid">
                 <Tiles view={grid} {layout} top={sizes[layout].gridTop} />
               </g>{/if}
@@ -136,7 +154,12 @@ describePicture(() => ({
       </Layouts>
     {/snippet}
     {#snippet overlay()}
-      {#if onrun}<RunButtons {sessions} hasGutter={hasLegend} {canRun} {onrun} />{/if}
+      {#if onrun}<RunButtons
+          {database}
+          getHeader={(layout, txn) => layOutSessions(sessions, layout, hasLegend).headers[txn]!}
+          {canRun}
+          {onrun}
+        />{/if}
       {#if grid && onselect}
         <TileButtons
           view={grid}
@@ -149,7 +172,7 @@ describePicture(() => ({
 </div>
 
 {#snippet legend()}
-  <PictureLegend hasSessions {grid} {hasGuards} {hasVersions} {canWait} />
+  <PictureLegend hasSessions {grid} {hasGuards} {hasVersions} {hasDependencies} {canWait} />
 {/snippet}
 
 <style>

@@ -12,6 +12,7 @@ interface Props {
   /** Whether a statement has a condition in a comment. */
   hasGuards?: boolean;
   hasVersions?: boolean;
+  hasDependencies?: boolean;
   canWait?: boolean;
 }
 const {
@@ -19,6 +20,7 @@ const {
   grid,
   hasGuards = false,
   hasVersions = false,
+  hasDependencies = false,
   canWait = true,
 }: Props = $props();
 </script>
@@ -45,7 +47,7 @@ const {
     <li><code>--</code> application’s check</li>
   {/if}
   {#if hasVersions}<li><s>obsolete version</s></li>{/if}
-  {#if hasSessions}
+  {#if hasDependencies}
     <LegendItem meaning="cycle or abort" drawnAs=".arrow.critical">
       <path d="M-9-1.5H0V-5L9 0 0 5V1.5H-9z" fill="var(--danger)" />
     </LegendItem>

@@ -1,19 +1,19 @@
 <script lang="ts">
 import { getTxnName } from '../../engine/captions.ts';
-import { layOutSessions, toBoxStyle } from './layout.ts';
-import type { SessionView } from './sessions-view.ts';
+import type { State } from '../../engine/state.ts';
+import { type Box, type Layout, toBoxStyle } from './layout.ts';
 
 /** One button in each session's header, which runs its next statement. */
 interface Props {
-  sessions: readonly SessionView[];
-  hasGutter: boolean;
+  database: State;
+  getHeader: (layout: Layout, txn: number) => Box;
   canRun: (txn: number) => boolean;
   onrun: (txn: number) => void;
 }
-const { sessions, hasGutter, canRun, onrun }: Props = $props();
+const { database, getHeader, canRun, onrun }: Props = $props();
 </script>
 
-{#each sessions as { status }, txn (txn)}
+{#each database.txns as { status }, txn (txn)}
   {@const [verb, rest] =
     status === 'aborted' ? ['Retry', 'transaction'] : ['Run', 'next statement']}
   <button
@@ -22,7 +22,7 @@ const { sessions, hasGutter, canRun, onrun }: Props = $props();
     data-name="enter-{txn}"
     aria-label="{verb} {rest} of {getTxnName(txn)}"
     aria-disabled={!canRun(txn)}
-    style={toBoxStyle((layout) => layOutSessions(sessions, layout, hasGutter).headers[txn]!)}
+    style={toBoxStyle((layout) => getHeader(layout, txn))}
     onclick={() => canRun(txn) && onrun(txn)}
   >
     <span>{verb}<span class="rest">&nbsp;{rest}</span></span>
