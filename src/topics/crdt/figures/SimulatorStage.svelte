@@ -259,7 +259,7 @@ onMount(() => {
 :global(.simulator) .footer > :global(.delivery + *) {
   margin-left: 0;
 }
-@media (width < 1000px) {
+@media (width < 900px) {
   :global(.simulator) .footer {
     flex-wrap: wrap;
     row-gap: 4px;
