@@ -81,6 +81,16 @@ for (const example of new Set([...EXAMPLES, ...Object.keys(RECEIVERS)])) {
   );
 }
 
+test('a claim is counted only on arrival', { tag: '@paxos' }, async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/paxos/two-claims/');
+  // The first step removes the prerendered picture for other widths.
+  await figure.press('Step');
+  await page.evaluate(installMotionProbe);
+  const { changes, faults } = await checkStepOrder(page, '[data-part$="’s votes"]', 4);
+  expect(faults).toEqual([]);
+  expect(changes).toBeGreaterThan(0);
+});
+
 test('a packet’s card is rewritten or rejected only on arrival', { tag: '@nat' }, async ({
   page,
 }) => {

@@ -9,7 +9,7 @@ type Selector = AST.CSS.ComplexSelector;
 type Part = AST.CSS.SimpleSelector;
 
 const STAGES = /^src.(topics|pieces|drawing|paste)\b/;
-const FRAME = /^src.(player.layout|site.styles.(narrative|columns))\b/;
+const FRAME = /^src.(player.(layout|frame)|site.styles.(narrative|columns))\b/;
 /** Names in the frame's sheets that belong to the whole page, or that a stage draws itself. */
 const SHARED = ['[data-js]', '.button', '.panel', '.sheet', '.figure-controls', '.by-hand'];
 /** Common words that the page and some stages use for different elements. */

@@ -1,9 +1,10 @@
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { Prefetcher } from './prefetcher.ts';
+import { Prefetcher, START_MODULES } from './prefetcher.ts';
 import { QUIET_MS, Traffic } from './traffic.ts';
 
 const MOUNT = '{&quot;topic&quot;:&quot;nat&quot;,&quot;figure&quot;:&quot;net&quot;}';
@@ -72,4 +73,8 @@ test('it ends with the server', async () => {
   const page = prefetcher.fetchPage('/page/');
   stop.abort();
   await expect(page).rejects.toThrow(/abort/i);
+});
+
+test('the modules that start a figure exist, since a failed request is ignored', () => {
+  expect(START_MODULES.filter((path) => !existsSync(`.${path}`))).toEqual([]);
 });

@@ -4,7 +4,7 @@ import { type Traffic, WARM_UP_HEADER } from './traffic.ts';
 
 const SCRIPT_SOURCE = /<script type="module" src="(\/[^"]+)"/g;
 /** Modules that a page imports lazily, when its first figure starts. */
-const START_MODULES = [
+export const START_MODULES = [
   '/src/site/article/libraries.ts',
   '/src/site/article/start-figure.ts',
   '/src/site/article/narrative/narrative.ts',
