@@ -1,6 +1,6 @@
 import { linkedMount } from '../running-figures.ts';
 import type { FigurePlacement } from './figure-placement.ts';
-import { type Scene, twoColumns } from './marks.ts';
+import { type Scene, twoColumns } from './triggers.ts';
 
 /** Opens the folded section that contains an element. */
 export function unfold(element: Element): void {

@@ -1,6 +1,6 @@
 import { LEAST_TEXT_PX } from '#player/layout/dock-fit.ts';
 import { DockedFigure } from '#player/layout/docked-figure.ts';
-import { getReadingLine, isWide, type Scene, twoColumns } from './marks.ts';
+import { getReadingLine, isWide, type Scene, twoColumns } from './triggers.ts';
 import { getWindowHeight } from './window-height.ts';
 
 /** Clearance between a docked figure and an anchor or a focused link. */

@@ -2,8 +2,8 @@ import { setPicturesHidden } from '#player/layout/dock-tools.ts';
 import { keepClear } from '#player/layout/keep-clear.ts';
 import { retryLoad } from '#player/retry-load.ts';
 import { Dock } from './docking.ts';
-import { isWide, type Mark, measureCover, type Scene, twoColumns } from './marks.ts';
 import { holdText, isOffsetRestored, notePlace } from './reading-place.ts';
+import { isWide, measureCover, type Scene, type Trigger, twoColumns } from './triggers.ts';
 import type { WideOpening } from './wide-opening.ts';
 import { getWindowHeight } from './window-height.ts';
 
@@ -56,10 +56,10 @@ export class FigurePlacement {
   }
 
   /** Notes the reader's place if they have scrolled, so that two rotations end where they began. */
-  notePlace(mark: Mark): void {
+  notePlace(trigger: Trigger): void {
     if (window.scrollY === this.#notedAt) return;
     this.#notedAt = window.scrollY;
-    this.#returnToPlace = notePlace(mark);
+    this.#returnToPlace = notePlace(trigger);
   }
 
   /** Arranges a figure whose folded section was opened or closed. */

@@ -23,13 +23,13 @@ export interface Scene {
 }
 
 /** Place in the text that selects a figure and its frame: a passage, a heading or a scene's start. */
-export interface Mark {
+export interface Trigger {
   readonly element: HTMLElement;
   readonly scene: Scene;
   readonly request: FrameRequest;
   readonly isPassage: boolean;
-  /** Passage of the same figure from which this mark takes over. */
-  readonly previous?: Mark | undefined;
+  /** Passage of the same figure from which this trigger takes over. */
+  readonly previous?: Trigger | undefined;
   /** For a heading, the passage that it leads to. */
   readonly next?: HTMLElement;
 }
@@ -65,8 +65,8 @@ export function readRequest(element: HTMLElement, { id }: Scene): FrameRequest {
   return { figure: id, scenario, frame, show: show as ViewName | undefined, marks };
 }
 
-/** Creates a mark that selects the step before a passage. */
-const createLeadIn = (element: HTMLElement, passage: Mark): Mark => ({
+/** Creates a trigger that selects the step before a passage. */
+const createLeadIn = (element: HTMLElement, passage: Trigger): Trigger => ({
   ...passage,
   element,
   request: { ...passage.request, show: undefined, marks: undefined, isLeadIn: true },
@@ -75,8 +75,8 @@ const createLeadIn = (element: HTMLElement, passage: Mark): Mark => ({
 });
 
 /** Lists a figure's passages, and each heading after which they leave the previous `scenario`. */
-function listTextMarks(scene: Scene, scenario: string | undefined): Mark[] {
-  const marks: Mark[] = [];
+function listTextTriggers(scene: Scene, scenario: string | undefined): Trigger[] {
+  const triggers: Trigger[] = [];
   let heading: HTMLElement | undefined;
   for (const element of scene.dock.querySelectorAll<HTMLElement>(
     '.passage, :scope > :is(h2, h3)',
@@ -85,18 +85,19 @@ function listTextMarks(scene: Scene, scenario: string | undefined): Mark[] {
       heading = element;
       continue;
     }
-    const [request, previous] = [readRequest(element, scene), marks.at(-1)];
+    const [request, previous] = [readRequest(element, scene), triggers.at(-1)];
     const passage = { element, scene, request, isPassage: true, previous };
     const shown = previous?.request.scenario ?? scenario;
-    if (heading && shown && shown !== request.scenario) marks.push(createLeadIn(heading, passage));
-    marks.push(passage);
+    if (heading && shown && shown !== request.scenario)
+      triggers.push(createLeadIn(heading, passage));
+    triggers.push(passage);
     heading = undefined;
   }
-  return marks;
+  return triggers;
 }
 
-/** Lists the marks of one figure. Without passages, it plays to its key frame when it appears. */
-function listSceneMarks(dock: HTMLElement, narrative: HTMLElement): Mark[] {
+/** Lists the triggers of one figure. Without passages, it plays to its key frame when it appears. */
+function listSceneTriggers(dock: HTMLElement, narrative: HTMLElement): Trigger[] {
   const mount = dock.querySelector<HTMLElement>('[data-mount]')!;
   const { id, invitation, scenario } = parseMount(mount);
   const introduction = narrative.querySelector<HTMLElement>(`[data-introduces="${id}"]`);
@@ -111,20 +112,20 @@ function listSceneMarks(dock: HTMLElement, narrative: HTMLElement): Mark[] {
     cover: 0,
     covers: new Map(),
   };
-  const marks = listTextMarks(scene, introduction || isWide(scene) ? undefined : scenario);
+  const triggers = listTextTriggers(scene, introduction || isWide(scene) ? undefined : scenario);
   const opening = { element: start, scene, request: { figure: id }, isPassage: false };
-  if (!introduction || !invitation) return [opening, ...marks];
-  if (marks[0]) return [createLeadIn(start, marks[0]), ...marks];
+  if (!introduction || !invitation) return [opening, ...triggers];
+  if (triggers[0]) return [createLeadIn(start, triggers[0]), ...triggers];
   const request = { figure: id, frame: String(invitation.to) };
   return [opening, { ...opening, element: dock, request }];
 }
 
-export const listMarks = (narrative: HTMLElement): readonly Mark[] =>
+export const listTriggers = (narrative: HTMLElement): readonly Trigger[] =>
   [...narrative.querySelectorAll<HTMLElement>('.dock')].flatMap((dock) =>
-    listSceneMarks(dock, narrative),
+    listSceneTriggers(dock, narrative),
   );
 
-/** In a short text, later marks would already be above the line at the top of a tall window. */
+/** In a short text, later triggers would already be above the line at the top of a tall window. */
 function getLineLimit({ dock }: Scene): number {
   const mayBeShort = twoColumns.matches && dock.closest('.padded') !== null;
   return mayBeShort ? FIRST_LINE_PX + window.scrollY / 2 : Number.POSITIVE_INFINITY;
@@ -134,7 +135,7 @@ function getLineLimit({ dock }: Scene): number {
  * Under a dock, a passage stays current for as long as it is whole. If the figure leaves with that
  * passage, it keeps its scenario until both have left the window.
  */
-function getHandover({ element, scene, previous, next }: Mark): number {
+function getHandover({ element, scene, previous, next }: Trigger): number {
   if (!previous || scene.cover === 0) return Number.POSITIVE_INFINITY;
   const [{ top }, before] = [
     element.getBoundingClientRect(),
@@ -145,42 +146,42 @@ function getHandover({ element, scene, previous, next }: Mark): number {
   return top - before.top + Math.min(cover, getLine(previous) - SCROLL_STEP_PX) - 1;
 }
 
-function getLine(mark: Mark): number {
-  const { element, scene } = mark;
+function getLine(trigger: Trigger): number {
+  const { element, scene } = trigger;
   const line = getReadingLine(element === scene.start ? 0 : scene.cover);
-  return Math.min(line, getLineLimit(scene), getHandover(mark));
+  return Math.min(line, getLineLimit(scene), getHandover(trigger));
 }
 
-function hasPassed(mark: Mark): boolean {
-  const { element, scene } = mark;
+function hasPassed(trigger: Trigger): boolean {
+  const { element, scene } = trigger;
   // A dock has no box beside the text, where its figure appears with the introduction.
   const place = twoColumns.matches && element === scene.dock ? scene.start : element;
   if (isWide(scene) || !place.checkVisibility()) return false;
   const { top } = place.getBoundingClientRect();
-  return top < window.innerHeight && top <= getLine(mark);
+  return top < window.innerHeight && top <= getLine(trigger);
 }
 
 /** Scrolls a passage to the reading line. */
-export function scrollToLine(mark: Mark): void {
-  const distance = mark.element.getBoundingClientRect().top - getLine(mark);
+export function scrollToLine(trigger: Trigger): void {
+  const distance = trigger.element.getBoundingClientRect().top - getLine(trigger);
   window.scrollBy({ top: distance + PAST_LINE_PX, behavior: 'instant' });
 }
 
 /** The same, if the passage ends below the window. */
-export function bringIntoView(mark: Mark): void {
-  if (mark.element.getBoundingClientRect().bottom > window.innerHeight) scrollToLine(mark);
+export function bringIntoView(trigger: Trigger): void {
+  if (trigger.element.getBoundingClientRect().bottom > window.innerHeight) scrollToLine(trigger);
 }
 
-/** Finds the last mark whose top edge is at or above the reading line, or else the first. */
-export const findCurrentMark = (marks: readonly Mark[]): Mark =>
-  marks.findLast(hasPassed) ?? marks[0]!;
+/** Finds the last trigger whose top edge is at or above the reading line, or else the first. */
+export const findCurrentTrigger = (triggers: readonly Trigger[]): Trigger =>
+  triggers.findLast(hasPassed) ?? triggers[0]!;
 
-/** Finds the last mark that contains or precedes an element of the text, or else the first. */
-export function findMarkBefore(marks: readonly Mark[], visited: Element): Mark {
-  const isBefore = ({ element, scene }: Mark): boolean => {
+/** Finds the last trigger that contains or precedes an element of the text, or else the first. */
+export function findTriggerBefore(triggers: readonly Trigger[], visited: Element): Trigger {
+  const isBefore = ({ element, scene }: Trigger): boolean => {
     const position = element.compareDocumentPosition(visited);
     if (element !== visited && !(position & Node.DOCUMENT_POSITION_FOLLOWING)) return false;
     return !isWide(scene) && (element === scene.dock ? scene.start : element).checkVisibility();
   };
-  return marks.findLast(isBefore) ?? marks[0]!;
+  return triggers.findLast(isBefore) ?? triggers[0]!;
 }

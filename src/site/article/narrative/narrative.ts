@@ -4,25 +4,25 @@ import { isOpenedByLink, jumpToAnchor, unfold } from './anchors.ts';
 import { Exploration } from './exploration.ts';
 import { FigurePlacement } from './figure-placement.ts';
 import { LaterPointers } from './later-pointers.ts';
+import { choose, maskAfterQuestions, revealAnswer } from './predictions.ts';
 import {
   bringIntoView,
-  findCurrentMark,
-  findMarkBefore,
+  findCurrentTrigger,
+  findTriggerBefore,
   isWide,
-  listMarks,
-  type Mark,
+  listTriggers,
   measureCover,
   readRequest,
   type Scene,
   scrollToLine,
+  type Trigger,
   twoColumns,
-} from './marks.ts';
-import { choose, maskAfterQuestions, revealAnswer } from './predictions.ts';
+} from './triggers.ts';
 
-/** Time for which a mark has to stay current before later ones are loaded. */
+/** Time for which a trigger has to stay current before later ones are loaded. */
 const PRELOAD_DELAY_MS = 100;
-/** Number of later marks whose scenarios are loaded ahead. */
-const MARKS_AHEAD = 2;
+/** Number of later triggers whose scenarios are loaded ahead. */
+const TRIGGERS_AHEAD = 2;
 
 /**
  * Keeps a page's figures at the frames that its text describes. Scrolling stays native, and
@@ -30,11 +30,11 @@ const MARKS_AHEAD = 2;
  */
 export class Narrative {
   readonly #root: HTMLElement;
-  readonly #marks: readonly Mark[];
+  readonly #triggers: readonly Trigger[];
   readonly #scenes: readonly Scene[];
-  /** Mark at the reading line. A press makes another one current, until this one changes. */
-  #reached: Mark;
-  #current: Mark;
+  /** Trigger at the reading line. A press makes another one current, until this one changes. */
+  #reached: Trigger;
+  #current: Trigger;
   /** Figures that links have put in the place of others. */
   readonly #guests = new Map<Scene, Guest>();
   readonly #placement: FigurePlacement;
@@ -48,9 +48,9 @@ export class Narrative {
 
   private constructor(root: HTMLElement) {
     this.#root = root;
-    this.#marks = listMarks(root);
-    this.#scenes = [...new Set(this.#marks.map(({ scene }) => scene))];
-    this.#reached = this.#marks[0]!;
+    this.#triggers = listTriggers(root);
+    this.#scenes = [...new Set(this.#triggers.map(({ scene }) => scene))];
+    this.#reached = this.#triggers[0]!;
     this.#current = this.#reached;
     this.#exploration = new Exploration(root, () => this.#follow());
     this.#placement = new FigurePlacement(this.#scenes, () => this.#followSoon());
@@ -99,32 +99,33 @@ export class Narrative {
     } else this.#showPointer(control);
   }
 
-  /** Brings the passage that a button leads to into view, and returns its mark. */
-  #scrollToAnswer(button: HTMLElement): Mark {
+  /** Brings the passage that a button leads to into view, and returns its trigger. */
+  #scrollToAnswer(button: HTMLElement): Trigger {
     const readsOn = button.matches('[data-reads-on]');
     const passage = readsOn ? button.closest('.dock')!.querySelector('.passage') : choose(button);
-    const mark = this.#marks.find(({ element }) => element === passage)!;
+    const trigger = this.#triggers.find(({ element }) => element === passage)!;
     // The explanation can start with paragraphs that point to no frame.
     const first = button.closest('.figure-place')?.nextElementSibling as HTMLElement | null;
-    if (readsOn) scrollToLine({ ...mark, element: first ?? mark.element });
-    else bringIntoView(mark);
-    return mark;
+    if (readsOn) scrollToLine({ ...trigger, element: first ?? trigger.element });
+    else bringIntoView(trigger);
+    return trigger;
   }
 
   /** In a piece, a pointer may be outside the passages of its figure. */
   #showPointer(pointer: HTMLElement): void {
-    const marks = this.#marks.filter(({ scene }) => scene.id === pointer.dataset.points);
-    const mark = marks.find(({ element }) => element === pointer.closest('.passage')) ?? marks[0]!;
-    const { scene } = mark;
+    const triggers = this.#triggers.filter(({ scene }) => scene.id === pointer.dataset.points);
+    const trigger =
+      triggers.find(({ element }) => element === pointer.closest('.passage')) ?? triggers[0]!;
+    const { scene } = trigger;
     unfold(scene.dock);
     const isSeen = this.#placement.present(scene, pointer);
     this.#follow();
-    this.#show(mark, !isSeen, readRequest(pointer, scene));
+    this.#show(trigger, !isSeen, readRequest(pointer, scene));
   }
 
-  #show(mark: Mark, isExpanded: boolean, request = mark.request): void {
-    this.#guests.delete(mark.scene);
-    this.#select(mark);
+  #show(trigger: Trigger, isExpanded: boolean, request = trigger.request): void {
+    this.#guests.delete(trigger.scene);
+    this.#select(trigger);
     requestFrame({ ...request, cause: 'press', isExpanded });
   }
 
@@ -132,23 +133,25 @@ export class Narrative {
     return this.#root.querySelector('.figure-mount > .expanded') !== null;
   }
 
-  /** Makes the mark at the reading line, or at the focus or caret, current if it has changed. */
+  /** Makes the trigger at the reading line, or at the focus or caret, current if it has changed. */
   #follow(): void {
     if (this.#isCovered) return;
     this.#placement.update();
     const { visited } = this.#exploration;
     if (visited?.closest('.figure-mount')) return;
-    const mark = visited ? findMarkBefore(this.#marks, visited) : findCurrentMark(this.#marks);
-    this.#placement.notePlace(mark);
-    if (mark === this.#reached) {
-      this.#laterPointers.skipAbove(measureCover(mark.scene));
+    const trigger = visited
+      ? findTriggerBefore(this.#triggers, visited)
+      : findCurrentTrigger(this.#triggers);
+    this.#placement.notePlace(trigger);
+    if (trigger === this.#reached) {
+      this.#laterPointers.skipAbove(measureCover(trigger.scene));
       return;
     }
-    this.#reached = mark;
+    this.#reached = trigger;
     for (const [scene, { figure }] of this.#guests)
       if (!figure.player.isOwnRun) this.#guests.delete(scene);
-    this.#select(mark);
-    this.#request(mark);
+    this.#select(trigger);
+    this.#request(trigger);
   }
 
   /** Follows before the next paint, when a figure's size may have moved the reading line. */
@@ -158,51 +161,51 @@ export class Narrative {
     this.#followRequest = requestAnimationFrame(() => this.#follow());
   }
 
-  /** Moves the mark's figure, and loads what the next marks need if the reader stays. */
-  #request(mark: Mark): void {
-    if (mark.isPassage) this.#laterPointers.start(mark.element);
-    requestFrame({ ...mark.request, cause: 'scroll' });
-    const next = this.#marks.indexOf(mark) + 1;
+  /** Moves the trigger's figure, and loads what the next triggers need if the reader stays. */
+  #request(trigger: Trigger): void {
+    if (trigger.isPassage) this.#laterPointers.start(trigger.element);
+    requestFrame({ ...trigger.request, cause: 'scroll' });
+    const next = this.#triggers.indexOf(trigger) + 1;
     clearTimeout(this.#preloadTimer);
     this.#preloadTimer = setTimeout(() => {
-      for (const { request } of this.#marks.slice(next, next + MARKS_AHEAD))
+      for (const { request } of this.#triggers.slice(next, next + TRIGGERS_AHEAD))
         requestFrame({ ...request, cause: 'preload' });
     }, PRELOAD_DELAY_MS);
   }
 
-  /** Marks a passage, and shows the mark's figure. */
-  #select(mark: Mark): void {
+  /** Highlights a passage, and shows the trigger's figure. */
+  #select(trigger: Trigger): void {
     if (this.#current.isPassage) this.#current.element.classList.remove('current', 'left');
-    this.#current = mark;
+    this.#current = trigger;
     this.#laterPointers.stop();
     this.#mutePassages();
-    if (mark.isPassage) mark.element.classList.add('current');
+    if (trigger.isPassage) trigger.element.classList.add('current');
     // An answer that was skipped by a jump appears too.
-    for (const passed of this.#marks.slice(0, this.#marks.indexOf(mark) + 1)) {
+    for (const passed of this.#triggers.slice(0, this.#triggers.indexOf(trigger) + 1)) {
       if (passed.element.matches('.answer.waiting')) revealAnswer(passed.element);
       if (passed.isPassage) passed.scene.place.classList.toggle('veiling', false);
     }
-    mark.scene.mount.classList.toggle('awaited', mark.isPassage);
-    mark.scene.slot.classList.toggle('asking', this.#leadsToQuestion(mark));
-    this.#showScene(mark.scene);
-    this.#outlinePassage(mark.scene.mount.querySelector('.own-run') !== null);
+    trigger.scene.mount.classList.toggle('awaited', trigger.isPassage);
+    trigger.scene.slot.classList.toggle('asking', this.#leadsToQuestion(trigger));
+    this.#showScene(trigger.scene);
+    this.#outlinePassage(trigger.scene.mount.querySelector('.own-run') !== null);
   }
 
   /** Mutes the passages that their figure has not reached. */
   #mutePassages(): void {
     const reached = Math.max(
-      this.#marks.indexOf(this.#reached),
-      this.#marks.indexOf(this.#current),
+      this.#triggers.indexOf(this.#reached),
+      this.#triggers.indexOf(this.#current),
     );
-    for (const [index, { element, scene, isPassage }] of this.#marks.entries())
+    for (const [index, { element, scene, isPassage }] of this.#triggers.entries())
       if (isPassage) element.classList.toggle('ahead', index > reached && !isWide(scene));
   }
 
-  /** Tests whether a mark is a question, or shows the scenario of a question that follows it. */
-  #leadsToQuestion(mark: Mark): boolean {
-    return [mark, this.#marks[this.#marks.indexOf(mark) + 1]].some(
+  /** Tests whether a trigger is a question, or shows the scenario of a question that follows it. */
+  #leadsToQuestion(trigger: Trigger): boolean {
+    return [trigger, this.#triggers[this.#triggers.indexOf(trigger) + 1]].some(
       (each) =>
-        each?.element.matches('.predict') && each.request.scenario === mark.request.scenario,
+        each?.element.matches('.predict') && each.request.scenario === trigger.request.scenario,
     );
   }
 
@@ -283,14 +286,14 @@ export class Narrative {
     const scene = jumpToAnchor(this.#scenes, this.#placement);
     this.#follow();
     if (!scene || scene === this.#current.scene) return;
-    const start = this.#marks.find((mark) => mark.scene === scene)!;
+    const start = this.#triggers.find((trigger) => trigger.scene === scene)!;
     this.#select(start);
     this.#request(start);
   }
 
   /** A section that the reader opens shows its figure, and one that is closed gives the place back. */
   #onFold(): void {
-    const start = this.#marks.find(({ element }) => element.closest('.folded-figure'))!;
+    const start = this.#triggers.find(({ element }) => element.closest('.folded-figure'))!;
     if (this.#isCovered) return;
     this.#placement.onFold(start.scene);
     if (!start.element.checkVisibility()) {

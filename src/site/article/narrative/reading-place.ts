@@ -1,4 +1,4 @@
-import { getReadingLine, type Mark, measureCover, scrollToLine } from './marks.ts';
+import { getReadingLine, measureCover, scrollToLine, type Trigger } from './triggers.ts';
 
 /** Ways to keep the reader's place while the text moves. WebKit has no scroll anchoring. */
 
@@ -28,11 +28,11 @@ export function holdText(change: () => void): void {
  * Notes what is being read: the current passage if it is in view, or else the prose at the reading
  * line. Returns the function that brings it back to that line in another layout.
  */
-export function notePlace(mark: Mark): () => void {
+export function notePlace(trigger: Trigger): () => void {
   if (window.scrollY === 0) return () => {};
-  const cover = measureCover(mark.scene);
-  if (mark.isPassage && mark.element.getBoundingClientRect().bottom > cover)
-    return () => scrollToLine(mark);
+  const cover = measureCover(trigger.scene);
+  if (trigger.isPassage && trigger.element.getBoundingClientRect().bottom > cover)
+    return () => scrollToLine(trigger);
   const line = getReadingLine(cover);
   const block = findBlock(line);
   if (!block) return () => {};
@@ -42,7 +42,7 @@ export function notePlace(mark: Mark): () => void {
     // Beside the text, a figure's place has no box.
     const shown = blocks.slice(0, blocks.indexOf(block) + 1).findLast((each) => each.clientHeight);
     const { top, height } = shown!.getBoundingClientRect();
-    scrollBy(top + share * height - getReadingLine(measureCover(mark.scene)) - 2);
+    scrollBy(top + share * height - getReadingLine(measureCover(trigger.scene)) - 2);
   };
 }
 

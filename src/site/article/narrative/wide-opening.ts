@@ -1,7 +1,7 @@
 import type { FigureState } from '#player/frame/figure-state.svelte.ts';
 import { LEAST_TEXT_PX } from '#player/layout/dock-fit.ts';
 import { startOnce } from '../running-figures.ts';
-import { getReadingLine, isWide, type Scene, twoColumns } from './marks.ts';
+import { getReadingLine, isWide, type Scene, twoColumns } from './triggers.ts';
 import { getWindowHeight } from './window-height.ts';
 
 /** Height of text that shows before the figure moves beside it. */
