@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { addToTalk, chooseDestination, tickMoments } from '../../e2e/support/embed-panel.ts';
+import { addToTalk, chooseDestination, tickStops } from '../../e2e/support/embed-panel.ts';
 import { FigureView } from '../../e2e/support/site.ts';
 import { DISPLAY_CONTROLS } from '../display-controls.ts';
 import { NAMED_RUNS } from '../own-input.ts';
@@ -18,7 +18,7 @@ async function addWhatIf(page: Page): Promise<void> {
 
 async function addTickedFrames(page: Page): Promise<void> {
   const figure = await FigureView.open(page, '/embed/nat/two-cones/?f=2&share=1');
-  await tickMoments(figure, 'dies', 'enters');
+  await tickStops(figure, 'dies', 'enters');
   await chooseDestination(figure, 'My talk');
   await figure.root.getByLabel('Title').fill(TITLE);
   await addToTalk(figure);

@@ -136,7 +136,7 @@ test('a figure takes the height that a speaker’s own words leave, and the wind
   });
 });
 
-test('print has a page for each moment', async ({ page, baseURL }) => {
+test('print has a page for each stop', async ({ page, baseURL }) => {
   const run = await loadRunAt(PATH);
   const slides = formatReleasedSlide([dies, enters], baseURL) + formatReleasedSlide([5], baseURL);
   await page.goto(`${await serveDeck(slides)}?print-pdf`);

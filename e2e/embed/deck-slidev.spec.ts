@@ -10,7 +10,7 @@ import sirv from 'sirv';
 import { npmCommand } from '#scripts/setup/programs.mjs';
 import { findBrowser } from '../../scripts/setup/browser.mjs';
 import { stepOutOfFigure, stepThroughTalk } from '../support/decks.ts';
-import { type CopiedSlide, copySlide, tickMoments } from '../support/embed-panel.ts';
+import { type CopiedSlide, copySlide, tickStops } from '../support/embed-panel.ts';
 import { extractPageTexts, normalizeSpaces } from '../support/pdf-text.ts';
 import { loadDefaultRun, loadRunAt } from '../support/runs.ts';
 import { expect, FigureView, test } from '../support/site.ts';
@@ -286,7 +286,7 @@ test('a slide file works in a deck that has nothing else', async ({ page }) => {
   const start = run.last - 3;
   const shared = await FigureView.open(page, `${run.path}?f=${start}`);
   await shared.press('Embed');
-  await tickMoments(shared, String(start));
+  await tickStops(shared, String(start));
   await shared.root.getByLabel('Every frame').check();
   const { url, close } = await buildDeck(await copySlide(shared, 'slidev'));
   await page.setViewportSize({ width: 1280, height: 720 });

@@ -3,7 +3,7 @@ import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
 import sharp from 'sharp';
 import { createDeck, expectSlideFrame } from '../support/decks.ts';
-import { type CopiedSlide, copySlide, locateLines, tickMoments } from '../support/embed-panel.ts';
+import { type CopiedSlide, copySlide, locateLines, tickStops } from '../support/embed-panel.ts';
 import { extractPageTexts, normalizeSpaces } from '../support/pdf-text.ts';
 import { formatReleasedSlide } from '../support/released-slides.ts';
 import { loadRunAt } from '../support/runs.ts';
@@ -81,7 +81,7 @@ test('two slide files play without the site, take a what-if, and print every sto
   const natStops = [nat.labels['a-sends']!, nat.labels.dies!, nat.labels.enters!];
   const paxosStops = [0, 7];
   let figure = await FigureView.open(page, `${NAT}?f=2&share=1`);
-  await tickMoments(figure, 'a-sends', 'dies', 'enters');
+  await tickStops(figure, 'a-sends', 'dies', 'enters');
   const first = await copySlide(figure);
   await test.step('the panel says when the lines no longer match the file', async () => {
     const panel = figure.root.locator('.share');
@@ -95,7 +95,7 @@ test('two slide files play without the site, take a what-if, and print every sto
   });
   figure = await FigureView.open(page, `${paxos.path}?f=7&share=1`);
   await figure.root.getByLabel('Theme').selectOption('dark');
-  await tickMoments(figure);
+  await tickStops(figure);
   for (const frame of paxosStops)
     await figure.root.getByRole('checkbox', { name: new RegExp(`^${frame} `) }).check();
   const second = await copySlide(figure);

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import sharp from 'sharp';
 import { downloadFile } from '../support/downloads.ts';
-import { tickMoments } from '../support/embed-panel.ts';
+import { tickStops } from '../support/embed-panel.ts';
 import { look, openArticle, read } from '../support/reading-probe.ts';
 import { kinds, loadRunAt } from '../support/runs.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
@@ -130,7 +130,7 @@ describeThorough('more slides', () => {
   test('a downloaded page is painted at its scale', async ({ page, browser }) => {
     const figure = await FigureView.open(page, '/embed/pieces/two-phase-commit/?f=0');
     await figure.press('Embed');
-    await tickMoments(figure, 'promised', 'silent');
+    await tickStops(figure, 'promised', 'silent');
     const name = test.info().outputPath('slide.html');
     writeFileSync(name, readFileSync(await downloadFile(figure, 'Slide show')));
     const offlinePage = await browser.newPage({ offline: true, viewport: PROJECTOR });

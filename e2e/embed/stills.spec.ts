@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import sharp from 'sharp';
 import { downloadFile } from '../support/downloads.ts';
-import { copySlide, readEmbedCode, tickMoments } from '../support/embed-panel.ts';
+import { copySlide, readEmbedCode, tickStops } from '../support/embed-panel.ts';
 import { createBlogPage, serveHostPage } from '../support/host-page.ts';
 import { extractPageTexts } from '../support/pdf-text.ts';
 import { loadRunAt } from '../support/runs.ts';
 import { expect, FigureView, holdScripts, test } from '../support/site.ts';
 
-/** Stills of the chosen moments, wherever a figure does not run. */
+/** Stills of the chosen stops, wherever a figure does not run. */
 
 const PATH = '/embed/nat/two-cones/';
 /** Frame without a label. */
@@ -21,7 +21,7 @@ const openShare = (page: Page, frame: number | string) =>
 
 test('a still waits for a picture that is computed in the background', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/flp/cube-rounds/?f=open&share=1');
-  await tickMoments(figure);
+  await tickStops(figure);
   const { script } = await copySlide(figure);
   const frame = await figure.getFrame();
   const source = new RegExp(`"${frame}":\\{"source":"[^,]*,([^"]+)`).exec(script)![1]!;
@@ -121,13 +121,13 @@ test('a page does not show its prerendered frame in the place of another', async
   release();
 });
 
-test('the offline page shows each moment where its scripts are refused', async ({
+test('the offline page shows each stop where its scripts are refused', async ({
   page,
   browser,
 }) => {
   const run = await loadRunAt(PATH);
   const figure = await openShare(page, 2);
-  await tickMoments(figure, 'dies', 'enters');
+  await tickStops(figure, 'dies', 'enters');
   const html = readFileSync(await downloadFile(figure, 'Slide show'), 'utf8');
   const policies = ["default-src 'self' 'unsafe-inline'", "script-src 'unsafe-inline'", 'sandbox'];
   // Violations of the policies are logged, so the page is not one that the fixture observes.

@@ -134,8 +134,8 @@ test('a sheet has three questions with codes that open them, and a page of answe
   await page.getByRole('link', { name: 'Make a sheet' }).click();
   const figure = new FigureView(page);
   const frames = [8, run.labels['a-sends']!, run.labels['too-late']!];
-  const moments = page.getByRole('group', { name: /frames to ask at/ });
-  for (const frame of frames) await moments.getByLabel(new RegExp(`^\\s*${frame} `)).check();
+  const stops = page.getByRole('group', { name: /frames to ask at/ });
+  for (const frame of frames) await stops.getByLabel(new RegExp(`^\\s*${frame} `)).check();
   const last = page.getByRole('group', { name: /^Question 3/ });
   await last.getByLabel('Your question').fill('Which cure is left?');
   await last.getByLabel(/^Choices/).fill('Wait | hope\n\nSend again');

@@ -49,7 +49,7 @@ test('a figure runs from one file without a network', async ({ page, browser }) 
   await context.close();
 });
 
-test('a file with moments is a slide that stops at them', async ({ page, browser }) => {
+test('a file with stops is a slide that waits at them', async ({ page, browser }) => {
   const { figure } = await selectStops(page);
   const name = test.info().outputPath('slide.html');
   writeFileSync(name, readFileSync(await downloadFile(figure, 'Slide show')));
@@ -71,7 +71,7 @@ test('a file with moments is a slide that stops at them', async ({ page, browser
   await offlinePage.close();
 });
 
-test('what is printed is a page for each moment, with its words as text', async ({ page }) => {
+test('what is printed is a page for each stop, with its words as text', async ({ page }) => {
   const { figure, run, first, last } = await selectStops(page);
   await page.evaluate(() => {
     window.print = () => document.body.setAttribute('data-printed', '');
@@ -103,25 +103,25 @@ function getExpectedDuration({ run, first, last }: StopSelection) {
 describeThorough('more stills and exports', () => {
   test('a GIF moves as long as the film, and is small enough for a README', async ({ page }) => {
     test.setTimeout(120_000);
-    const moments = await selectStops(page);
-    const file = await downloadFile(moments.figure, 'GIF');
+    const stops = await selectStops(page);
+    const file = await downloadFile(stops.figure, 'GIF');
     const { width, delay } = await sharp(file, { animated: true }).metadata();
     expect(width).toBe(960);
     const total = delay!.reduce((sum, pause) => sum + pause, 0) / 1000;
-    expect(Math.abs(total - getExpectedDuration(moments).seconds)).toBeLessThan(0.5);
+    expect(Math.abs(total - getExpectedDuration(stops).seconds)).toBeLessThan(0.5);
     expect(statSync(file).size).toBeLessThan(3e6);
   });
 });
 
-test('a film goes from moment to moment, and each is seen until its caption is read', async ({
+test('a film goes from stop to stop, and each is seen until its caption is read', async ({
   page,
 }) => {
   test.setTimeout(120_000);
-  const moments = await selectStops(page);
-  const { figure, first } = moments;
+  const stops = await selectStops(page);
+  const { figure, first } = stops;
   const film = readFileSync(await downloadFile(figure, 'Film')).toString('base64');
   await figure.expectFrame(2);
-  const { read, seconds } = getExpectedDuration(moments);
+  const { read, seconds } = getExpectedDuration(stops);
   // The site itself plays no films, and its policy forbids it.
   const videoPage = await page.context().newPage();
   const seen = await videoPage.evaluate(

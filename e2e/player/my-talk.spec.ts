@@ -6,7 +6,7 @@ import { parse } from 'node-html-parser';
 import { parseLecture } from '#player/talk/talk.ts';
 import { MARKUP, SAMPLE_TALK } from '#player/talk/testing/sample-talk.ts';
 import { selectStops } from '../support/downloads.ts';
-import { addToTalk, chooseDestination, tickMoments } from '../support/embed-panel.ts';
+import { addToTalk, chooseDestination, tickStops } from '../support/embed-panel.ts';
 import { extractPageTexts } from '../support/pdf-text.ts';
 import { expect, FigureView, test } from '../support/site.ts';
 import { LOAD_TIMEOUT, locateFigure } from '../support/talks.ts';
@@ -54,7 +54,7 @@ test('a talk from two topics runs from one file, and markup in it stays text', a
   const ownCaption = (await own.caption.textContent())!;
   await own.press('Embed');
   await chooseDestination(own, 'My talk');
-  await tickMoments(own);
+  await tickStops(own);
   await own.root.getByLabel('Your action').check();
   await own.root.getByLabel('Title').fill(MARKUP);
   await own.press('Add to my talk');

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { downloadFile, selectStops } from '../support/downloads.ts';
-import { tickMoments } from '../support/embed-panel.ts';
+import { tickStops } from '../support/embed-panel.ts';
 import { loadRunAt } from '../support/runs.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 import { describeThorough } from '../support/thorough.ts';
@@ -152,7 +152,7 @@ test('a caption with markup characters stays text, below a picture of full size'
   const caption = (await figure.caption.textContent())!;
   expect(caption).toContain('<');
   await figure.press('Embed');
-  await tickMoments(figure);
+  await tickStops(figure);
   const parts = await downloadParts(figure);
   expectPresentation(parts, 1);
   const slide = parts['ppt/slides/slide1.xml']!;

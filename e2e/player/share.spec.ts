@@ -48,7 +48,7 @@ test('a Page and its iframe show the frame on another site, without this one', a
   await expect(framed).toHaveAttribute('data-frame', String(frame));
 });
 
-test('the Embed panel leaves the picture in view, and shows each moment by its caption', async ({
+test('the Embed panel leaves the picture in view, and shows each stop by its caption', async ({
   page,
 }) => {
   const run = await loadRunAt('/embed/nat/two-cones/');

@@ -8,7 +8,7 @@ import {
   locateLines,
   readEmbedCode,
   showStops,
-  tickMoments,
+  tickStops,
 } from '../support/embed-panel.ts';
 import { loadRunAt } from '../support/runs.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
@@ -67,7 +67,7 @@ test('“Every frame” covers the whole run, or the part between two ticks', as
   expect(await readStops(figure)).toEqual(listRange(first, last));
   expect(await countSlides(figure)).toBe(last - first + 1);
   await chooseDestination(figure, 'My slides');
-  await tickMoments(figure);
+  await tickStops(figure);
   expect(await readStops(figure)).toEqual(listRange(0, run.last));
 });
 
@@ -101,7 +101,7 @@ test('a title names the piece, and a typed one stays text', async ({ page }) => 
   await figure.press('Embed');
   expect(await readEmbedCode(figure, 'iframe')).toContain('title="B-tree: Random keys"');
   await chooseDestination(figure, 'A file');
-  await tickMoments(figure);
+  await tickStops(figure);
   await figure.root.getByLabel('Title', { exact: true }).fill('<b>Splits</b> & more');
   const files = unzipSync(readFileSync(await downloadFile(figure, 'PowerPoint')));
   expect(strFromU8(files['ppt/slides/slide1.xml']!)).toContain('&lt;b&gt;Splits&lt;/b&gt; &amp;');
@@ -132,7 +132,7 @@ async function recordDrawnTexts(page: Page): Promise<() => Promise<readonly stri
 
 test('a GIF has the title, and a legend of what its frames draw', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/two-cones/?f=2&share=1');
-  await tickMoments(figure, 'start', '2');
+  await tickStops(figure, 'start', '2');
   const listTexts = await recordDrawnTexts(page);
   const gif = await sharp(await downloadFile(figure, 'GIF'), { animated: true }).metadata();
   expect(gif.width).toBe(960);

@@ -6,7 +6,7 @@ import { mainTopics } from '#site/navigation/topic-order.ts';
 import { createDeck } from '../support/decks.ts';
 import { devServerTest as test } from '../support/dev-server.ts';
 import { downloadFile } from '../support/downloads.ts';
-import { copySlide, readEmbedCode, tickMoments } from '../support/embed-panel.ts';
+import { copySlide, readEmbedCode, tickStops } from '../support/embed-panel.ts';
 import { createBlogPage, serveHostPage } from '../support/host-page.ts';
 import { expect as expectSoon, FigureView, simulateReader } from '../support/site.ts';
 import { readHeadline } from '../support/talks.ts';
@@ -82,7 +82,7 @@ async function checkSlides(page: Page, site: string) {
 }
 
 async function checkDownloads(figure: FigureView) {
-  await tickMoments(figure, '2', 'dies');
+  await tickStops(figure, '2', 'dies');
   const slides = readFileSync(await downloadFile(figure, 'PowerPoint'), 'latin1');
   expect(slides.includes('ppt/slides/slide1.xml')).toBe(true);
   const html = readFileSync(await downloadFile(figure, 'Page'), 'utf8');

@@ -7,7 +7,7 @@ import { FULL_SITE, SUBPATH_BASE } from '#scripts/checks/subpath.ts';
 import { serveBuilt } from '../../src/cli/server/static-server.ts';
 import { createDeck } from '../support/decks.ts';
 import { downloadFile } from '../support/downloads.ts';
-import { copySlide, readEmbedCode, tickMoments } from '../support/embed-panel.ts';
+import { copySlide, readEmbedCode, tickStops } from '../support/embed-panel.ts';
 import { expectOutcome, expectWonIn, locateResult } from '../support/game.ts';
 import { createBlogPage, serveHostPage } from '../support/host-page.ts';
 import { expect, FigureView, hydrateAll, test } from '../support/site.ts';
@@ -119,7 +119,7 @@ test('a worker checks a reader’s protocol', async ({ page }) => {
 test('embed codes work in a talk and a blog of another origin, and offline', async ({ page }) => {
   const figure = await FigureView.open(page, `${site}/embed/nat/two-cones/?f=dies&share=1`);
   const frame = await figure.getFrame();
-  await tickMoments(figure, 'dies', 'enters');
+  await tickStops(figure, 'dies', 'enters');
   const { name, script, lines } = await copySlide(figure);
   const deck = test.info().outputPath('deck.html');
   writeFileSync(test.info().outputPath(name), script);

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { chooseDestination, saveDownload, tickMoments } from './embed-panel.ts';
+import { chooseDestination, saveDownload, tickStops } from './embed-panel.ts';
 import { type ExpectedRun, loadRun, scenarioPages } from './runs.ts';
 import { FigureView } from './site.ts';
 
@@ -26,6 +26,6 @@ export async function selectStops(
   const run = await loadRun(known.topic, known.scenario);
   const figure = await FigureView.open(page, `${run.path}?f=2`);
   await figure.press('Embed');
-  await tickMoments(figure, ...labels);
+  await tickStops(figure, ...labels);
   return { figure, run, first: run.labels[labels[0]!]!, last: run.labels[labels.at(-1)!]! };
 }

@@ -32,7 +32,7 @@ export async function showStops(figure: FigureView): Promise<void> {
 }
 
 /** Makes the frames with these labels or numbers the only stops. */
-export async function tickMoments(figure: FigureView, ...labels: readonly string[]): Promise<void> {
+export async function tickStops(figure: FigureView, ...labels: readonly string[]): Promise<void> {
   await showStops(figure);
   await figure.press('Untick all');
   for (const label of labels)

@@ -1,6 +1,6 @@
 /**
  * Pastes the codes of the Embed panel into a stock project of each tool, and builds it with that tool. Then
- * steps each figure, and looks for the chosen moment in print, without scripts and in the tool's
+ * steps each figure, and looks for the chosen stop in print, without scripts and in the tool's
  * exports. `npm start` for all, `npm start -- quarto hugo` for some. The site has to be running, by
  * `npm run build && npm run preview` in the root of the repository.
  */
@@ -131,7 +131,7 @@ async function checkPrint(name, url) {
     await expect(check).toPass({ timeout: 15_000 });
     await page.close();
   }
-  console.log(`${name}: prints the chosen moments, with and without scripts`);
+  console.log(`${name}: prints the chosen stops, with and without scripts`);
 }
 
 async function checkFigures(name, url) {
@@ -195,7 +195,7 @@ for (const name of asked.length > 0 ? asked : Object.keys(PLACES)) {
   await checkPrint(name, url);
   if (!pdf) continue;
   await expectCaptions(readFileSync(join(folder, pdf)));
-  console.log(`${name}: exports the chosen moments`);
+  console.log(`${name}: exports the chosen stops`);
 }
 await browser.close();
 server.close();

@@ -23,7 +23,7 @@ let text = $state(
 );
 /** Number of an earlier question whose answer has happened by this frame; 0 if there is none. */
 const spoiled = $derived(
-  run.moments.findLastIndex((other) => other < at && run.getQuestion(other).reveal <= at) + 1,
+  run.stops.findLastIndex((other) => other < at && run.getQuestion(other).reveal <= at) + 1,
 );
 /** Text of the choices field, with the empty lines that occur while typing. */
 let choicesText = $state(untrack(() => question.choices.join('\n')));

@@ -3,7 +3,7 @@ import { findQuestionFault } from '../ask/question.ts';
 import QuestionEditor from './QuestionEditor.svelte';
 import type { SharedRun } from './shared-run.svelte.ts';
 
-/** Editors of the questions at the selected moments, and the button that prints their sheet. */
+/** Editors of the questions at the selected stops, and the button that prints their sheet. */
 const { run, onstatus }: { run: SharedRun; onstatus: (message: string) => void } = $props();
 const { selection } = $derived(run);
 const stops = $derived(selection.asked);

@@ -4,7 +4,7 @@ import QrCode from '../QrCode.svelte';
 import Still from '../Still.svelte';
 import type { SharedRun } from './shared-run.svelte.ts';
 
-/** Worksheet with a question for each selected moment, and the answers on a page of their own. */
+/** Worksheet with a question for each selected stop, and the answers on a page of their own. */
 interface Props {
   run: SharedRun;
   /** Address of each question, and the width of its QR code in millimetres. */
@@ -12,7 +12,7 @@ interface Props {
 }
 const { run, codes }: Props = $props();
 const { player, stage } = $derived(run);
-const questions = $derived(run.moments.map((at) => run.getQuestion(at)));
+const questions = $derived(run.stops.map((at) => run.getQuestion(at)));
 </script>
 
 <div class="worksheet">

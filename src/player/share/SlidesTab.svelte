@@ -64,7 +64,7 @@ const savePowerPoint = (): Promise<boolean> =>
           {part}
         </code>{:else}{part}{/if}{/each}
     On the slide, a click into the figure opens its controls.
-    {#if run.selection.isAsking && run.moments.length > 1}The slide asks question 1 only.{/if}
+    {#if run.selection.isAsking && run.stops.length > 1}The slide asks question 1 only.{/if}
     {#if MAY_WARN}On Windows, the browser may warn about any .js file; choose to keep it.{/if}
   </p>
 {/if}

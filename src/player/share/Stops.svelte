@@ -1,7 +1,7 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
-import Moments from './Moments.svelte';
 import Questions from './Questions.svelte';
+import StopList from './StopList.svelte';
 import type { SharedRun } from './shared-run.svelte.ts';
 
 /** One line about the stops or questions, which unfolds into their checklist. */
@@ -12,7 +12,7 @@ interface Props {
   onstatus: (message: string) => void;
 }
 const { run, isSingle = false, onstatus }: Props = $props();
-const { selection, moments } = $derived(run);
+const { selection, stops } = $derived(run);
 const isOpen = $derived(isSingle ? selection.isAsking : selection.isListOpen);
 </script>
 
@@ -33,9 +33,9 @@ const isOpen = $derived(isSingle ? selection.isAsking : selection.isListOpen);
       {#if isSingle && !selection.isAsking}
         Opens at <b>frame {run.index}</b>
       {:else}
-        <b>{formatCount(moments.length, selection.isAsking ? 'question' : 'stop')}</b>,
-        {moments.length > 1 ? `from frame ${moments[0]} to` : 'at frame'}
-        {moments.at(-1)}
+        <b>{formatCount(stops.length, selection.isAsking ? 'question' : 'stop')}</b>,
+        {stops.length > 1 ? `from frame ${stops[0]} to` : 'at frame'}
+        {stops.at(-1)}
       {/if}
     </p>
     {#if !isSingle}
@@ -53,7 +53,7 @@ const isOpen = $derived(isSingle ? selection.isAsking : selection.isListOpen);
   </div>
   {#if isOpen}
     {#if !isSingle && run.fitsInLink}{@render asking()}{/if}
-    <Moments {run} />
+    <StopList {run} />
     {#key run}
       {#if selection.isAsking}<Questions {run} {onstatus} />{/if}
     {/key}

@@ -16,7 +16,7 @@ const plan = $derived(
 );
 /** The latest result, with the stops that it was for. */
 let result = $state<AddResult & { readonly stops: string }>();
-const stops = $derived(`${run.selection.isAsking} ${run.moments}`);
+const stops = $derived(`${run.selection.isAsking} ${run.stops}`);
 
 function add(): void {
   result = { stops, ...addToMyTalk(createTalkItems(run)) };

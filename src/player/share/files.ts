@@ -10,10 +10,10 @@ const DEFAULT_VIDEO_STEPS = 8;
 const MAX_FRAMES = 200;
 
 /** Returns the stops. Throws if a file cannot hold that many. */
-export function listFileStops({ moments }: SharedRun): readonly number[] {
-  if (moments.length <= MAX_FRAMES) return moments;
+export function listFileStops({ stops }: SharedRun): readonly number[] {
+  if (stops.length <= MAX_FRAMES) return stops;
   throw new Error(
-    `It would have ${moments.length} frames, and the limit is ${MAX_FRAMES}. Under “Change”, tick the first and the last frame of a shorter part.`,
+    `It would have ${stops.length} frames, and the limit is ${MAX_FRAMES}. Under “Change”, tick the first and the last frame of a shorter part.`,
   );
 }
 
@@ -32,13 +32,13 @@ export const createPage = (run: SharedRun): Promise<Blob> =>
 
 /** Creates a Page that fills the window, and goes to the next stop at each press. */
 export function createSlideShow(run: SharedRun): Promise<Blob> {
-  const { moments, player, selection } = run;
-  const url = run.getUrl(moments[0]!);
-  const names = moments.map((stop) => player.getFrameName(stop));
+  const { stops, player, selection } = run;
+  const url = run.getUrl(stops[0]!);
+  const names = stops.map((stop) => player.getFrameName(stop));
   if (selection.isEveryFrame) url.searchParams.set('to', names.at(-1)!);
   else url.searchParams.set('stops', names.join(' '));
   url.search += '&view=slide&steps=1';
-  return packWithStills(run, url, selection.isEveryFrame ? moments.slice(0, 1) : moments);
+  return packWithStills(run, url, selection.isEveryFrame ? stops.slice(0, 1) : stops);
 }
 
 export const createPicture = async (run: SharedRun, frame: number): Promise<Blob> =>

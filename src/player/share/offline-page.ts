@@ -33,7 +33,7 @@ async function addStills(page: string, stills: readonly string[], url: URL): Pro
 interface OfflineOptions {
   /** Names of the figures that the page loads only for the URL's state. */
   readonly figures?: readonly string[];
-  /** Markup of the chosen moments. */
+  /** Markup of the chosen stops. */
   readonly stills?: readonly string[];
 }
 

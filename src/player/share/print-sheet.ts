@@ -31,7 +31,7 @@ function addLines(sheet: HTMLElement): void {
 
 /** Opens the print dialog with the run's sheet. Throws an `Error` worded for the reader. */
 export async function printSheet(run: SharedRun): Promise<void> {
-  const codes = run.moments.map((at, i) => {
+  const codes = run.stops.map((at, i) => {
     const url = run.getUrl(at).href;
     if (url.length > MAX_LINK_LENGTH)
       throw new Error(`The link of question ${i + 1} is too long for a QR code.`);

@@ -43,7 +43,7 @@ class Selection {
 /** Selections outlive the panel, so that closing it does not discard typed questions. */
 const selections = new WeakMap<Branch, Selection>();
 
-/** The player's current branch with its selected moments, their addresses, questions and stills. */
+/** The player's current branch with its selected stops, their addresses, questions and stills. */
 export class SharedRun {
   readonly player: Player;
   readonly #figure: FigureState;
@@ -159,22 +159,22 @@ export class SharedRun {
     return { first, last: later.at(-1) ?? this.last };
   }
   /** Frames at which slides, files and talks stop or ask. Without any tick, it is the current one. */
-  get moments(): readonly number[] {
+  get stops(): readonly number[] {
     const { ticked, selection } = this;
     if (!selection.isEveryFrame || selection.isAsking)
       return ticked.length > 0 ? ticked : [this.index];
     const { first, last } = this.#span;
     return Array.from({ length: last - first + 1 }, (_, i) => first + i);
   }
-  /** Frames at which one slide stops: the moments, or the first question and its answer. */
+  /** Frames at which one slide waits: the stops, or the first question and its answer. */
   get slideStops(): readonly number[] {
-    if (!this.selection.isAsking) return this.moments;
-    const { at, reveal } = this.getQuestion(this.moments[0]!);
+    if (!this.selection.isAsking) return this.stops;
+    const { at, reveal } = this.getQuestion(this.stops[0]!);
     return [...new Set([at, reveal])];
   }
   /** Frame at which a link, a web code or a Page opens: the current one, or the first question. */
   get openingFrame(): number {
-    return this.selection.isAsking ? this.moments[0]! : this.index;
+    return this.selection.isAsking ? this.stops[0]! : this.index;
   }
 
   toggleStop(frame: number): void {
@@ -258,7 +258,7 @@ export class SharedRun {
 
   /** Returns the text below a stop's still: the question at the frame that asks it, or the caption. */
   getStopText(frame: number): string {
-    if (!this.selection.isAsking || frame !== this.moments[0])
+    if (!this.selection.isAsking || frame !== this.stops[0])
       return this.player.describeFrame(frame);
     return this.getQuestionText(frame);
   }

@@ -23,8 +23,8 @@ export function createTalkItems(run: SharedRun): readonly NewItem[] {
     query: run.getEmbedParameters(frames[0]!).toString(),
     stops: [...new Set(frames)].map((frame) => player.getFrameName(frame)),
   });
-  if (!run.selection.isAsking) return [createItem(getTalkTitle(run), run.moments)];
-  return run.moments.map((frame, i) =>
+  if (!run.selection.isAsking) return [createItem(getTalkTitle(run), run.stops)];
+  return run.stops.map((frame, i) =>
     createItem(`${run.subject}: question ${i + 1}`, [frame, run.getQuestion(frame).reveal]),
   );
 }

@@ -139,7 +139,7 @@ test.each(['empty-ratio-4', 'three-segments'])('a list in %s names its tab and i
     player,
     title: 'LSM',
     selection: { title: '' },
-    moments: [0],
+    stops: [0],
     getEmbedParameters: () => '',
   };
   expect(createTalkItems(run as unknown as SharedRun)[0]!.title).toBe('LSM: Your list');
