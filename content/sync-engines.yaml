@@ -1,12 +1,9 @@
 terms:
   "Rebase: rerunning pending changes": optimistic update, intent, mutator
   "Push, poke and pull in Replicache": lastMutationID, duplicate, confirmation
-  "Intents and writes: two bookings in six systems": convergence, last writer wins, Automerge
-  "Event logs in LiveStore": event sourcing, materializer
   "Read-path sync and flicker in Electric": shape, long poll, transaction ID
-  "Optimistic concurrency control in Convex": read set, write conflict, retry
-  "Braid’s Simpleton: a client that never rebases": version, parents
-  "In practice: how not to lose a booking": getConflicts, awaitTxId
+  "In practice: how not to lose a booking": awaitTxId
+  "Going further": last writer wins, Automerge, LiveStore, event sourcing, Convex, read set, write conflict, Simpleton
 
 decisions:
   - topic: Servers

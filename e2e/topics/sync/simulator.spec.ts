@@ -44,15 +44,14 @@ describeScreens([PHONE, LAPTOP], ({ width, height }) => {
   });
 });
 
-test('a cell of the table of outcomes shows its run', async ({ page }) => {
+test('the two bookings can be run in another system, order and form', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/sync/two-edits/');
-  await figure.press(/^Convex, Ben syncs first/);
-  await expectBookings(figure, 'server', ['Ada 2', 'Ben 1']);
-  await figure.press(/^LiveStore, Ben syncs first/);
+  await figure.root.getByRole('combobox', { name: 'System' }).selectOption({ label: 'LiveStore' });
+  await expectBookings(figure, 'server', ['Ben 1']);
+  await figure.press(/^Ben$/);
   await expectBookings(figure, 'server', ['Ada 1']);
-  await expect(figure.root.locator('td [aria-pressed=true]')).toHaveAccessibleName(
-    /^LiveStore, Ben/,
-  );
+  await figure.press('the intent');
+  await expectBookings(figure, 'server', ['Ada 2', 'Ben 1']);
 });
 
 test('a row keeps both bookings once its UPDATE merges', async ({ page }) => {

@@ -1,25 +1,23 @@
 <script lang="ts">
 import Machine from '#drawing/Machine.svelte';
 import Arrow from '#drawing/thumbnail/Arrow.svelte';
-import Cells from '#drawing/thumbnail/Cells.svelte';
 import Thumbnail from '#drawing/thumbnail/Thumbnail.svelte';
+import Chair from './figures/picture/Chair.svelte';
 </script>
 
 <!-- Ben has seat 1 on both phones, and Ada's pending booking has moved to seat 2. -->
 <Thumbnail>
   {#each [10, 134] as x (x)}
-    <g transform="translate({x} 12)">
+    <g transform="translate({x} 12)" stroke-width="1.5">
       <rect class="line strong" width="56" height="116" rx="9" />
-      <Cells x={8} y={12} labels={['Ben']} width={40} height={26} />
-      <Cells
-        x={8}
-        y={44}
-        labels={[x < 100 ? 'Ada' : '']}
-        tone={x < 100 ? 'active' : 'plain'}
-        width={40}
-        height={26}
-      />
-      <Cells x={8} y={76} labels={['']} tone="plain" width={40} height={26} />
+      <g fill="var(--pink)" stroke="var(--b)"><Chair x={8} y={14} width={40} height={38} /></g>
+      <g
+        fill={x < 100 ? 'var(--a-wash)' : 'var(--card)'}
+        stroke={x < 100 ? 'var(--a)' : 'var(--edge)'}
+        stroke-dasharray={x < 100 ? '4 2.5' : undefined}
+      >
+        <Chair x={8} y={64} width={40} height={38} />
+      </g>
     </g>
   {/each}
   <g transform="translate(100 68)"><Machine width={26} isHeadOnly /></g>

@@ -53,13 +53,13 @@ test.each<[Settings, readonly string[]]>([
 });
 
 test('convergence fails for a phone that has missed an update', () => {
-  const { state } = runTwoBookings('replicache', 0).at(-1)!;
+  const { state } = runTwoBookings({ system: 'replicache' }, 0).at(-1)!;
   expect(invariants.convergence(state)).toBeNull();
   expect(invariants.convergence(updateClient(state, 1, { cursor: 1 }))).toMatch(/Ben/);
 });
 
 test('in Automerge the lost booking is Ada’s, even if her write reaches the server last', () => {
-  const { state } = runTwoBookings('automerge', 1).at(-1)!;
+  const { state } = runTwoBookings({ system: 'automerge' }, 1).at(-1)!;
   expect(listLostBookings(state)).toMatchObject([{ seat: 0, loser: { client: 0 } }]);
   expect(invariants.noOverwrite(state)).toMatch(/Ada/);
 });

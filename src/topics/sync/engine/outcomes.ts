@@ -1,7 +1,7 @@
 import { act, bookAny, runScript, type Script, type ScriptStep } from './script.ts';
 import { createState } from './state.ts';
-import { createConfig } from './systems.ts';
-import type { ClientId, System } from './types.ts';
+import { createConfig, type Settings } from './systems.ts';
+import type { ClientId } from './types.ts';
 
 export const BOTH_OFFLINE: Script = [...act(0, 'offline'), ...act(1, 'offline')];
 
@@ -14,6 +14,6 @@ export const bookAndReconnect = (first: ClientId): Script => [
   'settle',
 ];
 
-/** Runs two offline bookings in a system with its default settings. */
-export const runTwoBookings = (system: System, first: ClientId): readonly ScriptStep[] =>
-  runScript(createState(createConfig({ system })), [...BOTH_OFFLINE, ...bookAndReconnect(first)]);
+/** Runs two offline bookings in a system. */
+export const runTwoBookings = (settings: Settings, first: ClientId): readonly ScriptStep[] =>
+  runScript(createState(createConfig(settings)), [...BOTH_OFFLINE, ...bookAndReconnect(first)]);

@@ -37,7 +37,7 @@ const history = $derived(stage.frames.slice(0, stage.frame.index + 1));
 <style>
 /* On a phone the panel is below the bar, and starts with its switch. */
 @media (width < 600px) {
-  :global(.figure:not(.teaching)) .columns {
+  .columns {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 8px;

@@ -2,8 +2,7 @@ import type { StageContext } from '#player/stage.ts';
 import { getReadingMs } from '#player/story.ts';
 import type { SyncAction, SyncFrame, syncEngine } from '../engine/engine.ts';
 import { listLostBookings } from '../engine/lost-bookings.ts';
-import { isUserAction, runScript, type Script, type ScriptStep } from '../engine/script.ts';
-import { createState } from '../engine/state.ts';
+import { isUserAction, runScript, type ScriptStep } from '../engine/script.ts';
 import type { SyncConfig } from '../engine/types.ts';
 
 type SyncStage = StageContext<typeof syncEngine>;
@@ -41,10 +40,10 @@ export class Operator {
     if (keyFrame) this.#playFrom(keyFrame.index - 1);
   }
 
-  /** Shows the end of a script under other settings. */
-  show(config: SyncConfig, script: Script): void {
+  /** Shows the end of a run under other settings. */
+  show(config: SyncConfig, steps: readonly ScriptStep[]): void {
     this.#stage.controller?.configure?.(config, { startsNewRun: true });
-    this.#take(runScript(createState(config), script));
+    this.#take(steps);
   }
 
   /** Goes back to a frame, and plays from there to the current frame. */

@@ -55,7 +55,7 @@ test.each([
 
 test.each(SYSTEMS)('both outcomes of two bookings in %s are the recorded ones', (system) => {
   for (const first of CLIENT_IDS) {
-    expect(runTwoBookings(system, first).map(({ state }) => observe(state))).toEqual(
+    expect(runTwoBookings({ system }, first).map(({ state }) => observe(state))).toEqual(
       getRecording(`two-edits ${system} ${'AB'[first]} first`).observations,
     );
   }

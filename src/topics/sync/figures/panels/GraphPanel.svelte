@@ -50,6 +50,7 @@ function getArrow(child: Change, parent: Change): string {
   {/each}
   {#each shown as [name, change] (name)}
     <g
+      style:--colour={change.client === 0 ? 'var(--blue)' : 'var(--pink)'}
       class:logged={sync.log.includes(change)}
       transform="translate({getX(change.clock)} {getY(change.client)})"
     >
@@ -78,7 +79,7 @@ path {
   stroke-width: 0.5;
 }
 rect {
-  fill: color-mix(in oklab, var(--blue) 30%, var(--card));
+  fill: color-mix(in oklab, var(--colour) 30%, var(--card));
   stroke: var(--ink);
   stroke-dasharray: 4 2;
 }
@@ -86,8 +87,7 @@ g text {
   font-weight: 700;
 }
 .logged rect {
-  fill: var(--blue);
-  stroke: var(--blue-side);
+  fill: var(--colour);
   stroke-dasharray: none;
 }
 .logged text {

@@ -11,6 +11,7 @@ const { bookings }: { bookings: readonly Booking[] } = $props();
     {@const booking = bookings.find((each) => each.seat === seat)}
     <span
       class:taken={booking}
+      class:ben={booking?.holder === 1}
       class:predicted={booking?.isPending}
       class:overwrite={booking?.isOverwrite}
     >
@@ -36,13 +37,17 @@ const { bookings }: { bookings: readonly Booking[] } = $props();
   white-space: nowrap;
 }
 .seats > .taken {
-  background: var(--blue);
+  --colour: var(--blue);
+  background: var(--colour);
   color: var(--on-value);
   font-weight: 700;
 }
+.seats > .ben {
+  --colour: var(--pink);
+}
 .seats > .predicted {
   border: 1px dashed var(--ink);
-  background: color-mix(in oklab, var(--blue) 30%, var(--card));
+  background: color-mix(in oklab, var(--colour) 30%, var(--card));
   color: var(--ink);
 }
 .seats > .overwrite {

@@ -1,79 +1,86 @@
 <script lang="ts">
-import { syncEngine } from '../../engine/engine.ts';
-import { findRebasedChange } from '../../engine/rebase.ts';
-import { hasRow } from '../../engine/systems.ts';
 import type { ClientId, SyncEvent, SyncState } from '../../engine/types.ts';
 import { NAMES } from '../../engine/wording.ts';
 import CardList from './CardList.svelte';
-import { getRight, type Layout, percent, toAttributes } from './layout.ts';
+import { getCentre, getRight, type Layout, percent, toAttributes } from './layout.ts';
 import Pill from './Pill.svelte';
+import RebaseNotes from './RebaseNotes.svelte';
 import SeatRow from './SeatRow.svelte';
-import { listConfirmedCards, listPendingCards, listScreenBookings } from './view.ts';
+import { COLOUR_CLASSES, findFocus, listPhoneCards, listScreenBookings } from './view.ts';
 
-/** A phone: its screen above the pending changes and the confirmed log that produce it. */
+/** A phone: its seats, above the list of confirmed and pending changes that produces them. */
 interface Props {
   sync: SyncState;
   event: SyncEvent | undefined;
   id: ClientId;
   layout: Layout;
-  hasButtons: boolean;
 }
-const { sync, event, id, layout, hasButtons }: Props = $props();
+const { sync, event, id, layout }: Props = $props();
 
-const { frame, seats, bookButton, pending, confirmed } = $derived(layout.phones[id]);
-const { isOnline, cursor } = $derived(sync.clients[id]);
-const focus = $derived(
-  event?.kind === 'rebase' && event.client === id ? findRebasedChange(sync, event) : undefined,
-);
-const isRow = $derived(hasRow(sync.config));
+const { frame, seats, bookButton, list } = $derived(layout.phones[id]);
+const { isOnline } = $derived(sync.clients[id]);
+const rebase = $derived(event?.kind === 'rebase' && event.client === id ? event : undefined);
+const isWide = $derived(layout.name === 'wide');
 const name = $derived(`${layout.name} ${id}`);
-const [left, right] = $derived([percent(pending.x), getRight(pending)]);
-const canPush = $derived(
-  hasButtons && syncEngine.refusalReason(sync, { type: 'push', client: id }) === null,
-);
-const pushBox = $derived({
-  x: pending.x + pending.width * 0.66,
-  y: pending.y - 22,
-  width: pending.width * 0.34,
-  height: 19,
-});
+/** Middle of the row with the name and the switch. */
+const titleY = $derived(isWide ? 34 : 20);
 </script>
 
 <g data-place={NAMES[id]} class:offline={!isOnline}>
-  <rect class="case" {...toAttributes(frame)} rx="14" />
-  <text class="name" x={left} y={confirmed ? 27 : 22}>{NAMES[id]}’s phone</text>
-  <svg x={right} y="8" overflow="visible">
-    <rect class="track" x="-36" width="32" height="17" rx="8.5" />
-    <circle class="knob" cx={isOnline ? -12.5 : -27.5} cy="8.5" r="6.5" />
-    <text class="note status" x="-1" y="31" text-anchor="end">
-      {isOnline ? 'online' : 'offline'}
-    </text>
-  </svg>
-  {#if confirmed}<text class="title" x={left} y={seats.y - 6}>Screen</text>{/if}
-  <SeatRow name="{name} seat" box={seats} bookings={listScreenBookings(sync, id)} />
-  <Pill box={bookButton} text="Book any seat" />
-
-  <text class="title" x={left} y={pending.y - 7}>{canPush ? 'Pending' : 'Pending changes'}</text>
-  {#if canPush}<g class="by-hand"><Pill box={pushBox} text="Push" /></g>{/if}
-  <CardList name="{name} pending" box={pending} cards={listPendingCards(sync, id)} {focus} />
-  {#if confirmed}
-    <text class="title" x={left} y={confirmed.y - 6}>
-      {isRow ? 'Saved changes' : 'Confirmed log'}
-    </text>
-    <text class="note" x={right} y={confirmed.y - 6} text-anchor="end">
-      {isRow ? `v${cursor}` : `cursor ${cursor}`}
-    </text>
-    <CardList name="{name} confirmed" box={confirmed} cards={listConfirmedCards(sync, id)} />
-  {:else}
-    <text class="note" x={left} y="38">{isRow ? 'Row version' : 'Log: cursor'} {cursor}</text>
+  <rect class="case" {...toAttributes(frame)} rx={isWide ? 20 : 14} />
+  {#if isWide}
+    <svg x={getCentre(frame)} y="9" overflow="visible">
+      <rect class="speaker" x="-20" width="40" height="5" rx="2.5" />
+    </svg>
   {/if}
+  <svg class={COLOUR_CLASSES[id]} x={percent(list.x)} y={titleY} overflow="visible">
+    {#if isWide}
+      <g class="person">
+        <path d="M0 13V9q0-9 10-9t10 9v4z" />
+        <circle cx="10" cy="-7" r="6.5" />
+      </g>
+    {/if}
+    <text class="name holder" x={isWide ? 25 : 0} y="5.5">{NAMES[id]}</text>
+  </svg>
+  <svg x={getRight(list)} y={titleY} overflow="visible">
+    <rect class="track" x="-32" y="-8.5" width="32" height="17" rx="8.5" />
+    <circle class="knob" cx={isOnline ? -8.5 : -23.5} r="6.5" />
+    {#if isWide}
+      <text class="note status" x="-36" y="4" text-anchor="end">
+        {isOnline ? 'online' : 'offline'}
+      </text>
+    {/if}
+  </svg>
+  <SeatRow name="{name} seat" box={seats} bookings={listScreenBookings(sync, id)} />
+  <Pill box={bookButton} text={isWide ? 'Book any seat' : 'Any seat'} />
+  {#if isWide}
+    <text class="note" x={percent(list.x)} y={list.y - 7}>
+      {sync.protocol.ordersByClock ? 'Changes' : 'Changes, in order'}
+    </text>
+  {/if}
+  <CardList
+    name="{name} list"
+    box={list}
+    cards={listPhoneCards(sync, id)}
+    source="{layout.name} log"
+    focus={rebase && findFocus(sync, rebase)}
+  />
+  {#if isWide && rebase}<RebaseNotes {sync} event={rebase} {layout} />{/if}
 </g>
 
 <style>
 .case {
   fill: var(--card);
   stroke: var(--ink);
-  stroke-width: 3;
+  stroke-width: 4;
+}
+.speaker {
+  fill: var(--ink);
+}
+.person {
+  fill: var(--wash);
+  stroke: var(--line);
+  stroke-width: 1.5;
 }
 .track {
   fill: var(--accent);

@@ -2,16 +2,17 @@
 import { describePicture } from '#drawing/description.svelte.ts';
 import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import Stage from '#drawing/Stage.svelte';
-import type { SyncAction, SyncFrame } from '../../engine/engine.ts';
+import { type SyncAction, type SyncFrame, syncEngine } from '../../engine/engine.ts';
 import { CLIENT_IDS } from '../../engine/types.ts';
+import Connection from './Connection.svelte';
 import { describePhones } from './describe-phones.ts';
-import { getLayouts } from './layout.ts';
+import { getLayouts, percent } from './layout.ts';
 import MessageLane from './MessageLane.svelte';
 import Phone from './Phone.svelte';
-import PhonesLegend from './PhonesLegend.svelte';
-import PictureButtons from './PictureButtons.svelte';
+import Pill from './Pill.svelte';
 import Server from './Server.svelte';
-import { listLanes } from './view.ts';
+import { listTargets } from './targets.ts';
+import { getConnectionName, listLanes } from './view.ts';
 
 /** Two phones and their server. Both layouts are drawn, and a container query shows one. */
 interface Props extends StageParts {
@@ -27,7 +28,7 @@ const sync = $derived(history.at(-1)!.state);
 const event = $derived(history.at(-1)!.events[0]);
 const layouts = $derived(getLayouts(sync.config));
 const lanes = $derived(listLanes(history));
-const hasButtons = $derived(act !== undefined && !isPlaying);
+const targets = $derived(layouts.map((layout) => (act ? listTargets(sync, lanes, layout) : [])));
 
 describePicture(() => describePhones(sync, lanes));
 </script>
@@ -35,32 +36,56 @@ describePicture(() => describePhones(sync, lanes));
 <div class="phones" style:--narrow-height="{layouts[1].height}px">
   <Stage height={layouts[0].height} panelWidth={270} {...parts}>
     {#snippet picture()}
-      {#each layouts as layout (layout.name)}
+      {#each layouts as layout, i (layout.name)}
         <g class={layout.name}>
           <Server {sync} {event} {layout} />
-          {#each CLIENT_IDS as id (id)}<Phone {sync} {event} {id} {layout} {hasButtons} />{/each}
-          {#each lanes as lane, i (i)}<MessageLane {lane} {layout} {hasButtons} />{/each}
+          {#each CLIENT_IDS as id (id)}
+            {@const isIdle = lanes.every(({ client, action }) => client !== id || !action)}
+            <Connection
+              wire={layout.phones[id].wire}
+              isOnline={sync.clients[id].isOnline}
+              name={isIdle ? getConnectionName(sync, id) : null}
+            />
+            <Phone {sync} {event} {id} {layout} />
+          {/each}
+          {#each lanes as lane, j (j)}<MessageLane {lane} {layout} />{/each}
+          {#each targets[i]! as { key, pill } (key)}
+            {#if pill && !isPlaying}
+              <g class="manual by-hand" data-shared-id="{layout.name} {key} button">
+                <Pill {...pill} />
+              </g>
+            {/if}
+          {/each}
         </g>
       {/each}
     {/snippet}
     {#snippet overlay()}
-      {#if act}
-        {#each layouts as layout (layout.name)}<PictureButtons
-            {sync}
-            {lanes}
-            {layout}
-            {act}
-          />{/each}
-      {/if}
+      {#each layouts as layout, i (layout.name)}
+        <div class={layout.name}>
+          {#each targets[i]! as { key, box, action, isManual } (key)}
+            {@const label = syncEngine.describe(sync, action)}
+            <button
+              type="button"
+              class:manual={isManual}
+              aria-label={label}
+              title={label}
+              style:left={percent(box.x)}
+              style:top="{box.y}px"
+              style:width={percent(box.width)}
+              style:height="{box.height}px"
+              onclick={() => act?.(action)}
+            ></button>
+          {/each}
+        </div>
+      {/each}
     {/snippet}
   </Stage>
-  <PhonesLegend {sync} />
 </div>
 
 <style>
 .phones :global {
   text.name {
-    font-size: 14px;
+    font-size: 15px;
     font-weight: 700;
   }
   text.title {
@@ -76,20 +101,33 @@ describePicture(() => describePhones(sync, lanes));
   text.centred {
     text-anchor: middle;
   }
-  g.confirmed rect {
-    fill: var(--blue);
-    stroke: var(--blue-side);
+  .ada {
+    --line: var(--a);
+    --solid: var(--blue);
+    --wash: var(--a-wash);
+    --name-ink: var(--a-ink);
+  }
+  .ben {
+    --line: var(--b);
+    --solid: var(--pink);
+    --wash: var(--b-wash);
+    --name-ink: var(--b-ink);
+  }
+  .confirmed > .shape {
+    fill: var(--solid);
+    stroke: var(--line);
+    stroke-width: 1.5;
   }
   g.confirmed text {
     fill: var(--on-value);
   }
-  g.pending rect {
-    fill: color-mix(in oklab, var(--blue) 30%, var(--card));
-    stroke: var(--ink);
+  .pending > .shape {
+    fill: var(--wash);
+    stroke: var(--line);
     stroke-width: 1.5;
-    stroke-dasharray: 4 2;
+    stroke-dasharray: 4 2.5;
   }
-  g.lost rect {
+  .lost > .shape {
     fill: var(--card);
     stroke: var(--danger);
     stroke-width: 2;
@@ -97,6 +135,14 @@ describePicture(() => describePhones(sync, lanes));
   g.lost text {
     fill: var(--danger-ink);
   }
+  :is(.ada, .ben) text.holder {
+    fill: var(--name-ink);
+  }
+}
+/* Beside a text, the panel and the controls of the network wait for All controls. */
+:global(.teaching) .manual,
+:global(.teaching):has(.phones) :global(.side > .state) {
+  display: none;
 }
 @container (width >= 620px) {
   .phones :global(.narrow) {

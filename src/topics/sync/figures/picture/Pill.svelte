@@ -2,7 +2,7 @@
 import type { Box } from '#drawing/sketch/boxes.ts';
 import { getCentre, toAttributes } from './layout.ts';
 
-/** Drawing of a button. The button itself is in `PictureButtons`. */
+/** Drawing of a button. The button itself is in the overlay of `PhonesPicture`. */
 const { box, text }: { box: Box; text: string } = $props();
 </script>
 
@@ -11,8 +11,7 @@ const { box, text }: { box: Box; text: string } = $props();
 
 <style>
 rect {
-  fill: var(--card);
+  fill: var(--paper);
   stroke: var(--edge);
-  stroke-width: 1.5;
 }
 </style>

@@ -2,12 +2,12 @@
 import { describePicture } from '#drawing/description.svelte.ts';
 import type { Box } from '#drawing/sketch/boxes.ts';
 import { listLostBookings } from '../../engine/lost-bookings.ts';
-import { FREE } from '../../engine/seats.ts';
+import { getHolder } from '../../engine/seats.ts';
 import { getTable, listStoredChanges } from '../../engine/state.ts';
 import type { SyncState } from '../../engine/types.ts';
 import { listSeats } from './describe-phones.ts';
 import { getCentre, getRight, getSeatBox, type Layout, percent, toAttributes } from './layout.ts';
-import { listBookings } from './view.ts';
+import { COLOUR_CLASSES, listBookings } from './view.ts';
 
 /** The latest versions of the row, and the copies of its document in the write-ahead log. */
 const { sync, layout }: { sync: SyncState; layout: Layout } = $props();
@@ -20,7 +20,7 @@ const live = $derived(sync.log.length);
 const versions = $derived(Array.from({ length: live + 1 }, (_, version) => version));
 const shown = $derived(versions.slice(-Math.floor((log.height + 2) / ROW_PITCH_PX)));
 const dropped = $derived(listLostBookings(sync).filter(({ winner }) => !winner));
-const walY = $derived(seats.y + seats.height + (layout.name === 'wide' ? 17 : 14));
+const walY = $derived(seats.y + seats.height + (layout.name === 'wide' ? 17 : 11));
 
 const listLostSeats = (version: number): readonly number[] =>
   dropped
@@ -38,9 +38,15 @@ describePicture(() => ({
 {#snippet drawDocument(box: Box, version: number, lostSeats: readonly number[] = [])}
   {#each [...getTable(sync, version)] as value, seat (seat)}
     {@const cell = getSeatBox(box, seat)}
-    <g class={lostSeats.includes(seat) ? 'lost' : value === FREE ? 'free' : 'confirmed'}>
-      <rect {...toAttributes(cell)} rx="2" />
-      {#if value !== FREE}
+    {@const holder = getHolder(value)}
+    <g
+      class={[
+        holder !== null && COLOUR_CLASSES[holder],
+        lostSeats.includes(seat) ? 'lost' : holder === null ? 'free' : 'confirmed',
+      ]}
+    >
+      <rect class="shape" {...toAttributes(cell)} rx="2" />
+      {#if holder !== null}
         <text class="title centred" x={getCentre(cell)} y={box.y + box.height / 2 + 4.5}>
           {value}
         </text>

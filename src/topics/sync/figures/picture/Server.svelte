@@ -1,9 +1,10 @@
 <script lang="ts">
 import Machine from '#drawing/Machine.svelte';
+import type { Box } from '#drawing/sketch/boxes.ts';
 import { listHeads } from '../../engine/seats.ts';
 import { getLastId, listStoredChanges } from '../../engine/state.ts';
 import { hasRow, SYSTEM_TABLE } from '../../engine/systems.ts';
-import { CLIENT_IDS, type SyncEvent, type SyncState } from '../../engine/types.ts';
+import { CLIENT_IDS, type SeatRange, type SyncEvent, type SyncState } from '../../engine/types.ts';
 import { formatChangeNumber, NAMES } from '../../engine/wording.ts';
 import CardList from './CardList.svelte';
 import ConvexStages from './ConvexStages.svelte';
@@ -26,7 +27,7 @@ const left = $derived(percent(seats.x + 0.3));
 const isWide = $derived(layout.name === 'wide');
 const notesY = $derived(seats.y + seats.height);
 /** Distance between the two lines under the seats. */
-const pitch = $derived(isWide ? 19 : 17);
+const pitch = $derived(isWide ? 19 : 15.5);
 const systemName = $derived(
   hasRow(sync.config) ? 'PostgreSQL' : SYSTEM_TABLE[sync.config.system].name,
 );
@@ -54,23 +55,30 @@ function describeServer(state: SyncState): readonly [heading: string, value: str
       return ['Latest changes', listHeads(state.log).join(', ') || 'none'];
   }
 }
+
+/** Places the label of a read set inside its bar, or beside the bar of a single seat. */
+function placeLabel(bar: Box, [first, last]: SeatRange): Record<string, string | number> {
+  if (first < last) return { x: getCentre(bar), 'text-anchor': 'middle' };
+  return first < 2
+    ? { x: getRight(bar), dx: 4 }
+    : { x: percent(bar.x), dx: -4, 'text-anchor': 'end' };
+}
 const [heading, value] = $derived(describeServer(sync));
 </script>
 
 <g data-place="server">
-  <rect class="well" {...toAttributes(frame)} rx="4" />
+  <rect class="well" {...toAttributes(frame)} rx="8" />
   <svg x={left} y={frame.y} overflow="visible">
     {#if isWide}
-      <g transform="translate(13 20)"><Machine width={26} isHeadOnly /></g>
-      <text class="name" x="33" y="18">Server</text>
-      <text class="note" x="33" y="34">{systemName}</text>
+      <g transform="translate(15 32)"><Machine width={30} isHeadOnly /></g>
+      <text class="name" x="38" y="30">Server</text>
+      <text class="note" x="38" y="46">{systemName}</text>
     {:else}
       <g transform="translate(9 11)"><Machine width={18} isHeadOnly /></g>
       <text class="name" x="23" y="16">Server</text>
-      <text class="note" x="74" y="16">{systemName}</text>
+      <text class="note" x="76" y="16">{systemName}</text>
     {/if}
   </svg>
-  {#if isWide}<text class="title" x={left} y={seats.y - 6}>Seats</text>{/if}
   <SeatRow
     name="{layout.name} server seat"
     box={seats}
@@ -89,8 +97,8 @@ const [heading, value] = $derived(describeServer(sync));
         {@const range = getSeatBox({ ...seats, y, height: pitch - 1 }, ...running.readSet)}
         <g data-shared-id="{layout.name} read set {id}">
           <rect class="read-set" {...toAttributes(range)} rx="3" />
-          <text class="detail centred" x={getCentre(range)} y={y + pitch / 2 + 4}>
-            {NAMES[id]}{running.readSet[0] === running.readSet[1] ? '' : ' read'}
+          <text class="detail" {...placeLabel(range, running.readSet)} y={y + pitch / 2 + 4}>
+            {NAMES[id]} read
           </text>
         </g>
       {/if}
@@ -99,16 +107,11 @@ const [heading, value] = $derived(describeServer(sync));
   {#if hasRow(sync.config)}
     <RowVersions {sync} {layout} />
   {:else}
-    <text class="title" x={percent(log.x)} dx="6" y={log.y - 5}>Log</text>
-    <text class="note" x={getRight(log)} dx="-6" y={log.y - 5} text-anchor="end">
+    <text class="note" x={percent(log.x)} y={log.y - 7}>Log</text>
+    <text class="note" x={getRight(log)} y={log.y - 7} text-anchor="end">
       version {sync.log.length}
     </text>
-    <CardList
-      name="{layout.name} log"
-      box={log}
-      cards={listLogCards(sync)}
-      cursors={sync.clients.map(({ cursor }) => cursor)}
-    />
+    <CardList name="{layout.name} log" box={log} cards={listLogCards(sync)} />
   {/if}
 </g>
 

@@ -9,7 +9,7 @@ import {
   type Lane,
   listBookings,
   listLogCards,
-  listPendingCards,
+  listPhoneCards,
   listScreenBookings,
 } from './view.ts';
 
@@ -28,13 +28,18 @@ export function describePhones(sync: SyncState, lanes: readonly Lane[]): Descrip
   const phones = CLIENT_IDS.map((id) => [
     `${NAMES[id]}’s phone, ${sync.clients[id].isOnline ? 'online' : 'offline'}`,
     listSeats(listScreenBookings(sync, id)),
-    listPendingCards(sync, id).map(formatCard).join('; ') || 'none',
+    listPhoneCards(sync, id).map(formatCard).join('; ') || 'none',
     sync.clients[id].cursor,
   ]);
   return {
     'Server and phones': [
-      ['Party', 'Seats booked', 'Pending changes', 'Log version'],
-      ['Server', listSeats(listBookings(sync, listStoredChanges(sync))), 'none', sync.log.length],
+      ['Party', 'Seats booked', 'Changes, in order', 'Log version'],
+      [
+        'Server',
+        listSeats(listBookings(sync, listStoredChanges(sync))),
+        'its log',
+        sync.log.length,
+      ],
       ...phones,
     ],
     'The server’s log': !hasRow(sync.config) && listLogCards(sync).map(formatCard),

@@ -8,9 +8,10 @@ export interface PhoneLayout {
   readonly frame: Box;
   readonly seats: Box;
   readonly bookButton: Box;
-  readonly pending: Box;
-  /** Absent in the narrow layout, which shows only the phone's cursor. */
-  readonly confirmed?: Box;
+  /** Confirmed changes, and then pending ones. */
+  readonly list: Box;
+  /** Line to the server: a box without a height, or without a width. */
+  readonly wire: Box;
   /** Places of the oldest message to the server, and from it. */
   readonly up: Box;
   readonly down: Box;
@@ -21,6 +22,8 @@ export interface PhoneLayout {
 export interface Layout {
   readonly name: 'wide' | 'narrow';
   readonly height: number;
+  /** Number of messages that are drawn in each direction of a connection. */
+  readonly queueLength: number;
   readonly phones: readonly [PhoneLayout, PhoneLayout];
   readonly server: {
     readonly frame: Box;
@@ -49,9 +52,13 @@ const SEAT_MARGIN = 0.15;
 /** Room for the outline of a frame. */
 const BORDER = 2;
 /** Heights of lists of cards, and of one of Convex's stages. */
-const SHORT_LIST = 37;
-const LONG_LIST = 76;
+const SHORT_LIST = 43;
+const MEDIUM_LIST = 76;
+const LONG_LIST = 137;
 const STAGE = 52;
+/** Height of a message, and the distance between two in a queue. */
+const MESSAGE = 36;
+const QUEUE_PITCH = 40;
 
 /** Returns the part of a row of seats that the seats `first` to `last` take. */
 export function getSeatBox(row: Box, first: number, last = first): Box {
@@ -59,21 +66,35 @@ export function getSeatBox(row: Box, first: number, last = first): Box {
   return inset(enclose(seats[first]!, seats[last]!), SEAT_MARGIN, 0);
 }
 
+/** Returns the place of a message in its queue, which grows away from the wire. */
+export function getQueueBox(
+  { phones }: Layout,
+  { client, direction }: { readonly client: ClientId; readonly direction: 'up' | 'down' },
+  index: number,
+): Box {
+  const box = phones[client][direction];
+  return { ...box, y: box.y + index * (direction === 'up' ? -QUEUE_PITCH : QUEUE_PITCH) };
+}
+
 const createPicture = (height: number): Box => ({ x: 0, y: 0, width: 100, height });
 
 /** Rows that the phones and the server share in the wide layout. */
-const WIDE_TOP = { title: 58, seats: 44, gap: 6, bookButton: 32 } as const;
+const WIDE_TOP = { title: 66, seats: 57, gap: 6, bookButton: 32 } as const;
 
 function layOutWidePhone(id: ClientId, frame: Box, lane: Box): PhoneLayout {
-  const { seats, bookButton, pending, confirmed } = rows(inset(frame, 1.25, 0), {
+  const { seats, bookButton, list } = rows(inset(frame, 1.4, 0), {
     ...WIDE_TOP,
-    pendingTitle: 30,
-    pending: SHORT_LIST,
-    confirmedTitle: 24,
-    confirmed: LONG_LIST,
+    listTitle: 30,
+    list: LONG_LIST,
   });
-  const { up, down } = rows(inset(lane, 0.6, 0), { above: 100, up: 36, between: 102, down: 36 });
-  return { frame, seats, bookButton, pending, confirmed, up, down, serverAngle: 180 * id };
+  const { up, gap, down } = rows(inset(lane, 0.9, 0), {
+    above: 72,
+    up: MESSAGE,
+    gap: 12,
+    down: MESSAGE,
+  });
+  const wire = inset(gap, 0, gap.height / 2);
+  return { frame, seats, bookButton, list, wire, up, down, serverAngle: 180 * id };
 }
 
 function layOutWideServer(frame: Box, hasStages: boolean): Layout['server'] {
@@ -81,15 +102,15 @@ function layOutWideServer(frame: Box, hasStages: boolean): Layout['server'] {
     ...WIDE_TOP,
     margin: 6,
     body: '1fr',
-    foot: 8,
+    foot: 2,
   });
   if (!hasStages)
-    return { frame, seats, log: rows(inset(body, 0.3, 0), { title: 24, log: '1fr' }).log };
+    return { frame, seats, log: rows(inset(body, 0.3, 0), { title: 24, log: LONG_LIST }).log };
   const { workers, runner, log } = rows(body, {
     workers: STAGE,
     gap: 3,
     runner: STAGE,
-    logTitle: 19,
+    logTitle: 18,
     log: SHORT_LIST,
   });
   return { frame, seats, log: inset(log, 0.3, 0), stages: [workers, runner] };
@@ -97,7 +118,7 @@ function layOutWideServer(frame: Box, hasStages: boolean): Layout['server'] {
 
 /** Puts the server between the phones. */
 function layOutWide(hasStages: boolean): Layout {
-  const picture = createPicture(319);
+  const picture = createPicture(343);
   const column = columns(inset(picture, 0, BORDER), {
     left: 25,
     leftLane: '1fr',
@@ -107,6 +128,7 @@ function layOutWide(hasStages: boolean): Layout {
   });
   return {
     name: 'wide',
+    queueLength: 2,
     height: picture.height,
     phones: [
       layOutWidePhone(0, column.left, column.leftLane),
@@ -119,20 +141,20 @@ function layOutWide(hasStages: boolean): Layout {
 const NARROW_PADDING = 1.6;
 
 function layOutNarrowPhone(frame: Box, lanes: Box): PhoneLayout {
-  const { seats, bookButton, pending } = rows(inset(frame, NARROW_PADDING, 0), {
-    title: 42,
-    seats: 40,
-    gap: 4,
-    bookButton: 29,
-    pendingTitle: 23,
-    pending: SHORT_LIST,
+  const { title, seats, list } = rows(inset(frame, NARROW_PADDING, 0), {
+    title: 36,
+    seats: 48,
+    gap: 3,
+    list: SHORT_LIST,
   });
-  const { up, down } = columns(inset(cell(frame, lanes), 0.4, 5), {
+  const { bookButton } = columns(inset(title, 0, 6), { name: 11, bookButton: '1fr', switch: 12.5 });
+  const { up, gap, down } = columns(inset(cell(frame, lanes), 0.4, 5), {
     up: '1fr',
-    gap: 0.8,
+    gap: 2.4,
     down: '1fr',
   });
-  return { frame, seats, bookButton, pending, up, down, serverAngle: 90 };
+  const wire = inset(gap, gap.width / 2, -2);
+  return { frame, seats, bookButton, list, wire, up, down, serverAngle: 90 };
 }
 
 function layOutNarrowServer(frame: Box, hasStages: boolean): Layout['server'] {
@@ -141,19 +163,20 @@ function layOutNarrowServer(frame: Box, hasStages: boolean): Layout['server'] {
     gap: 4.2,
     right: 46,
   });
-  const { seats } = rows(left, { title: 22, seats: 38 });
-  const { log, stage } = rows(right, { title: 19, log: LONG_LIST, gap: 5, stage: STAGE });
+  const { seats } = rows(left, { title: 26, seats: 47 });
+  const { log, stage } = rows(right, { title: 26, log: MEDIUM_LIST, gap: 8, stage: STAGE });
   const server = { frame, seats, log: inset(log, 0.8, 0) };
   return hasStages ? { ...server, stages: [cell(left, stage), stage] } : server;
 }
 
 /** Puts the server below the phones. */
 function layOutNarrow(hasStages: boolean): Layout {
-  const picture = createPicture(hasStages ? 383 : 324);
-  const row = rows(picture, { border: BORDER, phones: 180, lanes: 45, server: '1fr' });
+  const picture = createPicture(hasStages ? 351 : 292);
+  const row = rows(picture, { border: BORDER, phones: 137, lanes: 46, server: '1fr' });
   const [left, right] = columns(row.phones, ['1fr', '1fr'], NARROW_PADDING);
   return {
     name: 'narrow',
+    queueLength: 1,
     height: picture.height,
     phones: [layOutNarrowPhone(left, row.lanes), layOutNarrowPhone(right, row.lanes)],
     server: layOutNarrowServer(row.server, hasStages),

@@ -1,17 +1,14 @@
 import type { SyncAction, SyncFrame } from '../../engine/engine.ts';
 import { listLosses } from '../../engine/lost-bookings.ts';
+import { findRebasedChange, type UpdateEvent } from '../../engine/rebase.ts';
 import { getChangeName, getHolder } from '../../engine/seats.ts';
 import { listConfirmedChanges, orderChanges, predictPending } from '../../engine/state.ts';
-import { hasRow } from '../../engine/systems.ts';
 import type { Change, ClientId, SyncState } from '../../engine/types.ts';
-import {
-  formatChangeNumber,
-  formatOperation,
-  formatSeat,
-  formatWrite,
-  NAMES,
-} from '../../engine/wording.ts';
+import { formatOperation, formatSeat, formatWrite, NAMES } from '../../engine/wording.ts';
 import { labelMessage, type MessageLabel } from '../message-labels.ts';
+
+/** Class that gives an element the colour of a user. */
+export const COLOUR_CLASSES = ['ada', 'ben'] as const;
 
 export interface Booking {
   /** Identity of the change, by which a booking moves to another seat. */
@@ -52,7 +49,9 @@ export const listScreenBookings = (state: SyncState, id: ClientId): readonly Boo
 
 /** A change in a list. */
 export interface Card {
+  /** Identity of the change, which stays the same when it is confirmed. */
   readonly key: string;
+  readonly author: ClientId;
   readonly title: string;
   readonly detail: string;
   /** Text for a list that has room for only one line. */
@@ -65,68 +64,66 @@ function formatResult({ op, write }: Change): string {
   return op === 'cancel' ? `frees ${write.seat + 1}` : formatSeat(write.seat);
 }
 
-function describeWrite({ config }: SyncState, change: Change): string {
-  if (config.system === 'automerge') return `counter ${change.clock}`;
-  if (config.system === 'simpleton') return `parents: ${change.parents.join(', ') || 'none'}`;
-  return config.system === 'livestore'
-    ? `${NAMES[change.client]}’s event`
-    : `${formatChangeNumber(change.client, change.id)} change`;
+function describeWrite({ config }: SyncState, change: Change, tone: Card['tone']): string {
+  if (config.system === 'automerge')
+    return `counter ${change.clock}${tone === 'confirmed' ? '' : `, ${tone}`}`;
+  if (config.system === 'simpleton' && tone !== 'lost')
+    return `parents: ${change.parents.join(', ') || 'none'}`;
+  return tone === 'lost' ? 'overwritten' : tone;
 }
 
 /** Creates the card of a change that has, or would have, a position in the log. */
-function createCard(state: SyncState, change: Change, position: number, isPending: boolean): Card {
+function createCard(state: SyncState, change: Change, position: number, tone: Card['tone']): Card {
   const { system, sends } = state.config;
-  const name = getChangeName(change);
-  const ownPrefixes: Partial<Record<typeof system, string>> = {
-    livestore: `e${position}: `,
-    simpleton: `${name}: `,
-  };
-  const prefix = ownPrefixes[system] ?? (isPending || hasRow(state.config) ? '' : `${position}. `);
-  const key = isPending || hasRow(state.config) ? name : String(position);
-  const tone = isPending ? 'pending' : 'confirmed';
+  const key = getChangeName(change);
+  const prefix =
+    system === 'livestore' ? `e${position}: ` : system === 'simpleton' ? `${key}: ` : '';
+  const card = { key, author: change.client, tone };
+  const status = tone === 'pending' && !prefix ? ', pending' : '';
   if (sends === 'write') {
     const title = prefix + formatWrite(change.write!);
-    const summary = system === 'automerge' ? `${title}, counter ${change.clock}` : title;
-    return { key, title, detail: describeWrite(state, change), summary, tone };
+    const summary = title + (system === 'automerge' ? `, counter ${change.clock}` : status);
+    return { ...card, title, detail: describeWrite(state, change, tone), summary };
   }
   const author = prefix + NAMES[change.client] + (system === 'livestore' ? ',' : ':');
   return {
-    key,
+    ...card,
     title: `${author} ${formatOperation(change)}`,
-    detail: `${isPending ? 'predicted' : 'result'}: ${formatResult(change)}`,
-    summary: `${author} ${formatResult(change)}`,
-    tone,
+    detail: `${tone}: ${formatResult(change)}`,
+    summary: `${author} ${formatResult(change)}${status}`,
   };
 }
+
+/** Gives another key to each repetition of a change, as when the server has applied it twice. */
+const separateRepeats = (cards: readonly Card[]): readonly Card[] =>
+  cards.map((card, i) =>
+    cards.findIndex(({ key }) => key === card.key) < i
+      ? { ...card, key: `${card.key} ${i}` }
+      : card,
+  );
 
 /** Lists confirmed changes. Default: the server's log. */
 export function listLogCards(state: SyncState, entries = state.log): readonly Card[] {
   const losers = listLosses(state, entries).map(({ loser }) => loser);
-  return entries.map((change, i): Card => {
-    const card = createCard(state, change, i + 1, false);
-    if (!losers.includes(change)) return card;
-    const detail = state.protocol.ordersByClock ? `${card.detail}: lost` : 'overwritten: lost';
-    return { ...card, detail, tone: 'lost' };
-  });
-}
-
-export const listConfirmedCards = (state: SyncState, id: ClientId): readonly Card[] =>
-  listLogCards(state, listConfirmedChanges(state, id));
-
-export const listPendingCards = (state: SyncState, id: ClientId): readonly Card[] =>
-  predictPending(state, id).map((change, i) =>
-    createCard(state, change, state.clients[id].cursor + i + 1, true),
+  return separateRepeats(
+    entries.map((change, i) =>
+      createCard(state, change, i + 1, losers.includes(change) ? 'lost' : 'confirmed'),
+    ),
   );
-
-/**
- * Selects the cards that fit into a list: the latest, or those from the index `focus` if it is
- * earlier. If some are omitted, their count takes one of the rows.
- */
-export function fitCards(cards: readonly Card[], rowCount: number, focus: number): readonly Card[] {
-  if (cards.length <= rowCount) return cards;
-  const start = Math.min(focus, cards.length - rowCount + 1);
-  return cards.slice(start, start + rowCount - 1);
 }
+
+/** Lists the changes from which a phone computes its screen: the confirmed ones, then the pending. */
+export const listPhoneCards = (state: SyncState, id: ClientId): readonly Card[] =>
+  separateRepeats([
+    ...listLogCards(state, listConfirmedChanges(state, id)),
+    ...predictPending(state, id).map((change, i) =>
+      createCard(state, change, state.clients[id].cursor + i + 1, 'pending'),
+    ),
+  ]);
+
+/** Finds the index in a phone's list of the change that the caption of a rebase names. */
+export const findFocus = (state: SyncState, event: UpdateEvent): number =>
+  listConfirmedChanges(state, event.client).length + findRebasedChange(state, event);
 
 export interface Packet {
   /** Number of the message on its lane, which stays the same while the queue advances. */
@@ -137,21 +134,17 @@ export interface Packet {
 export interface Lane {
   readonly client: ClientId;
   readonly direction: 'up' | 'down';
-  readonly isOnline: boolean;
-  /** Label of the lane while it has no message. */
-  readonly name: string;
   /** Messages in flight, oldest first. */
   readonly packets: readonly Packet[];
   /** Action that advances the lane; `null` if there is nothing to deliver, run or commit. */
   readonly action: SyncAction | null;
 }
 
-function getLaneName({ config, clients }: SyncState, client: ClientId, isUp: boolean): string {
-  if (!clients[client].isOnline) return 'offline';
+/** Returns the label of a connection without messages; `null` if it needs none. */
+export function getConnectionName({ config, clients }: SyncState, id: ClientId): string | null {
+  if (!clients[id].isOnline) return 'no network';
   if (config.variant === 'workers') return 'WebSocket';
-  if (config.variant !== 'http') return isUp ? 'changes' : 'updates';
-  if (isUp) return 'requests';
-  return clients[client].isWatching ? '209, still open' : 'responses';
+  return config.variant === 'http' && clients[id].isWatching ? '209, open' : null;
 }
 
 /** Finds the server's next step for a client's functions; `null` if none is running or waiting. */
@@ -165,7 +158,7 @@ function findServerWork({ clients }: SyncState, client: ClientId): SyncAction | 
 export function listLanes(frames: readonly SyncFrame[]): readonly Lane[] {
   const { state } = frames.at(-1)!;
   return ([0, 1] as const).flatMap((client) => {
-    const { up, down, isOnline } = state.clients[client];
+    const { up, down } = state.clients[client];
     const createLane = (type: 'serve' | 'deliver', labels: readonly MessageLabel[]): Lane => {
       const handled = frames.filter(
         ({ action }) => action?.type === type && action.client === client,
@@ -174,8 +167,6 @@ export function listLanes(frames: readonly SyncFrame[]): readonly Lane[] {
       return {
         client,
         direction: type === 'serve' ? 'up' : 'down',
-        isOnline,
-        name: getLaneName(state, client, type === 'serve'),
         packets: labels.map((label, i) => ({ key: handled.length + i, label })),
         action: (type === 'serve' ? findServerWork(state, client) : null) ?? next,
       };
