@@ -11,6 +11,7 @@ import LookupLine from './LookupLine.svelte';
 import { isShown, type Layout, type PlacedCell } from './layout.ts';
 import {
   findCopy,
+  findHitX,
   getCurrentKey,
   listArrows,
   listCursors,
@@ -221,7 +222,12 @@ const LINK_X = { start: '0', middle: '50%', end: '100%' };
   </SharedElement>
 {/each}
 {#if read && currentColumn}
-  <LookupLine {layout} {read} x={currentColumn.left + unit / 2} name="{prefix}get-{frame.index}" />
+  <LookupLine
+    {layout}
+    {read}
+    x={findHitX(layout) ?? currentColumn.left + unit / 2}
+    name="{prefix}get-{frame.index}"
+  />
 {/if}
 
 <style>

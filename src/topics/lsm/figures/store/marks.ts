@@ -237,3 +237,9 @@ export function layOutLookup(
   }
   return top < bottom ? [...segments, { top, bottom, end: null }] : segments;
 }
+
+/** Returns the centre of the entry that a get has found. A snapshot may see one beside the newest. */
+export const findHitX = ({ rows }: Layout): number | undefined =>
+  rows
+    .flatMap(({ boxes }) => boxes.flatMap(({ cells }) => cells))
+    .find(({ tone }) => tone === 'found')?.x;

@@ -1,5 +1,6 @@
 import { range, sum } from 'd3-array';
 import { describe, expect, test } from 'vitest';
+import { playAction } from '#core/line-of-play.ts';
 import { createDraw } from '#core/random.ts';
 import { labelFrames } from '#core/timeline.ts';
 import { measureText } from '#drawing/text-width.ts';
@@ -11,6 +12,7 @@ import { listKeyChanges } from '../one-key/history.ts';
 import { BUTTONS, getScenario, Session } from '../simulator/testing/session.ts';
 import { getHeight, isShown, layOut } from './layout.ts';
 import {
+  findHitX,
   getCurrentKey,
   layOutBand,
   layOutLookup,
@@ -221,6 +223,22 @@ test('the line of a lookup numbers the SSTables that it reads, and none that a f
   };
   expect(listEnds(false)).toEqual(['–', '1', '2', '3', '4', 'arrow']);
   expect(listEnds(true)).toEqual(['–', '–', '–', '–', '–', 'arrow']);
+});
+
+test('the line of a lookup in a snapshot ends at the older version', () => {
+  const session = new Session('empty');
+  for (const [kind, value] of [['put', '1'], ['snapshot'], ['put', '2']] as const) {
+    session.press(kind, 'a', value);
+    session.finish();
+  }
+  const { timeline, branch, index, state } = session;
+  const get = { type: 'get', key: 0, snapshot: state.snapshots[0] };
+  Object.assign(session, playAction(timeline, branch, index, get));
+  const { layout } = createDrawer(session)(index + 1);
+  const memtable = layout.rows.find(({ kind }) => kind === 'memory')!;
+  const [newer, older] = memtable.boxes[0]!.cells;
+  expect(older!.entry.seq).toBeLessThan(newer!.entry.seq);
+  expect(findHitX(layout)).toBe(older!.x);
 });
 
 test('a delete frees its space only at the end, and its key returns if the tombstone goes early', () => {
