@@ -29,6 +29,9 @@ const titles = $derived(choices.map(getProtocolTitle));
 const configure = $derived(stage.controller?.configure);
 const isGame = $derived(config.maxDelay !== undefined);
 const canCrash = $derived(stopped.filter(Boolean).length < config.faults);
+const crashHint = $derived(
+  canCrash ? 'Press a process to crash it.' : 'The model allows no further crash.',
+);
 let sparePx = $state(0);
 
 $effect(() => {
@@ -70,11 +73,11 @@ $effect(() => {
 {#snippet goal()}
   {#if config.isTieGame}
     <p>
-      <b>Never let them decide.</b> Deliver every vote, but make each round end in a tie of two 0s and
-      two 1s. Step plays a good move for you. Press a process to crash it.
+      <b>Never let them decide.</b> Deliver every vote, but make each round end in a tie of two 0s
+      and two 1s. Step plays a good move for you. {crashHint}
     </p>
   {:else}
-    <p>Press a vote to deliver it{config.faults > 0 ? ', or a process to crash it' : ''}.</p>
+    <p>Press a vote to deliver it. {config.faults > 0 ? crashHint : ''}</p>
   {/if}
 {/snippet}
 
