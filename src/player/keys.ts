@@ -59,7 +59,7 @@ function runShortcut(key: string, player: Player, actions: KeyActions): boolean 
       player.send({ type: 'GOTO', frame: getSliderEnd(player) });
       return true;
     case ' ':
-      player.narrator.togglePlayback();
+      player.narrator.togglePlayback({ extendsRun: true });
       return true;
     case '?':
       actions.toggleHelp();

@@ -82,9 +82,7 @@ const longestLabel = $derived(
 >
   <Transport {player} isBrief={isTeaching} {range} />
   <div class="actions" class:empty={!hasWhatIf && !action && !hasButton}>
-    {#if hasWhatIf}
-      <WhatIfButton {player} />
-    {/if}
+    {#if hasWhatIf && invitation}<WhatIfButton {player} />{/if}
     {#if action}
       <div class="action">{@render action()}</div>
     {:else if hasButton}
@@ -114,6 +112,8 @@ const longestLabel = $derived(
         {/if}
       </div>
     {/if}
+    <!-- Without a story, the other button comes and goes, and must not appear in What if's place. -->
+    {#if hasWhatIf && !invitation}<WhatIfButton {player} />{/if}
   </div>
 </footer>
 

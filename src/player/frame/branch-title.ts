@@ -1,11 +1,12 @@
 import { describeConfigChange, getBranchConfig } from '#core/configure.ts';
 import type { AnyScenario } from '#core/engine.ts';
+import { formatCount } from '#core/format.ts';
 import { listOwnFrames } from '#core/line-of-play.ts';
 import { type Branch, getBranch, isSameValue, type Timeline } from '#core/timeline.ts';
 
 /** How a run differs from the original and from the reader's other runs. */
 export interface BranchName {
-  /** The changed settings, and the action that sets the run apart. One of them may be missing. */
+  /** One or two lines, with the settings and actions that set the run apart. */
   readonly parts: readonly string[];
   /** All changed settings, and the reader's latest action. */
   readonly details: string;
@@ -34,22 +35,25 @@ function findDivergence({ frames }: Branch, other: Branch): number {
   return index < 0 ? frames.length : index;
 }
 
-const addCount = (text: string, others: number): string =>
-  others > 0 ? `${text} (+${others})` : text;
-
-/** Names a run after its newest setting, and after its first action that no other run shares. */
+/**
+ * Names a run after its newest setting, and after its first action that no other run shares. Without
+ * a setting, there is room for its latest action too.
+ */
 function listNameParts(timeline: Timeline, branch: Branch): readonly string[] {
-  const [setting, ...otherSettings] = listSettings(timeline, branch);
+  const [setting, ...others] = listSettings(timeline, branch);
   const siblings = timeline.branches.filter(
     ({ id, run }) => id !== branch.id && isSameValue(run.config, branch.run.config),
   );
   const shared = Math.max(0, ...siblings.map((each) => findDivergence(branch, each)));
   const own = listOwnFrames(timeline.scenario, branch);
-  const index = own.find((each) => each >= shared) ?? own.at(-1);
-  return [
-    ...(setting ? [addCount(setting, otherSettings.length)] : []),
-    ...(index ? [addCount(describeAction(timeline, branch, index), own.length - 1)] : []),
-  ];
+  const latest = own.at(-1);
+  const first = own.find((each) => each >= shared) ?? latest;
+  const actions = [...new Set([first, latest])].flatMap((index, i) =>
+    index ? `${i > 0 ? '… ' : ''}${describeAction(timeline, branch, index)}` : [],
+  );
+  if (!setting) return actions;
+  const count = others.length > 0 ? ` (+${formatCount(others.length, 'setting')})` : '';
+  return [setting + count, ...actions.slice(0, 1)];
 }
 
 function getDetails(timeline: Timeline, branch: Branch): string {

@@ -9,5 +9,5 @@ export default {
   scenarios: [...simScenarios, ...knownCases],
   pictureName: 'Store',
   loadAlgorithm: () => import('./algorithm/source.ts'),
-  pictureActions: ['operate', 'get', 'scan', 'rotate', 'crash', 'snapshot'],
+  pictureActions: ['operate', 'scan', 'rotate', 'crash', 'snapshot'],
 } satisfies FigureSpec;

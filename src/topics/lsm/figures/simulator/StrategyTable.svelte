@@ -59,12 +59,14 @@ const columns = $derived(
 );
 const getHeldColumns = hold(() => columns);
 const hasGets = $derived(getHeldColumns().every(({ costs }) => costs.get !== null));
+const isWorking = hold(() => idleIndex > frame.index);
 const rows = $derived(hasGets ? [ROWS[0], GET_ROW, ROWS[2]] : ROWS);
 provideFacts(() => {
+  // During an operation, the costs are a forecast that the picture does not show yet.
+  if (isWorking()) return [];
   const { costs } = getHeldColumns().find(({ isShown }) => isShown)!;
   return rows.map(({ field, name }) => ({ name, value: costs[field]?.toFixed(1) ?? '–' }));
 });
-const isWorking = hold(() => idleIndex > frame.index);
 let table: HTMLTableElement;
 </script>
 

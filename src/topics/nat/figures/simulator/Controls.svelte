@@ -1,6 +1,7 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
 import Button from '#drawing/controls/Button.svelte';
+import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
 import { hold } from '#player/motion/hold.svelte.ts';
 import { formatEndpoint } from '../../engine/net/address.ts';
 import { PEER_IDS } from '../../engine/pair.ts';
@@ -26,6 +27,7 @@ const getHeldState = hold(() => frame.state);
 const { net } = $derived(getHeldState());
 const packet = $derived(findSelectedPacket(frame));
 const connection = $derived(getConnection(getHeldState()));
+provideFacts(() => [{ name: 'Connection', value: formatConnection(connection, config) }]);
 </script>
 
 <div class="controls by-hand">
