@@ -30,7 +30,7 @@ const measureFrames = (page: Page) =>
       const box = (element: Element) => element.getBoundingClientRect();
       const hasOneFrame = figure.parentElement!.dataset.frames === '1';
       // An article leaves a panel that its text does not use to All controls.
-      const unused = '.enabled-events, .strategies, .gauges, .folded-tray, .phones';
+      const unused = '.enabled-events, .strategies, .gauges, .folded-tray, .phones, .cluster-panel';
       // So does a piece, if the panel has only menus, or on a phone only controls.
       const isLeftOut = figure.matches(
         `.piece .teaching:not(:has(.state > .panel > :not(${innerWidth < 600 ? 'label, .by-hand' : 'label'})))`,

@@ -2,6 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { render } from 'svelte/server';
 import { expect, test } from 'vitest';
+import type { AnyChallenge } from '#core/challenge.ts';
 import { type AnyScenario, loadConfig } from '#core/engine.ts';
 import { importFile } from '#core/testing/import-file.ts';
 import { openTimeline } from '#core/timeline.ts';
@@ -49,10 +50,15 @@ function drawRun(stage: FigureSpec['stage'], scenario: AnyScenario): ReadonlyMap
   return drawn;
 }
 
+async function loadTopicGames(path: string): Promise<readonly AnyChallenge[]> {
+  if (!path.startsWith('topics')) return [];
+  return (await importFile(SOURCE, join(dirname(path), '../games/challenges.ts'))).challenges;
+}
+
 test.each(figures)('%s has no clipped or overlapping text', async (path) => {
   const spec: FigureSpec & Partial<PieceFigure> = (await importFile(SOURCE, path)).default;
   const name = basename(path, '.figure.ts');
-  const games = spec.games?.map(({ scenario }) => scenario) ?? [];
+  const games = (spec.games ?? (await loadTopicGames(path))).map(({ scenario }) => scenario);
   const own = [...spec.scenarios, ...games].filter((each) => each.figures.includes(name));
   const scenarios = await Promise.all(own.map((each) => loadConfig(each)));
   const sketches = scenarios.flatMap((scenario) => [...drawRun(spec.stage, scenario)]);

@@ -1,6 +1,11 @@
+import type { Locator } from '@playwright/test';
 import { mentions } from '../../support/facts.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 import { describeScreens, LAPTOP, PHONE } from '../../support/topic-cases.ts';
+
+const getReceipt = ({ picture }: FigureView): Locator =>
+  picture.locator('[data-part="order #1"]').filter({ visible: true });
+const endsWith = (outcome: string): RegExp => new RegExp(`${outcome}\\s*$`);
 
 describeScreens([LAPTOP, PHONE], ({ width, height }) => {
   test(`at ${width} px a committed write is lost by default, and kept under safe settings`, async ({
@@ -8,7 +13,7 @@ describeScreens([LAPTOP, PHONE], ({ width, height }) => {
   }) => {
     await page.setViewportSize({ width, height });
     const figure = await FigureView.open(page, '/simulators/replication/', 'simulator');
-    const write = figure.picture.locator('[data-write=a]');
+    const write = getReceipt(figure);
     const verdict = figure.root.locator('[data-safe]');
 
     const actions = figure.root.getByRole('group', { name: 'Main actions' }).getByRole('button');
@@ -17,16 +22,16 @@ describeScreens([LAPTOP, PHONE], ({ width, height }) => {
     const places = await locateActions();
 
     await figure.press('Write to A');
-    await expect(write).toHaveAttribute('data-outcome', 'committed');
+    await expect(write).toHaveText(endsWith('committed'));
     await figure.press('Promote B');
-    await expect(write).toHaveAttribute('data-outcome', 'lost');
+    await expect(write).toHaveText(endsWith('lost'));
     expect(await locateActions()).toEqual(places);
 
     if (width < 600) await figure.press('Settings');
     await figure.root.getByLabel('synchronous_standby_names').selectOption("'ANY 1 (b, c)'");
     // The same write and promotion are repeated. The client was never told of a commit.
     await figure.expectFrame(2);
-    await expect(write).toHaveAttribute('data-outcome', 'waiting');
+    await expect(write).toHaveText(endsWith('waiting'));
     await figure.root.getByLabel('Failover promotes').selectOption({ index: 2 });
     await expect(verdict).toHaveAttribute('data-safe', 'false');
     await figure.root.getByLabel('Fence the old primary').selectOption('yes');
@@ -34,16 +39,16 @@ describeScreens([LAPTOP, PHONE], ({ width, height }) => {
 
     await figure.root.press('Home');
     await figure.press('Write to A');
-    await expect(write).toHaveAttribute('data-outcome', 'waiting');
-    await figure.press('Send a to C');
-    await expect(write).toHaveAttribute('data-outcome', 'committed');
+    await expect(write).toHaveText(endsWith('waiting'));
+    await figure.press('Send #1 to C');
+    await expect(write).toHaveText(endsWith('committed'));
     await figure.root.getByText('All actions').click();
     await figure.press('B');
     await figure.press('Promote B');
     await expect(figure.root.getByRole('alert')).toHaveText(mentions('longest log', 'C'));
     await actions.filter({ hasText: 'Promote C' }).click();
-    await expect(figure.picture.locator('[data-node=C] .role')).toHaveText('Primary');
-    await expect(write).toHaveAttribute('data-outcome', 'committed');
+    await expect(figure.caption).toContainText('C is promoted');
+    await expect(write).toHaveText(endsWith('committed'));
     if (width < 600) {
       await figure.root.getByText('Timeline', { exact: true }).click();
       await expect(figure.root.locator('.view')).toBeVisible();
@@ -55,7 +60,7 @@ describeScreens([LAPTOP, PHONE], ({ width, height }) => {
       figure.root.evaluate((root) => root.getBoundingClientRect().bottom + scrollY);
     expect(await getBottom()).toBeLessThanOrEqual(height);
     await figure.root.getByText('Timeline', { exact: true }).click();
-    await expect(figure.root.locator('.view')).toContainText('a committed');
+    await expect(figure.root.locator('.view')).toContainText('#1 committed');
     await expect(actions.first()).toBeVisible();
     expect(await getBottom()).toBeLessThanOrEqual(height);
   });
@@ -68,8 +73,8 @@ test('a cell of the table of levels runs its failure', async ({ page }) => {
     ['on', 'committed'],
   ] as const) {
     await figure.root.getByRole('button', { name: new RegExp(`^${level}, B reboots`) }).click();
-    await expect(figure.picture.locator('[data-node=B] .role')).toHaveText('Primary');
-    await expect(figure.picture.locator('[data-write=a]')).toHaveAttribute('data-outcome', outcome);
+    await expect(figure.caption).toContainText('B is promoted');
+    await expect(getReceipt(figure)).toHaveText(endsWith(outcome));
   }
 });
 

@@ -5,7 +5,7 @@ import Cells from '#drawing/thumbnail/Cells.svelte';
 import Thumbnail from '#drawing/thumbnail/Thumbnail.svelte';
 
 /** The primary has crashed, and its last write is on neither standby. */
-const LOGS = [['a', 'b'], ['a', 'b'], ['a']];
+const LOGS = [['#1', '#2'], ['#1', '#2'], ['#1']];
 </script>
 
 <Thumbnail>
@@ -15,7 +15,7 @@ const LOGS = [['a', 'b'], ['a', 'b'], ['a']];
       <Cells x={20} y={-12} {labels} width={26} height={24} gap={3} />
     </g>
   {/each}
-  <Cells x={116} y={14} labels={['c']} tone="danger" width={26} height={24} />
+  <Cells x={116} y={14} labels={['#3']} tone="danger" width={26} height={24} />
   <Cells x={116} y={58} labels={['']} tone="lost" width={26} height={24} />
   <path class="line" d="M25 27H10v87" />
   <Arrow from={[10, 70]} to={[26, 70]} />

@@ -3,7 +3,7 @@ import { checkClaims } from '#core/testing/check-claims.ts';
 import type { Chooser, RandomRun } from '#core/testing/random-runs.ts';
 import { getScenario } from '#core/topic.ts';
 import { keepsLostWrites } from './engine/captions.ts';
-import { type ClusterAction, clusterEngine } from './engine/engine.ts';
+import type { ClusterAction } from './engine/engine.ts';
 import { checkSafety, isSafe } from './engine/safety.ts';
 import {
   type ClusterConfig,
@@ -14,7 +14,7 @@ import {
   type NodeId,
   PROMOTION_RULES,
 } from './engine/types.ts';
-import { listWritesAtRisk } from './figures/cluster-view.ts';
+import { findNote } from './figures/cluster-view.ts';
 import { listMainActions } from './scenarios/main-actions.ts';
 import { simulator } from './simulator.ts';
 import { replication } from './topic.ts';
@@ -88,17 +88,23 @@ checkClaims<ClusterFrame, ClusterConfig>(
         : null,
     'if no committed write can be lost, none is': ({ state }) =>
       isSafe(state) ? [[], listMissing(state, state.fork?.node ?? 'A')] : null,
-    'if A fails, a restart or promotion loses the writes that its row predicts': ({ state }) => {
-      if (state.fork || !state.nodes.A.isUp) return null;
-      const crashed = clusterEngine.step(state, { type: 'crash', node: 'A' }).state;
-      const results = NODE_IDS.flatMap((node) => {
-        const action = { type: node === 'A' ? 'restart' : 'promote', node } as const;
-        if (clusterEngine.refusalReason(crashed, action) !== null) return [];
-        const after = listMissing(clusterEngine.step(crashed, action).state, node);
-        const lost = after.filter((id) => !listMissing(state, 'A').includes(id));
-        return [[listWritesAtRisk(state, node), lost.join('')]];
-      });
-      return [results.map(([stated]) => stated), results.map(([, actual]) => actual)];
+    'a note names exactly the committed writes that its nodes lack': ({ state, events }) => {
+      const note = findNote(state, events[0]);
+      if (!note || note.kind === 'read' || note.kind === 'unconfirmed') return null;
+      const others = NODE_IDS.filter((id) => id !== note.node);
+      const lacking = {
+        lost: [note.node],
+        'only copy': others,
+        'only standby': others.filter((id) => id !== 'A'),
+      }[note.kind];
+      const ids = listMissing(state, lacking[0]!).filter((id) =>
+        lacking.every((node) => listMissing(state, node).includes(id)),
+      );
+      const held = ids.filter((id) => state.nodes[note.node].log.includes(id));
+      return [
+        [note.ids, note.kind === 'lost' ? '' : note.ids],
+        [ids.join(''), held.join('')],
+      ];
     },
     'a copy on A that no longer counts exists': ({ state, action }) =>
       action?.type === 'promote' && keepsLostWrites(state) ? [[], listMissing(state, 'A')] : null,

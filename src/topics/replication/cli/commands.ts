@@ -47,6 +47,7 @@ Settings in "config" (the first value is the default):
   fences    false, true: whether a promotion disconnects the standbys from the old primary
 
 Actions. Each but cancel has a "node": A (the first primary), B or C. Writes are named a, b, c...
+The figures show write a as #1, b as #2, and so on.
   write     "level": ${LEVELS.join(', ')}
   ship      send the next write to a standby; "to": memory, disk, visible
   flush     write the node's log to disk

@@ -15,20 +15,22 @@ function describeWrite(state: ClusterState, { node, ids }: ClusterEvent): string
   const primary = capitalize(nameNode(state, node));
   const standby = getStandbyNoun(state.config);
   if (level === 'off')
-    return `${primary} acknowledges write ${ids} before flushing it to its own disk.`;
+    return `${primary} acknowledges ${formatWrites(ids)} before flushing it to its own disk.`;
   if (status === 'ok' || level === 'local') {
-    return `${primary} commits write ${ids} without waiting for a ${standby}.`;
+    return `${primary} commits ${formatWrites(ids)} without waiting for a ${standby}.`;
   }
   const awaited = state.config.count === 1 ? `one ${standby}` : 'both standbys';
-  return `${primary} logs write ${ids}. The commit waits for ${awaited} to ${AWAITED_VERBS[level]} the write.`;
+  return `${primary} logs ${formatWrites(ids)}. The commit waits for ${awaited} to ${AWAITED_VERBS[level]} the write.`;
 }
 
 function describeShipment(state: ClusterState, { node, ids }: ClusterEvent): string {
   const { log, flushed, applied } = state.nodes[node];
   const standby = capitalize(nameNode(state, node));
-  if (applied === log.length) return `${standby} receives, flushes and applies write ${ids}.`;
-  if (flushed === log.length) return `${standby} receives write ${ids} and flushes it to disk.`;
-  return `${standby} receives write ${ids}, but only in memory.`;
+  if (applied === log.length)
+    return `${standby} receives, flushes and applies ${formatWrites(ids)}.`;
+  if (flushed === log.length)
+    return `${standby} receives ${formatWrites(ids)} and flushes it to disk.`;
+  return `${standby} receives ${formatWrites(ids)}, but only in memory.`;
 }
 
 function describeRead(state: ClusterState, { node, ids, mode, result }: ClusterEvent): string {
@@ -85,7 +87,7 @@ function describeAction(state: ClusterState, event: ClusterEvent): string {
     case 'read':
       return describeRead(state, event);
     case 'cancel':
-      return `The client cancels the waiting commit of write ${ids}. ${name} reports success, with only a warning.`;
+      return `The client cancels the waiting commit of ${formatWrites(ids)}. ${name} reports success, with only a warning.`;
     case 'degrade':
       return `${name} switches to asynchronous replication.`;
     case 'cut':

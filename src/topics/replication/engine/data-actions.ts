@@ -8,7 +8,14 @@ import {
   replayLog,
   tables,
 } from './action-kit.ts';
-import { getAcknowledgedIds, getNextEntry, getVisibleIds, subtract, updateNode } from './state.ts';
+import {
+  getAcknowledgedIds,
+  getNextEntry,
+  getVisibleIds,
+  nameWrite,
+  subtract,
+  updateNode,
+} from './state.ts';
 import { LEVELS, NODE_IDS, READ_MODES, SHIP_TARGETS, WRITE_IDS, type Write } from './types.ts';
 
 /** Actions of normal operation: a write's path from the client to each standby's tables, and reads. */
@@ -24,7 +31,7 @@ const write = row(
       (state.writes.length < WRITE_IDS.length
         ? null
         : `A run has at most ${WRITE_IDS.length} writes.`),
-    label: ({ writes }, { node }) => `Write ${WRITE_IDS[writes.length]} to ${node}`,
+    label: ({ writes }, { node }) => `Write ${nameWrite(WRITE_IDS[writes.length]!)} to ${node}`,
     apply(state, { node, level }) {
       const id = WRITE_IDS[state.writes.length]!;
       const log = state.nodes[node].log + id;
@@ -52,7 +59,7 @@ const ship = row(
         : `${node} already has every write on ${upstream}’s disk.`;
     },
     label: (state, { node, to }) =>
-      `Send ${getNextEntry(state, node)} to ${node}${SHIP_LABELS[to]}`,
+      `Send ${nameWrite(getNextEntry(state, node)!)} to ${node}${SHIP_LABELS[to]}`,
     apply(state, { node, to }) {
       const id = getNextEntry(state, node)!;
       const log = state.nodes[node].log + id;
@@ -139,8 +146,8 @@ const cancel = row(
     refusal: ({ writes }, { write }) =>
       writes.some(({ id, status }) => id === write && status === 'waiting')
         ? null
-        : `Write ${write} is not waiting for a standby.`,
-    label: (_, { write }) => `Cancel the wait of write ${write}`,
+        : 'The write to cancel is not waiting for a standby.',
+    label: (_, { write }) => `Cancel the wait of write ${nameWrite(write)}`,
     apply(state, { write }) {
       const writes = state.writes.map(
         (each): Write => (each.id === write ? { ...each, status: 'warned' } : each),

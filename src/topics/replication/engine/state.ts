@@ -5,6 +5,7 @@ import {
   type ClusterState,
   NODE_IDS,
   type NodeId,
+  WRITE_IDS,
   type WriteStatus,
 } from './types.ts';
 
@@ -59,9 +60,12 @@ export const updateNode = (
 export const subtract = (ids: string, others: string): string =>
   [...ids].filter((id) => !others.includes(id)).join('');
 
-/** Formats writes as “write a” or “writes a and b”. */
+/** Returns the name that readers see for a write's ID: “#1” for `a`. Letters would suggest nodes. */
+export const nameWrite = (id: string): string => `#${WRITE_IDS.indexOf(id) + 1}`;
+
+/** Formats writes as “write #1” or “writes #1 and #2”. */
 export const formatWrites = (ids: string): string =>
-  `${ids.length === 1 ? 'write' : 'writes'} ${formatList([...ids])}`;
+  `${ids.length === 1 ? 'write' : 'writes'} ${formatList([...ids].map(nameWrite))}`;
 
 export const getCurrentPrimary = ({ fork }: ClusterState): NodeId => fork?.node ?? 'A';
 

@@ -1,7 +1,7 @@
 export const NODE_IDS = ['A', 'B', 'C'] as const;
 export type NodeId = (typeof NODE_IDS)[number];
 
-/** Names of the writes of a run, in order. A set of writes is a string of these letters. */
+/** IDs of the writes of a run, in order. A set of writes is a string of these letters. */
 export const WRITE_IDS = 'abcdefgh';
 
 /** Values of PostgreSQL's `synchronous_commit`, weakest first. */

@@ -2,7 +2,7 @@
 import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import Switch from '#drawing/controls/Switch.svelte';
 import type { ClusterAction } from '../engine/engine.ts';
-import { getCurrentPrimary } from '../engine/state.ts';
+import { getCurrentPrimary, nameWrite } from '../engine/state.ts';
 import { type ClusterState, NODE_IDS, type NodeId, WRITE_IDS } from '../engine/types.ts';
 import { cancelOldestWait } from '../scenarios/main-actions.ts';
 import ActionButton from './ActionButton.svelte';
@@ -33,9 +33,12 @@ const primary = $derived(getCurrentPrimary(cluster));
 const target = $derived(role === 'primary' && isUp ? node : primary);
 
 const clientEntries = $derived.by((): readonly Entry[] => {
-  const id = WRITE_IDS[cluster.writes.length] ?? '';
+  const id = WRITE_IDS[cluster.writes.length];
   return [
-    [`Write ${id} to ${target}`, { type: 'write', node: target, level: cluster.config.level }],
+    [
+      `Write ${id ? nameWrite(id) : ''} to ${target}`,
+      { type: 'write', node: target, level: cluster.config.level },
+    ],
     ['Cancel wait', cancelOldestWait(cluster)],
     ['Switch to async', { type: 'degrade', node: target }],
   ];

@@ -40,36 +40,17 @@ const cluster = $derived(stage.frame.state);
   margin-block: 10px 4px;
   font-size: 13px;
 }
+/* The verdict would answer a question that a slide asks. */
+:global([data-view='slide']) .columns > :global([data-safe]) {
+  display: none;
+}
 /* On a phone the panel is below the bar, and starts with its actions. */
 @media (width < 600px) {
-  :global(.figure:not(.teaching)) .columns {
+  .columns {
     display: grid;
     > .by-hand {
       order: -1;
       margin-block: 4px 6px;
-    }
-  }
-}
-/* Above a phone's text, the database's settings and the three conditions come first. */
-@container (width < 560px) {
-  :global(.teaching) .columns {
-    display: grid;
-    line-height: 1.2;
-
-    & > :first-child {
-      display: contents;
-    }
-    & > :first-child > :global(p),
-    & > .by-hand {
-      order: 1;
-    }
-    & > :global([data-safe]) {
-      margin-block: 0 4px;
-      padding: 0;
-      border: 0;
-    }
-    & :global(.proviso) {
-      display: none;
     }
   }
 }

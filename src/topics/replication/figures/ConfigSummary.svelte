@@ -33,15 +33,8 @@ p {
   margin: 2px 0 0;
   font-size: 13px;
 }
-/* Above a phone's text there is room for four lines. */
-@container (width < 560px) {
-  :global(.teaching) h3 {
-    display: none;
-  }
-  :global(.teaching) :is(.setting, p) {
-    margin: 0;
-    padding: 0;
-    line-height: 1.25;
-  }
+/* A text names the settings that it needs. */
+:global(.teaching) :is(h3, .setting, p) {
+  display: none;
 }
 </style>

@@ -18,7 +18,7 @@ const canCancel = $derived(
 </script>
 
 <div class="game-stage">
-  <div class="picture"><ClusterPicture {selected} isLegendBelow /></div>
+  <div class="picture"><ClusterPicture {selected} onselect={(node) => (selected = node)} /></div>
   <div class="panels">
     <Panel>
       <ClusterControls

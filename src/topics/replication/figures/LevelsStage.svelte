@@ -31,7 +31,7 @@ function showFailure(level: Level, commitFrame: number, failure: Failure): void 
 }
 </script>
 
-<ClusterPicture panelWidth={400} hasSendButtons={false} isLegendBelow>
+<ClusterPicture panelWidth={400} hasSendButtons={false}>
   {#snippet panel()}
     <div class="columns">
       <h3>A crashes just after the commit. Is the write kept?</h3>
@@ -126,28 +126,6 @@ button span {
 }
 .setting {
   font-size: 13px;
-}
-/* Above a phone's text the rows scroll under their headings. */
-@container (width < 560px) {
-  :global(.teaching) .columns {
-    --control-height: 26px;
-
-    & thead {
-      position: sticky;
-      top: 0;
-      background: var(--card);
-    }
-    & thead th {
-      padding-inline: 0;
-      letter-spacing: -0.03em;
-    }
-    & thead th:first-child {
-      width: 88px;
-    }
-    & thead th:nth-child(4) {
-      width: 68px;
-    }
-  }
 }
 @container (width >= 660px) {
   .columns {

@@ -2,6 +2,7 @@
 import ButtonRow from '#drawing/controls/ButtonRow.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { clusterEngine } from '../engine/engine.ts';
+import { nameWrite } from '../engine/state.ts';
 import { NODE_IDS } from '../engine/types.ts';
 import ActionButton from './ActionButton.svelte';
 import ClusterPicture from './ClusterPicture.svelte';
@@ -46,9 +47,9 @@ const reads = $derived(
                 <td>{node}</td>
                 <td>{modeTexts[mode!]}</td>
                 <td class:stale={isStale}>
-                  {result === 'behind' ? 'must wait' : [...ids].join(' ') || 'nothing'}{isStale
-                    ? ' (stale)'
-                    : ''}
+                  {result === 'behind'
+                    ? 'must wait'
+                    : [...ids].map(nameWrite).join(' ') || 'nothing'}{isStale ? ' (stale)' : ''}
                 </td>
               </tr>
             {:else}
@@ -85,7 +86,6 @@ th:last-child {
 td {
   padding-block: 2px;
   font-size: 13px;
-  white-space: nowrap;
 }
 .current {
   background: var(--active-wash);
@@ -99,7 +99,7 @@ td {
 }
 /* On a phone the panel is below the bar, and starts with its actions. */
 @media (width < 600px) {
-  :global(.figure:not(.teaching)) .columns {
+  .columns {
     display: flex;
     flex-direction: column;
     > .by-hand {
@@ -108,22 +108,6 @@ td {
     }
     > table {
       margin-bottom: 0;
-    }
-  }
-}
-/* Above a phone's text, the reads come first. */
-@container (width < 560px) {
-  :global(.teaching) .columns {
-    display: grid;
-    gap: 6px;
-
-    & table {
-      order: -1;
-      margin: -3px 0 0;
-    }
-    & :is(th, td) {
-      padding-block: 0;
-      line-height: 1.2;
     }
   }
 }

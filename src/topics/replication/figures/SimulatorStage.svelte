@@ -1,5 +1,4 @@
 <script lang="ts">
-import { on } from 'svelte/events';
 import { getStage } from '#player/stage-context.ts';
 import type { clusterEngine } from '../engine/engine.ts';
 import type { NodeId } from '../engine/types.ts';
@@ -14,36 +13,31 @@ const cluster = $derived(stage.frame.state);
 let selected = $state<NodeId>('B');
 let isUnfolded = $state(false);
 
-/** Shows the actions of the node whose row was clicked. The panel offers the same to keyboards. */
-function onclick({ target }: MouseEvent): void {
-  const id = (target as Element).closest<SVGElement>('[data-node]')?.dataset.node;
-  if (!id) return;
-  selected = id as NodeId;
+function select(node: NodeId): void {
+  selected = node;
   isUnfolded = true;
 }
 </script>
 
-<div {@attach (root) => on(root, 'click', onclick)}>
-  <ClusterPicture
-    selected={isUnfolded ? selected : undefined}
-    minColumns={3}
-    panelWidth={336}
-    isLegendBelow
-    isPanelBrief
-  >
-    <MainActions />
-    {#snippet panel()}
-      <div class="with-view"><MainActions /></div>
-      <details class="by-hand" bind:open={isUnfolded}>
-        <summary>All actions</summary>
-        <ClusterControls {cluster} bind:selected act={stage.controller?.act} />
-      </details>
-    {/snippet}
-    {#snippet settings()}
-      <ClusterSettings {cluster} configure={stage.controller?.configure} />
-    {/snippet}
-  </ClusterPicture>
-</div>
+<ClusterPicture
+  selected={isUnfolded ? selected : undefined}
+  onselect={select}
+  minColumns={3}
+  panelWidth={336}
+  isPanelBrief
+>
+  {#snippet panel()}
+    <div class="with-view"><MainActions /></div>
+    <details class="by-hand" bind:open={isUnfolded}>
+      <summary>All actions</summary>
+      <ClusterControls {cluster} bind:selected act={stage.controller?.act} />
+    </details>
+  {/snippet}
+  {#snippet settings()}
+    <ClusterSettings {cluster} configure={stage.controller?.configure} />
+  {/snippet}
+</ClusterPicture>
+<MainActions />
 
 <style>
 .with-view {

@@ -1,13 +1,14 @@
-import { capitalize, formatCount, formatList } from '#core/format.ts';
-import { refusePromotion } from '../engine/failover-actions.ts';
+import { capitalize, formatCount } from '#core/format.ts';
 import {
   getAcknowledgedIds,
   getCurrentPrimary,
   getLostIds,
-  getNextEntry,
   getStandbyNoun,
+  getStreamedIds,
   getVisibleIds,
   isDiverged,
+  listFollowers,
+  nameWrite,
   subtract,
 } from '../engine/state.ts';
 import {
@@ -18,163 +19,153 @@ import {
   WRITE_IDS,
 } from '../engine/types.ts';
 
-/** Vertical layout of the cluster picture, in CSS pixels. */
-export const CLIENT_HEIGHT = 46;
-export const ROW_HEIGHT = 76;
-export const PICTURE_HEIGHT = 307;
-export const getRowTop = (id: NodeId): number => 71 + 80 * NODE_IDS.indexOf(id);
+/** What the cluster's picture and its description say about a frame. */
 
-/** Two short lines of text, of which the second is good or bad news. */
-export interface Note {
-  readonly subject: string;
-  readonly text: string;
-  readonly tone: 'good' | 'bad' | 'plain';
-}
-
-/** Cell of a log. Each write has the same column in all rows. */
+/** Place of a write in a log. Each write has the same column in all rows. */
 export interface Cell {
   readonly id: string;
   readonly column: number;
-  /** `next` is absent, and is the entry that the standby receives next. */
-  readonly place: 'memory' | 'disk' | 'next' | 'absent';
-  readonly isVisible: boolean;
-  readonly isTouched: boolean;
-  /** Timeline of an entry after the fork; otherwise `null`. */
+  /** An `awaited` entry is on its way, and a `missing` one is committed but not on the primary. */
+  readonly place: 'memory' | 'disk' | 'awaited' | 'missing';
+  /** Whether reads return the write; `null` while the node is down. */
+  readonly isVisible: boolean | null;
+  /** Timeline of an entry after the fork, once the new primary has logged a write; else `null`. */
   readonly timeline: 1 | 2 | null;
 }
 
 export interface Row {
   readonly id: NodeId;
   readonly role: string;
+  /** Empty if there is nothing to say. */
   readonly status: string;
-  readonly outlook: Note;
   readonly cells: readonly Cell[];
 }
 
-/** Formats writes for a narrow column: “write c”, “b and c” or “4 writes”. */
-const formatIds = (ids: string): string =>
-  ids.length > 2
-    ? `${ids.length} writes`
-    : ids.length === 1
-      ? `write ${ids}`
-      : formatList([...ids]);
+const hasTwoPrimaries = ({ nodes }: ClusterState): boolean =>
+  NODE_IDS.filter((id) => nodes[id].role === 'primary' && nodes[id].isUp).length > 1;
+
+function describeRole(state: ClusterState, id: NodeId): string {
+  if (state.nodes[id].role === 'standby') return capitalize(getStandbyNoun(state.config));
+  if (!state.fork) return 'Primary';
+  return id === state.fork.node ? 'New primary' : 'Old primary';
+}
 
 function describeStatus(state: ClusterState, id: NodeId): string {
   const { isUp, role, upstream, log, applied, isDegraded } = state.nodes[id];
   if (!isUp) return 'crashed';
   if (role === 'primary') {
     if (state.config.fences && id !== getCurrentPrimary(state)) return 'fenced';
-    return isDegraded ? 'asynchronous' : 'accepts writes';
+    if (isDegraded) return 'asynchronous';
+    return hasTwoPrimaries(state) ? 'accepts writes' : '';
   }
   if (upstream === null)
     return isDiverged(state, id, getCurrentPrimary(state)) ? 'diverged' : 'disconnected';
+  if (hasTwoPrimaries(state)) return `follows ${upstream}`;
   const lag = Math.max(state.nodes[upstream].log.length, log.length) - applied;
-  return lag === 0 ? 'up to date' : `lag: ${formatCount(lag, 'write')}`;
+  return lag === 0 ? 'up to date' : `${formatCount(lag, 'write')} behind`;
 }
 
-const noteLoss = (subject: string, verb: string, ids: string): Note => ({
-  subject,
-  text: `${verb} ${ids ? formatIds(ids) : 'nothing'}`,
-  tone: ids ? 'bad' : 'good',
-});
-
-/** Returns the committed writes that a restart of A, or the promotion of a standby, would lose. */
-export function listWritesAtRisk(state: ClusterState, id: NodeId): string {
-  const { log, flushed } = state.nodes[id];
-  const missing = subtract(getAcknowledgedIds(state), id === 'A' ? log.slice(0, flushed) : log);
-  // Once A is running again, the writes that its crash has lost are no longer at risk.
-  return state.nodes.A.isUp ? subtract(missing, getLostIds(state)) : missing;
-}
-
-/** Describes what happens to the committed writes if this node takes over, or rejoins. */
-function describeOutlook(state: ClusterState, id: NodeId): Note {
-  const { log, timeline, role, isUp } = state.nodes[id];
-  const acknowledged = getAcknowledgedIds(state);
-  const primary = getCurrentPrimary(state);
-  if (!state.fork) {
-    if (role === 'primary') return noteLoss('Restarting A', 'loses', listWritesAtRisk(state, id));
-    const subject = `Promoting ${id}`;
-    if (!isUp) return { subject, text: 'needs a restart', tone: 'plain' };
-    if (refusePromotion(state, id)) return { subject, text: 'is not allowed', tone: 'plain' };
-    return noteLoss(subject, 'loses', listWritesAtRisk(state, id));
-  }
-  if (id === primary) {
-    const [subject, lostIds] = [`Primary ${id}`, getLostIds(state)];
-    return lostIds
-      ? noteLoss(subject, 'lacks', lostIds)
-      : { subject, text: 'has all commits', tone: 'good' };
-  }
-  if (timeline === 2)
-    return { subject: `${id} has joined`, text: `${primary}’s timeline`, tone: 'plain' };
-  const verb = state.config.system === 'mongodb' ? 'Rolling back' : 'Rewinding';
-  const erasedIds = subtract(log, state.nodes[primary].log);
-  const note = noteLoss(`${verb} ${id}`, 'erases', erasedIds);
-  return subtract(erasedIds, acknowledged) === erasedIds ? { ...note, tone: 'plain' } : note;
-}
-
-function listCells(
-  state: ClusterState,
-  id: NodeId,
-  event: ClusterEvent | undefined,
-  visibleIds: string,
-): Cell[] {
-  const { log, flushed } = state.nodes[id];
-  const nextId = getNextEntry(state, id);
-  return state.writes.map((write, column) => {
-    const index = log.indexOf(write.id);
-    const absence = write.id === nextId ? 'next' : 'absent';
-    const isAfterFork = state.fork !== null && index >= state.fork.length;
-    return {
-      id: write.id,
-      column,
-      place: index < 0 ? absence : index < flushed ? 'disk' : 'memory',
-      isVisible: visibleIds.includes(write.id),
-      isTouched: event?.node === id && event.ids.includes(write.id),
-      timeline: isAfterFork ? (write.node === 'A' ? 1 : 2) : null,
-    };
+function listCells(state: ClusterState, node: NodeId): readonly Cell[] {
+  const { fork, writes, config } = state;
+  const { log, flushed } = state.nodes[node];
+  const hasBranches = config.system === 'postgres' && writes.some((write) => write.node !== 'A');
+  return writes.flatMap(({ id, node: origin }, column): readonly Cell[] => {
+    const index = log.indexOf(id);
+    if (index >= 0) {
+      const isVisible = getVisibleIds(state, node)?.includes(id) ?? null;
+      const timeline = hasBranches && index >= fork!.length ? (origin === 'A' ? 1 : 2) : null;
+      return [{ id, column, place: index < flushed ? 'disk' : 'memory', isVisible, timeline }];
+    }
+    const gap = { id, column, isVisible: false, timeline: null };
+    if (getStreamedIds(state, node).includes(id)) return [{ ...gap, place: 'awaited' }];
+    const isMissing = node === getCurrentPrimary(state) && getLostIds(state).includes(id);
+    return isMissing ? [{ ...gap, place: 'missing' }] : [];
   });
 }
 
-export function createRow(state: ClusterState, id: NodeId, event: ClusterEvent | undefined): Row {
-  const primaryRole = id === getCurrentPrimary(state) ? 'Primary' : 'Old primary';
-  return {
+export const listRows = (state: ClusterState): readonly Row[] =>
+  NODE_IDS.map((id) => ({
     id,
-    role:
-      state.nodes[id].role === 'primary' ? primaryRole : capitalize(getStandbyNoun(state.config)),
+    role: describeRole(state, id),
     status: describeStatus(state, id),
-    outlook: describeOutlook(state, id),
-    cells: listCells(state, id, event, getVisibleIds(state, id) ?? ''),
-  };
+    cells: listCells(state, id),
+  }));
+
+/** A write's status for the client, apart from `lost`, which the client cannot see. */
+export interface Receipt {
+  readonly id: string;
+  readonly outcome: 'committed' | 'waiting' | 'unknown' | 'lost';
 }
 
-export type Outcome = 'committed' | 'waiting' | 'unknown' | 'lost';
-
-/** Lists each write's status for the client, apart from `lost`, which the client cannot see. */
-export function listOutcomes(state: ClusterState): readonly { id: string; outcome: Outcome }[] {
-  const lostIds = getLostIds(state);
-  return state.writes.map(({ id, status }) => {
+export const listReceipts = (state: ClusterState): readonly Receipt[] =>
+  state.writes.map(({ id, status }) => {
     if (status === 'waiting' || status === 'unknown') return { id, outcome: status };
-    return { id, outcome: lostIds.includes(id) ? 'lost' : 'committed' };
+    return { id, outcome: getLostIds(state).includes(id) ? 'lost' : 'committed' };
   });
+
+/** Says in one or two short lines what the next commit waits for. */
+export function describeWait(state: ClusterState): readonly string[] {
+  const { level, count, method } = state.config;
+  const noun = getStandbyNoun(state.config);
+  if (level === 'off') return ['nothing'];
+  if (level === 'local' || count === 0 || state.nodes[getCurrentPrimary(state)].isDegraded)
+    return [`no ${noun}`];
+  const standbys =
+    count === 2 ? 'both standbys' : `${method === 'first' ? 'the first' : 'one'} ${noun}`;
+  return [
+    standbys,
+    { remote_write: 'to receive', on: 'to flush', remote_apply: 'to apply' }[level],
+  ];
 }
 
-/** Summarizes the client's writes, or the read of this step. */
-export function describeClient(state: ClusterState, event: ClusterEvent | undefined): Note {
-  if (event?.kind === 'read') {
-    const text =
-      event.result === 'behind' ? 'must wait' : `returns ${formatIds(event.ids) || 'nothing'}`;
-    return { subject: `Read from ${event.node}`, text, tone: state.missedIds ? 'bad' : 'plain' };
-  }
-  const acknowledged = getAcknowledgedIds(state);
-  const subject = `${formatCount(acknowledged.length, 'write')} committed`;
-  const lostCount = getLostIds(state).length;
-  if (lostCount > 0) return { subject, text: `${lostCount} lost`, tone: 'bad' };
+/** The main fact of a frame, about some writes at one node. */
+export interface Note {
+  readonly kind: 'read' | 'lost' | 'only copy' | 'only standby' | 'unconfirmed';
+  readonly node: NodeId;
+  readonly ids: string;
+  readonly lines: readonly [string, string];
+  readonly isBad: boolean;
+}
+
+function formatIds(ids: string): string {
+  if (ids.length === 1) return `order ${nameWrite(ids)}`;
+  return ids.length > 2 ? `${ids.length} orders` : [...ids].map(nameWrite).join(' and ');
+}
+
+function describeRead({ missedIds }: ClusterState, { node, ids, result }: ClusterEvent): Note {
+  const lines =
+    result === 'behind'
+      ? ([`A read from ${node}`, 'must wait'] as const)
+      : ([`Read from ${node}:`, formatIds(ids) || 'nothing'] as const);
+  return { kind: 'read', node, ids, lines, isBad: missedIds !== '' };
+}
+
+/** Chooses the picture's one note; `null` if no write is read, lost, at risk or stuck. */
+export function findNote(state: ClusterState, event: ClusterEvent | undefined): Note | null {
+  if (event?.kind === 'read') return describeRead(state, event);
+  const { nodes, fork, writes } = state;
+  const create = (kind: Note['kind'], node: NodeId, ids: string, lead: string): Note | null =>
+    ids ? { kind, node, ids, lines: [lead, formatIds(ids)], isBad: kind === 'lost' } : null;
   const primary = getCurrentPrimary(state);
-  const copies = NODE_IDS.map((id) => (id === primary ? '' : state.nodes[id].log)).join('');
-  const unreplicatedCount = subtract(acknowledged, copies).length;
-  return unreplicatedCount > 0
-    ? { subject, text: `${unreplicatedCount} only on ${primary}`, tone: 'bad' }
-    : { subject, text: 'none lost', tone: 'plain' };
+  const acknowledged = getAcknowledgedIds(state);
+  const others = NODE_IDS.filter((id) => id !== primary);
+  const copies = others.map((id) => nodes[id].log).join('');
+  const [behind, ahead] = others.toSorted((a, b) => nodes[a].log.length - nodes[b].log.length);
+  const isChoosing = !fork && !nodes[primary].isUp;
+  const stuck = writes.find(
+    ({ status, node }) => status === 'waiting' && listFollowers(state, node).length === 0,
+  );
+  return (
+    create('lost', primary, getLostIds(state), `Primary ${primary} lacks`) ??
+    create('only copy', primary, subtract(acknowledged, copies), `Only ${primary} has`) ??
+    create(
+      'only standby',
+      ahead!,
+      isChoosing ? subtract(acknowledged, nodes[behind!].log) : '',
+      `${ahead}, not ${behind}, has`,
+    ) ??
+    (stuck ? create('unconfirmed', stuck.node, stuck.id, 'Nobody confirms') : null)
+  );
 }
 
 /** Returns the number of columns left of MongoDB's majority commit point. */

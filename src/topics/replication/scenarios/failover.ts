@@ -40,7 +40,7 @@ export const failoverScenarios: readonly ClusterScenario[] = [
     opening: {
       from: 'crashed',
       prompt:
-        'The commit of write a waited for one of two standbys. Which standby should replace the crashed primary?',
+        'The commit of write #1 waited for one of two standbys. Which standby should replace the crashed primary?',
       buttonLabel: 'Try standby C',
     },
     next: { buttonLabel: 'Compare the logs first', scenario: 'right-standby', from: 3 },

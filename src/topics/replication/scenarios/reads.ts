@@ -30,7 +30,8 @@ export const readScenarios: readonly ClusterScenario[] = [
     expectedViolations: ['readYourWrites'],
     opening: {
       from: 'committed',
-      prompt: 'The client has committed write a on the primary. Its next reads go to the standbys.',
+      prompt:
+        'The client has committed write #1 on the primary. Its next reads go to the standbys.',
       buttonLabel: 'Read three times',
     },
     figures: ['Reads', 'Simulator'],
@@ -53,7 +54,7 @@ export const readScenarios: readonly ClusterScenario[] = [
     opening: {
       from: 'written',
       prompt:
-        'Write a is on two of three nodes, but write b is only on the primary. What does a read return?',
+        'Write #1 is on two of three nodes, but write #2 is only on the primary. What does a read return?',
       buttonLabel: 'Read twice',
     },
     figures: ['Reads', 'Simulator'],

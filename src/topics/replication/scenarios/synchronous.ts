@@ -20,8 +20,8 @@ export const synchronousScenarios: readonly ClusterScenario[] = [
     frames: { waiting: 1, received: 2, flushed: 3, applied: 4 },
     opening: {
       from: 'waiting',
-      prompt: 'Write a is on the primary’s disk, but its commit waits for a standby.',
-      buttonLabel: 'Send a to standby B',
+      prompt: 'Write #1 is on the primary’s disk, but its commit waits for a standby.',
+      buttonLabel: 'Send #1 to standby B',
     },
     figures: ['Levels', 'Simulator'],
     poster: 'flushed',

@@ -1,6 +1,6 @@
 import type { SendEvent, Series, TraceEvent } from '#player/views/timeline/source.ts';
 import { listConfirmingStandbys } from '../../engine/commits.ts';
-import { formatWrites, getStreamedIds, subtract } from '../../engine/state.ts';
+import { formatWrites, getStreamedIds, nameWrite, subtract } from '../../engine/state.ts';
 import { type ClusterEvent, type ClusterState, NODE_IDS, type NodeId } from '../../engine/types.ts';
 
 export const CLIENT = 'Client';
@@ -9,9 +9,9 @@ const WRITE: Series = { token: 'c', noun: 'write' };
 const READ: Series = { token: 'b', noun: 'read' };
 const LOG: Series = { token: 'a', noun: 'log stream' };
 
-/** Formats writes for a label: “a”, “a, b” or “4 writes”. */
+/** Formats writes for a label: “#1”, “#1, #2” or “4 writes”. */
 export const abbreviateWrites = (ids: string): string =>
-  ids.length > 3 ? `${ids.length} writes` : [...ids].join(', ');
+  ids.length > 3 ? `${ids.length} writes` : [...ids].map(nameWrite).join(', ');
 
 /** Traces a message that arrives in the step that sends it, as all but streamed entries do. */
 const sendAtOnce = (
@@ -55,12 +55,16 @@ function traceAction(
   const { kind, node, ids, primary, result } = event;
   if (kind === 'read') return traceRead(state, event);
   if (kind === 'write') {
-    const description = `write ${ids}`;
+    const description = formatWrites(ids);
     return sendAtOnce(CLIENT, node, { label: description, description, colour: WRITE });
   }
   if (kind === 'cancel') {
-    const description = `a request to cancel write ${ids}`;
-    return sendAtOnce(CLIENT, node, { label: `cancel ${ids}`, description, colour: WRITE });
+    const description = `a request to cancel ${formatWrites(ids)}`;
+    return sendAtOnce(CLIENT, node, {
+      label: `cancel ${nameWrite(ids)}`,
+      description,
+      colour: WRITE,
+    });
   }
   if (kind !== 'follow' && kind !== 'rewind') return [];
   if (result === 'diverged') {
@@ -100,14 +104,14 @@ function traceCommits(before: ClusterState, state: ClusterState): readonly Trace
       .filter((standby) => !earlier.includes(standby))
       .flatMap((standby) =>
         sendAtOnce(standby, node, {
-          label: `${standby} has ${id}`,
-          description: `a confirmation of write ${id}`,
+          label: `${standby} has ${nameWrite(id)}`,
+          description: `a confirmation of ${formatWrites(id)}`,
           colour: LOG,
           tone: 'reply',
         }),
       );
     if (status === 'waiting' || status === 'unknown') return confirmations;
-    const description = `the acknowledgement of write ${id}`;
+    const description = `the acknowledgement of ${formatWrites(id)}`;
     const response = { label: null, description, colour: WRITE, tone: 'reply' } as const;
     return [...confirmations, ...sendAtOnce(node, CLIENT, response)];
   });
