@@ -6,6 +6,7 @@ import { Command } from 'commander';
 import { Camera } from './pictures/camera.ts';
 import { type Change, findChange } from './pictures/difference.ts';
 import { FORMS, type Form, parseForms } from './pictures/forms.ts';
+import { PAGE_FORMS, PAGES, takePage } from './pictures/pages.ts';
 import { type Entry, listEntries, selectEntries } from './pictures/selection.ts';
 import { type Tile, writeSheets } from './pictures/sheets.ts';
 import { openSite } from './pictures/site.ts';
@@ -20,7 +21,15 @@ interface Options {
   readonly cache: string;
 }
 
-/** Pictures of one scenario in one form, which differ. */
+/** A scenario or a page. */
+interface Subject {
+  readonly name: string;
+  readonly forms: readonly Form[];
+  /** Starts to take its picture on each side. */
+  take(form: Form): readonly Promise<Buffer | null>[];
+}
+
+/** Pictures of one subject in one form, which differ. */
 interface Difference {
   readonly name: string;
   readonly form: Form;
@@ -29,6 +38,8 @@ interface Difference {
   readonly after: Buffer | null;
 }
 
+/** The name that selects the pages. */
+const PAGES_NAME = 'pages';
 /** Without this flag, the edges of shapes depend on which regions were repainted last. */
 const WHOLE_REPAINTS = '--disable-partial-raster';
 
@@ -45,35 +56,27 @@ async function listWorkingTree(): Promise<readonly Entry[]> {
   );
 }
 
-async function compareEntry(
-  cameras: readonly Camera[],
-  entry: Entry,
-  forms: readonly Form[],
-): Promise<readonly Difference[]> {
+async function compareSubject({ name, forms, take }: Subject): Promise<readonly Difference[]> {
   const differences: Difference[] = [];
   for (const form of forms) {
-    const pictures = cameras.map((camera) => camera.take(entry, form));
-    // If one camera fails, the other must finish before it gets the next entry.
+    const pictures = take(form);
+    // If one camera fails, the other must finish before it gets the next subject.
     await Promise.allSettled(pictures);
     const [before = null, after = null] = await Promise.all(pictures);
     const change = await findChange(before, after);
-    if (change !== 'unchanged') differences.push({ name: entry.name, form, change, before, after });
+    if (change !== 'unchanged') differences.push({ name, form, change, before, after });
   }
   return differences;
 }
 
-/** Compares the entries, and prints the result of each. One that fails does not stop the others. */
-async function compareEntries(
-  cameras: readonly Camera[],
-  entries: readonly Entry[],
-  forms: readonly Form[],
-): Promise<readonly Difference[]> {
+/** Compares the subjects, and prints the result of each. One that fails does not stop the others. */
+async function compareSubjects(subjects: readonly Subject[]): Promise<readonly Difference[]> {
   const differences: Difference[] = [];
   const counts = { changed: 0, new: 0, removed: 0, unchanged: 0, failed: 0 };
-  for (const [index, entry] of entries.entries()) {
-    const heading = `${index + 1}/${entries.length} ${entry.name}:`;
+  for (const [index, subject] of subjects.entries()) {
+    const heading = `${index + 1}/${subjects.length} ${subject.name}:`;
     try {
-      const found = await compareEntry(cameras, entry, forms);
+      const found = await compareSubject(subject);
       const change = found[0]?.change ?? 'unchanged';
       console.log(heading, change, found.map(({ form }) => form.name).join(', '));
       counts[change] += 1;
@@ -85,7 +88,7 @@ async function compareEntries(
     }
   }
   const totals = Object.entries(counts).map(([result, count]) => `${count} ${result}`);
-  console.log(`Scenarios: ${totals.join(', ')}.`);
+  console.log(`Scenarios and pages: ${totals.join(', ')}.`);
   return differences;
 }
 
@@ -100,7 +103,7 @@ async function writeOutput(
   { out, afterOnly }: Options,
 ): Promise<void> {
   const lines: string[] = [];
-  for (const form of FORMS) {
+  for (const form of [...FORMS, ...PAGE_FORMS]) {
     for (const old of globSync(`${form.name}-[0-9][0-9][0-9].png`, { cwd: out }))
       rmSync(join(out, old));
     const tiles = differences
@@ -121,25 +124,47 @@ async function comparePictures(source: string, names: string[], options: Options
   const sites = [await openSite(source, options.cache), after];
   const sides = sites.map(({ scenarios }) => scenarios);
   const all = listEntries(await listWorkingTree(), sides);
-  const entries = selectEntries(all, sides, names, options.everyScenario);
+  const figureNames = names.filter((name) => name !== PAGES_NAME);
+  const hasFigures = names.length === 0 || figureNames.length > 0;
+  const entries = hasFigures ? selectEntries(all, sides, figureNames, options.everyScenario) : [];
+  const paths = names.length === 0 || names.includes(PAGES_NAME) ? PAGES : [];
   const executablePath = await ensureChromium((text: string) => console.log(text));
   const browser = await chromium.launch({
     args: [...BROWSER_ARGS, WHOLE_REPAINTS],
     executablePath,
   });
   const cameras = sites.map((site) => new Camera(browser, site, options.cache));
-  const differences = await compareEntries(cameras, entries, forms).finally(() => browser.close());
+  const subjects: readonly Subject[] = [
+    ...paths.map((path) => ({
+      name: path,
+      forms: PAGE_FORMS,
+      take: (form: Form) => sites.map((site) => takePage(browser, site, path, form)),
+    })),
+    ...entries.map((entry) => ({
+      name: entry.name,
+      forms,
+      take: (form: Form) => cameras.map((camera) => camera.take(entry, form)),
+    })),
+  ];
+  const differences = await compareSubjects(subjects).finally(() => browser.close());
   await writeOutput(differences, options);
 }
 
 const command = new Command('npm run compare-pictures --')
   .description(
-    'Make contact sheets of the key frames that differ between two versions of the site.',
+    'Make contact sheets of the pages and key frames that differ between two versions of the site.',
   )
   .argument('<before>', 'a commit, the folder of a built site, or the URL of a running one')
-  .argument('[names...]', 'topics, pieces or scenarios, as in: lsm aba crdt/by-id (default: all)')
+  .argument(
+    '[names...]',
+    '“pages”, topics, pieces or scenarios, as in: pages lsm aba crdt/by-id (default: all)',
+  )
   .option('--after <site>', 'the other commit, folder or URL', 'dist')
-  .option('--forms <list>', 'forms to compare', FORMS.map(({ name }) => name).join())
+  .option(
+    '--forms <list>',
+    'forms in which to compare figures',
+    FORMS.map(({ name }) => name).join(),
+  )
   .option('--every-scenario', 'compare every scenario, instead of one for each kind of figure')
   .option('--after-only', 'leave the old pictures off the sheets')
   .option('--out <folder>', 'folder of the sheets', join('.cache', 'sheets'))

@@ -1,0 +1,59 @@
+import type { Browser } from '@playwright/test';
+import type { Form } from './forms.ts';
+import type { Site } from './site.ts';
+
+/** Pictures of whole pages, in which a style of one part can break another. */
+
+/** One page of each kind. */
+export const PAGES: readonly string[] = [
+  '/',
+  '/start/',
+  '/articles/',
+  '/articles/nat-traversal/',
+  '/pieces/two-phase-commit/',
+  '/simulators/',
+  '/simulators/paxos/',
+  '/play/',
+  '/play/flp/',
+  '/play/flp/keep-the-vote-tied/',
+  '/play/paxos/levels/',
+  '/today/',
+  '/slides/',
+  '/present/nat-traversal/',
+  '/figures/',
+  '/yours/',
+  '/search/',
+  '/glossary/',
+  '/proofs/',
+  '/proofs/nat/linux/',
+  '/about/',
+];
+
+export const PAGE_FORMS: readonly Form[] = (['light', 'dark'] as const).flatMap((colorScheme) =>
+  [
+    { name: `page-wide-${colorScheme}`, viewport: { width: 1280, height: 800 }, columns: 2 },
+    { name: `page-phone-${colorScheme}`, viewport: { width: 390, height: 800 }, columns: 4 },
+  ].map((form) => ({ ...form, colorScheme, isSlide: false })),
+);
+
+/** A picture has this many windows from the top of its page. */
+const SCREENS = 2;
+
+/** Returns a PNG of the top of a page, as a new visitor sees it, or `null` if the site lacks the page. */
+export async function takePage(
+  browser: Browser,
+  { url }: Site,
+  path: string,
+  { viewport, colorScheme }: Form,
+): Promise<Buffer | null> {
+  const page = await browser.newPage({ viewport, colorScheme, reducedMotion: 'reduce' });
+  try {
+    const response = (await page.goto(url + path, { waitUntil: 'networkidle' }))!;
+    if (response.status() === 404) return null;
+    await page.evaluate(() => document.fonts.ready);
+    const clip = { x: 0, y: 0, width: viewport.width, height: SCREENS * viewport.height };
+    return await page.screenshot({ clip, fullPage: true, animations: 'disabled' });
+  } finally {
+    await page.close();
+  }
+}
