@@ -76,7 +76,7 @@ test('the keyboard alone wins a game, its best is kept, and its link replays it'
     await page.setViewportSize(viewport);
   });
 
-  await page.goto('/play/');
+  await page.goto('/play/paxos/');
   await expect(page.locator('[data-best="paxos/nobody-asks"]')).toHaveText('your best: 6');
 
   await open(page, text.split('\n').at(-1)!);
