@@ -63,7 +63,7 @@ for (const viewport of [
         'Simulators',
         'Slides',
         'Games',
-        'Your case',
+        'Diagnose',
         'Search',
       ])
         expect(await isWhole(header.getByRole('link', { name })), name).toBe(true);
@@ -112,7 +112,7 @@ sharedPageTest('the switch turns the rule on, and the write then survives', asyn
 });
 
 test.describe('the field', () => {
-  const field = (page: Page) => page.getByRole('textbox', { name: 'Your case' });
+  const field = (page: Page) => page.getByRole('textbox', { name: 'Diagnose a problem' });
   const { sample } = TEXT_KINDS.find(({ id }) => id === 'nat')!;
   const paste = (page: Page, text: string) =>
     field(page).evaluate((element, text) => {

@@ -148,7 +148,7 @@ test.each(WITH_FIELD)('each sample text survives its link in %s', async (name) =
   if (example) expect(await listFailingChoices(spec, runs[0]!)).toEqual([]);
 });
 
-test.each(TEXT_KINDS)('the figure for the sample of $id in Your case has a link', async (kind) => {
+test.each(TEXT_KINDS)('the figure for the sample of $id on /yours/ has a link', async (kind) => {
   const { visualization } = (await readText(kind.sample, await kind.loadGrammar())).answer;
   const { scenario: id, config, deviations = [] } = visualization!;
   const { scenarios } = topics.find((topic) => topic.id === kind.topic)!;

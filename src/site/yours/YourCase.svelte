@@ -116,7 +116,7 @@ onMount(async () => {
   bind:this={root}
   class="case"
   role="group"
-  aria-label="Your case"
+  aria-label="Diagnose a problem"
   ondragover={(event) => event.preventDefault()}
   ondropcapture={(event) => {
     event.preventDefault();

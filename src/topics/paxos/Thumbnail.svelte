@@ -23,7 +23,7 @@ const ROWS = [26, 58, 90];
   <g transform="translate(136 57)"><Value colour="green" size={17} text="" /></g>
   <path class="waiting" d="M150 80h-34l-10 10 10 10h34z" />
   <g transform="translate(182 62)"><Machine width={24} isHeadOnly isLeader gaze={[-0.8, 0]} /></g>
-  <text x="100" y="131">a promise reports green</text>
+  <text x="100" y="131">two of three nodes agree</text>
 </Thumbnail>
 
 <style>
