@@ -235,11 +235,9 @@ lecture:
           text: "**Rule**: right child of the left origin, if it has none. Otherwise, left child of the right origin."
     Why Fugue does not interleave:
       slides:
-        - at: tunnel-fugue/start
-          title: Which shape does the shopping list get in Fugue?
-          text: "The trees lie on their sides again: a left child (L) is above its parent, and a right child (R) below it."
         - at: tunnel-fugue/three-lines
           title: The start node already has a right child, so each new line becomes a left child of the line below.
+          text: "The trees lie on their sides again: a left child (L) is above its parent, and a right child (R) below it."
         - at: tunnel-fugue/apart
           title: Each author’s lines form a chain, and only the oldest is attached to the start node.
         - at: tunnel-fugue/arrived
@@ -252,6 +250,7 @@ lecture:
           notes: Call Ada’s first character x. If she types after one of her own characters, the rule attaches the new one to that character or to one of its descendants. If she types in front of them all, the left origin already has a right child, so the new character attaches to its right origin, which is hers.
         - at: tunnel-fugue/merged
           title: From the same keystrokes, only Fugue ties each line to its neighbour, and keeps the lists apart.
+          notes: Compare the parent of “apples” in the two trees. In the causal tree it is the start node, and in Fugue it is the line below.
     "In practice: choosing a library":
       title: In practice
       slides:

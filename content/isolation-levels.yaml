@@ -68,9 +68,7 @@ lecture:
           text: "Each request is a transaction: count the doctors on call, and go off call only if there are two."
         - at: write-skew/read
           title: Both transactions count two doctors, so both checks pass.
-        - at: write-skew/end
-          title: Both commit without an error, and no doctor is on call.
-          text: Each request would have been correct alone. The default levels of PostgreSQL and MySQL both allow this.
+          text: If both now leave, no doctor is on call. The **isolation level** decides whether the database allows that.
     "Two sessions: a serial run":
       title: A serial run
       slides:
@@ -115,7 +113,7 @@ lecture:
           title: Both have read 50, and T2 waits for T1’s row lock. Where will x end?
           choices: [At 60, At 70, T2 gets an error]
           notes: The answer is 60. T1 holds its row lock until it commits, so it looks as if the database is protecting us. But T2 has already computed its new value from the old one.
-        - at: lost-update/overwritten
+        - at: lost-update/end
           title: "At 60: T2 resumes and writes the sum that it computed before it waited."
           text: T1’s increment has disappeared. This is a **lost update**.
         - at: lost-update-prevented/aborted
@@ -127,7 +125,7 @@ lecture:
           text: "A counter has a simpler fix: with SET n = n + 10, the database adds while it holds the row lock."
     Write skew:
       slides:
-        - at: write-skew/0
+        - at: write-skew/read
           title: Does snapshot isolation also protect our doctors?
           text: They run at repeatable read, and both count before either one writes.
         - at: write-skew/first-write
