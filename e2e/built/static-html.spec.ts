@@ -7,6 +7,7 @@ import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
 import { formatCheckTitle } from '#pieces/kit/check.ts';
 import { pageTable } from '#site/navigation/testing/load-pages.ts';
+import { LEVELS } from '#topics/paxos/games/levels.ts';
 import { type BuiltPage, crawl, getBuiltFile } from '../support/built-site.ts';
 import {
   articles,
@@ -209,8 +210,10 @@ test('every page is within two links of the home page or the catalogue', () => {
   // Embeds are figures, `/pieces/` redirects, and `/follow/` is opened from a talk's QR code.
   // A script links to `/present/` once the reader has a talk.
   const expected = all.filter((path) => !/^\/(embed\/.+|pieces|follow|present|\.)\/$/.test(path));
+  // A level is reached in the campaign, and its page as a single game is one link further.
+  const levels = LEVELS.map(({ game }) => `/play/paxos/${game.id}/`);
   expect(expected.length).toBeGreaterThan(100);
-  expect(expected.filter((path) => !reached.has(path))).toEqual([]);
+  expect(expected.filter((path) => !reached.has(path) && !levels.includes(path))).toEqual([]);
   expect([...pageTable.values()].filter(({ href }) => !nearest.includes(href))).toEqual([]);
 });
 
