@@ -4,7 +4,8 @@ terms:
   "Synchronous replication: what a commit waits for": synchronous_commit, remote_write, remote_apply
   "Quorum commit: which standby to promote": synchronous_standby_names, ANY, FIRST
   "Split brain, timelines and fencing": split brain, timeline, pg_rewind
-  "Majority reads and rollback": MongoDB, read concern, write concern, cancelled commit
+  "Majority reads and rollback": MongoDB, read concern, write concern
+  "Cancelled commits": cancelled commit
   "The CAP theorem and PACELC": CAP theorem, partition, consistency, availability
   "In practice: PostgreSQL, Patroni, MySQL and Redis": pg_stat_replication, semisynchronous, WAIT
 

@@ -15,7 +15,7 @@ export const proofs: readonly Proof[] = [
       'Yours',
     ],
     summary:
-      'transaction schedules give the same results as in PostgreSQL, MariaDB, MySQL, SQLite and DuckDB',
+      'simulated schedules give the same results as in their real database: PostgreSQL, MariaDB, MySQL, SQLite or DuckDB',
     title: 'Transaction schedules: five databases and our simulation',
     method:
       'About thirty pairs of small transactions were sent to each database from separate sessions, statement by statement, in every interleaving and at every isolation level. Our simulation runs the same interleavings, and must produce the same results, lock waits, errors and final rows. One case is shown for each database.',

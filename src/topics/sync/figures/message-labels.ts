@@ -15,6 +15,7 @@ function labelRequest({ config }: SyncState, message: Request): MessageLabel {
   const change = changes[0]!;
   if (changes.length > 1) return ['push', `${changes.length} changes`];
   const titles: Partial<Record<typeof system, string>> = {
+    replicache: `push #${change.id}`,
     electric: 'POST',
     livestore: `push e${cursor + 1}`,
     simpleton: `push ${getChangeName(change)}`,

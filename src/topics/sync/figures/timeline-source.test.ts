@@ -72,7 +72,7 @@ test.each(scenarios)(
 test('Replicache confirms a change after a push, a poke and a pull', () => {
   const { messages, marks } = runPreset('life-of-a-change');
   const own = messages.filter(({ from, to }) => from === ADA || to === ADA);
-  expect(own.map(({ label }) => label)).toEqual(['push', 'ack', 'poke', 'pull', 'update']);
+  expect(own.map(({ label }) => label)).toEqual(['push #1', 'ack', 'poke', 'pull', 'update']);
   expect(marks.filter(({ isDecisive }) => isDecisive)).toMatchObject([
     { lane: ADA, frame: own.at(-1)!.endedAt },
   ]);
