@@ -118,7 +118,7 @@ export async function expectWholeAtFirstSight(page: Page): Promise<void> {
 const SMALL_VIEWPORTS = [SCREENS[1].viewport, { width: 640, height: 360 }];
 
 /**
- * Expects the page's first figure to show Step on a phone's first screen, and also its caption in
+ * Expects the page's first figure to show its question and Step on a phone's first screen, and in
  * both small windows as long as its picture is at the top.
  */
 export async function expectBarWithPicture(page: Page): Promise<void> {
@@ -130,7 +130,10 @@ export async function expectBarWithPicture(page: Page): Promise<void> {
       const isOnScreen = (box?: DOMRect) => !box || (box.top >= 0 && box.bottom <= innerHeight + 1);
       const listHidden = () => ['.caption', '.step'].filter((part) => !isOnScreen(getBox(part)));
       scrollTo(0, 0);
-      const atFirst = isPhone && !isOnScreen(getBox('.step')) ? ['.step on the first screen'] : [];
+      const isUnderBar = getBox('.caption')!.bottom > (getBox('.step')?.top ?? innerHeight) + 1;
+      const atFirst = isPhone
+        ? [...listHidden(), ...(isUnderBar ? ['.caption'] : [])].map((part) => `${part} at first`)
+        : [];
       scrollBy(0, getBox('.stage')!.top);
       const isCovered = isPhone && getBox('.picture')!.bottom > getBox('.caption')!.top + 1;
       const found = [...atFirst, ...listHidden(), ...(isCovered ? ['.picture'] : [])];
