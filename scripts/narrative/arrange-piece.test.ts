@@ -42,7 +42,7 @@ test('the second figure follows its heading, which is the summary if it is folde
   ]);
   const folded = arrange(second({ isFolded: null })).children![1]!;
   expect(folded.tagName).toBe('details');
-  expect(outline(folded)).toEqual([['h2'], [], ['SecondFigure', 'b']]);
+  expect(outline(folded)).toEqual([['b', 'h2'], [], ['SecondFigure', 'b']]);
 });
 
 test('scrolling does not follow a pointer to the other figure', () => {

@@ -89,12 +89,13 @@ test.each([
 });
 
 test.each([
-  ['', false],
-  ['isFolded', true],
-  ['isFolded={true}', true],
-  ['isFolded={false}', false],
-])('<SecondFigure %s> is folded: %s', async (attribute, isFolded) => {
-  const body = `<Figure />\n\n<SecondFigure ${attribute}>\n\n## More\n\n</SecondFigure>`;
+  ['', 'Leases', false],
+  ['', 'In practice', true],
+  ['isFolded', 'Leases', true],
+  ['isFolded={true}', 'Leases', true],
+  ['isFolded={false}', 'In practice', false],
+])('<SecondFigure %s> after “%s” is folded: %s', async (attribute, heading, isFolded) => {
+  const body = `<Figure />\n\n## ${heading}\n\n<SecondFigure ${attribute}>\n\n## More\n\n</SecondFigure>`;
   const nodes = await compile(body, 'src/pieces/transactions/saga/page.mdx');
   expect(nodes.some(({ tagName }) => tagName === 'details')).toBe(isFolded);
 });
