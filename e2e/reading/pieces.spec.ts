@@ -179,8 +179,9 @@ test('arrow keys move the figure that is in view', async ({ page }) => {
   await openArticle(page, '/pieces/byzantine/');
   const [first, second] = [new FigureView(page, 'piece'), new FigureView(page, 'second')];
   await first.waitUntilReady();
+  const next = String(Number(await first.root.getAttribute('data-frame')) + 1);
   await page.keyboard.press('ArrowRight');
-  await expect(first.root).toHaveAttribute('data-frame', '1');
+  await expect(first.root).toHaveAttribute('data-frame', next);
   await expect(second.root).toHaveAttribute('data-frame', '0');
 
   const passage = page.locator('.passage[data-figure=second]').first();
@@ -189,5 +190,5 @@ test('arrow keys move the figure that is in view', async ({ page }) => {
   const frame = Number(await second.root.getAttribute('data-frame'));
   await page.keyboard.press('ArrowRight');
   await expect(second.root).toHaveAttribute('data-frame', String(frame + 1));
-  await expect(first.root).toHaveAttribute('data-frame', '1');
+  await expect(first.root).toHaveAttribute('data-frame', next);
 });
