@@ -16,7 +16,7 @@ const STYLE =
 const OWN_SOURCE = readFileSync(import.meta.filename);
 
 /** Runs in the page. Tests whether the figure has started, and has nothing left to load or compute. */
-function isReady(isSlide: boolean): boolean {
+export function isReady(isSlide: boolean): boolean {
   const figure = document.querySelector<HTMLElement>('.figure[data-ready]');
   if (!figure || (isSlide && figure.style.scale === '')) return false;
   const busyPart = document.querySelector('[aria-busy=true], [data-legend=pending]');

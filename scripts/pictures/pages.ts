@@ -1,4 +1,5 @@
 import type { Browser } from '@playwright/test';
+import { isReady } from './camera.ts';
 import type { Form } from './forms.ts';
 import type { Site } from './site.ts';
 
@@ -38,6 +39,16 @@ export const PAGE_FORMS: readonly Form[] = (['light', 'dark'] as const).flatMap(
 
 /** A picture has this many windows from the top of its page. */
 const SCREENS = 2;
+/** The figures that start without the reader: an embedded one, and a simulator. */
+const STARTING_FIGURE = 'lockstep-figure .waiting, #simulator:not([data-ready])';
+
+/** Runs in the page. Removes the server's port from printed addresses, since each side has its own. */
+function hidePort(): void {
+  const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  for (let node = texts.nextNode(); node; node = texts.nextNode())
+    if (node.nodeValue!.includes(location.host))
+      node.nodeValue = node.nodeValue!.replaceAll(location.host, location.hostname);
+}
 
 /** Returns a PNG of the top of a page, as a new visitor sees it, or `null` if the site lacks the page. */
 export async function takePage(
@@ -51,6 +62,11 @@ export async function takePage(
     const response = (await page.goto(url + path, { waitUntil: 'networkidle' }))!;
     if (response.status() === 404) return null;
     await page.evaluate(() => document.fonts.ready);
+    // On a busy machine, the network can be idle before a figure has started.
+    await page.locator(STARTING_FIGURE).waitFor({ state: 'detached' });
+    for (const frame of page.mainFrame().childFrames())
+      await frame.waitForFunction(isReady, frame.url().includes('view=slide'));
+    await page.evaluate(hidePort);
     const clip = { x: 0, y: 0, width: viewport.width, height: SCREENS * viewport.height };
     return await page.screenshot({ clip, fullPage: true, animations: 'disabled' });
   } finally {
