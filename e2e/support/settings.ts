@@ -18,17 +18,24 @@ export async function expectRunToSurviveSettings(figure: FigureView): Promise<vo
 
   const faults = await figure.root.evaluate(async (root) => {
     const settle = () => new Promise((resume) => setTimeout(resume));
-    const listTabs = () => [...root.querySelectorAll<HTMLElement>('.branches [role=tab]')];
-    const getShown = () => listTabs().find((tab) => tab.ariaSelected === 'true');
+    const getShown = () => root.querySelector<HTMLButtonElement>('.branches [aria-selected=true]');
     const listControls = () => [
       ...root.querySelectorAll<HTMLElement>(
         '.side :is(select, [type=range], [role=switch], .switch [aria-pressed=false]):enabled',
       ),
     ];
-    const own = getShown()!;
+    const ownId = getShown()!.value;
+    // A run has a tab, or else an option in the menu of other runs.
+    const findOwn = () => root.querySelector<HTMLElement>(`.branches [value="${ownId}"]`);
+    const showOwn = () => {
+      const menu = findOwn()!.closest('select');
+      if (!menu) return findOwn()!.click();
+      menu.value = ownId;
+      menu.dispatchEvent(new Event('change', { bubbles: true }));
+    };
     const found: string[] = [];
     for (const index of listControls().keys()) {
-      own.click();
+      showOwn();
       await settle();
       const control = listControls()[index];
       if (!control) continue;
@@ -44,8 +51,8 @@ export async function expectRunToSurviveSettings(figure: FigureView): Promise<vo
 
       const shown = getShown();
       const notice = root.querySelector('.caption .setting-note')?.textContent ?? '';
-      const hasAction = shown === own || /from frame \d/.test(shown?.textContent ?? '');
-      if (!own.isConnected) return [...found, `“${name}” discards the branch`];
+      const hasAction = shown?.value === ownId || /from frame \d/.test(shown?.textContent ?? '');
+      if (!findOwn()) return [...found, `“${name}” discards the branch`];
       if (!hasAction && !/setting prevents|new run/.test(notice))
         found.push(`“${name}” leaves the action out`);
     }

@@ -37,6 +37,7 @@ function showOther({ currentTarget: menu }: { currentTarget: HTMLSelectElement }
       <button
         type="button"
         role="tab"
+        value={id}
         title={details || undefined}
         aria-selected={selected}
         tabindex={selected ? 0 : -1}
