@@ -127,10 +127,11 @@ export async function expectBarWithPicture(page: Page): Promise<void> {
     const first = page.locator('section.figure').first();
     const hidden = await first.evaluate((figure, isPhone) => {
       const getBox = (selector: string) => figure.querySelector(selector)?.getBoundingClientRect();
+      const step = '.transport .step';
       const isOnScreen = (box?: DOMRect) => !box || (box.top >= 0 && box.bottom <= innerHeight + 1);
-      const listHidden = () => ['.caption', '.step'].filter((part) => !isOnScreen(getBox(part)));
+      const listHidden = () => ['.caption', step].filter((part) => !isOnScreen(getBox(part)));
       scrollTo(0, 0);
-      const isUnderBar = getBox('.caption')!.bottom > (getBox('.step')?.top ?? innerHeight) + 1;
+      const isUnderBar = getBox('.caption')!.bottom > (getBox(step)?.top ?? innerHeight) + 1;
       const atFirst = isPhone
         ? [...listHidden(), ...(isUnderBar ? ['.caption'] : [])].map((part) => `${part} at first`)
         : [];
