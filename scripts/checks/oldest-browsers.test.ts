@@ -22,6 +22,7 @@ const OPTIONAL_FEATURES: readonly string[] = [
   'properties.scrollbar-gutter',
   'properties.scrollbar-width',
   'properties.text-wrap.pretty',
+  'selectors.details-content',
   'selectors.fullscreen',
 ];
 
