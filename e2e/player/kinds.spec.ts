@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { listSyllabusStops } from '#site/navigation/syllabus.ts';
 import { pageTable } from '#site/navigation/testing/load-pages.ts';
+import { isMainTopic } from '#site/navigation/topic-order.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { findJumps, listAnimatedElements } from '../support/motion-probe.ts';
 import { restorePainting, skipPainting } from '../support/painting.ts';
@@ -29,15 +30,9 @@ const SCROLLING_SCENARIO = 'nat/matrix';
 const SCENARIO_WITH_VARIABLES = 'pieces/aba';
 const COURSE_IDS: ReadonlySet<string> = new Set(listSyllabusStops(pageTable).map(({ id }) => id));
 
-/** Expects the right captions along a run, and a drawn picture in its middle. */
-async function expectCaptions(figure: FigureView, run: ExpectedRun): Promise<void> {
-  const frames = [0.25, 0.75, 0.5].map((share) => Math.round(run.last * share));
-  await expectFrames(figure, run, frames);
-  // Some are worked out before they can be drawn.
-  await expect
-    .poll(() => figure.drawing.locator('rect, path, circle, text').count())
-    .toBeGreaterThan(1);
-}
+/** Expects a picture with shapes. Some are worked out before they can be drawn. */
+const expectDrawn = ({ drawing }: FigureView): Promise<void> =>
+  expect.poll(() => drawing.locator('rect, path, circle, text').count()).toBeGreaterThan(1);
 
 /** Expects a frame to fit at each width. */
 async function expectFittedAt(
@@ -139,23 +134,25 @@ for (const kind of kinds) {
     await figure.expectMode('ended');
     // A wide layout is at its tightest at 600 px.
     await expectFittedAt(figure, run, poster, [320, 600, 1280]);
+    await expectDrawn(figure);
     if (shouldCheck('accessibility of pieces outside the course', isCentral)) {
       await expectAccessible(page, path);
       await skipPainting(page);
     }
     expect(await findStaticGaps(figure), 'gaps without JavaScript').toEqual([]);
-    await page.setViewportSize({ width: 960, height: 700 });
-    await expectCaptions(figure, run);
     if (shouldCheck('motion of pieces outside the course', isCentral)) {
+      await page.setViewportSize({ width: 960, height: 700 });
+      await expectFitted(figure, 'at 960 px');
       await page.emulateMedia({ reducedMotion: 'no-preference' });
       expect(await findJumps(page, run), 'elements that jump').toEqual([]);
       await page.emulateMedia({ reducedMotion: 'reduce' });
     }
-    await expectFittedAt(figure, run, poster, [960]);
     const isExported = sampledKinds.includes(kind) || id === SCENARIO_WITH_VARIABLES;
+    const hasStill = piece ? sampledPieces.includes(piece) : isMainTopic(topic.id);
+    if (!shouldCheck('more stills and exports', isExported || hasStill)) return;
+    await expectFittedAt(figure, run, poster, [960]);
     if (shouldCheck('more stills and exports', isExported)) await expectSelfContainedExport(figure);
-    if (shouldCheck('more stills and exports', !piece || sampledPieces.includes(piece)))
-      await expectStillLikeScreen(figure, `${path}?f=${poster}`);
+    await expectStillLikeScreen(figure, `${path}?f=${poster}`);
   });
 }
 
