@@ -34,7 +34,7 @@ async function expectWholeButtons({ page, root }: FigureView): Promise<void> {
       return [...figure.querySelectorAll(':is(.stage, .side > .state) .button')]
         .filter((button) => {
           const { top, bottom } = button.getBoundingClientRect();
-          return top < edge - 4 && bottom > edge + 4;
+          return top < edge - 4 && bottom > edge + 1;
         })
         .map(({ textContent }) => textContent.trim());
     };
