@@ -142,8 +142,9 @@ interface Bitmap {
 
 /** Takes a screenshot in which text is transparent. A text's halo stays. */
 export async function captureBackground(page: Page): Promise<Bitmap> {
-  // The layer outranks the important paints of parts that recede.
-  const style = `@layer { text, tspan { fill: transparent !important; transition: none !important } }
+  // This selector outranks the important paints of parts that recede. A cascade layer would do so too, but
+  // Chromium then reloads the fonts, and the slide is fitted again.
+  const style = `.figure :is(text, tspan) { fill: transparent !important; transition: none !important }
     * { -webkit-text-fill-color: transparent !important }
     .view-tabs * { text-shadow: none !important }`;
   const image = sharp(
