@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test';
 import { stepOutOfFigure, stepThroughTalk } from '../support/decks.ts';
 import { extractPageTexts, normalizeSpaces } from '../support/pdf-text.ts';
 import { loadRunAt } from '../support/runs.ts';
-import { expect, holdScripts, sharedPageTest as test } from '../support/site.ts';
+import { expect, holdScripts, sharedPageTest as test, waitForHydration } from '../support/site.ts';
 
 /** The talk of examples/slides/reveal on the real reveal.js, from another origin than the site. */
 const FOLDER = new URL('../../examples/slides/reveal/', import.meta.url);
@@ -35,7 +35,7 @@ async function expectPosition(page: Page, slide: number, frame?: number): Promis
   await expect(page.locator('.slides > section').nth(slide - 1)).toHaveClass(/present/);
   if (frame === undefined) return;
   const figure = locateFigure(page);
-  await expect(figure).toHaveAttribute('data-ready', 'true', { timeout: 15_000 });
+  await waitForHydration(figure);
   await expect(figure).toHaveAttribute('data-frame', String(frame));
 }
 

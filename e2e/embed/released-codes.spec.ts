@@ -18,13 +18,12 @@ import {
 import { expectSlideFrame, serveDeck } from '../support/decks.ts';
 import { createBlogPage, serveHostPage } from '../support/host-page.ts';
 import { loadRunAt } from '../support/runs.ts';
-import { expect, sharedPageTest as test } from '../support/site.ts';
+import { expect, sharedPageTest as test, waitForHydration } from '../support/site.ts';
 import { describeThorough } from '../support/thorough.ts';
 
 /** Each form and each example at least once. A thorough run has all pairs. */
 const SAMPLE =
   /^(oembed|element (what-if|question|view|display)|iframe (?!view|display)|reveal (stops|what-if)|slidev stops|marp stops|quarto what-if)/;
-const READY_TIMEOUT = { timeout: 20_000 };
 const SLIDE_PAGE =
   '<!doctype html><link rel="icon" href="data:,"><title>A deck</title><body style="display:flex;flex-direction:column;height:700px">';
 
@@ -93,7 +92,7 @@ async function expectCode(page: Page, origin: string, recorded: RecordedCode): P
   await page.goto(await serveHostPage(HOSTS[form](code.replaceAll(CODE_ORIGIN, origin))));
   const embed = page.frameLocator('iframe');
   const figure = embed.locator('section.figure');
-  await expect(figure).toHaveAttribute('data-ready', 'true', READY_TIMEOUT);
+  await waitForHydration(figure);
   await expect(page.locator('iframe')).toBeVisible();
   if (theme) await expect(embed.locator('html')).toHaveAttribute('data-theme', theme);
   if (show) await expect(figure.locator(`.${show}`)).toBeVisible();

@@ -4,7 +4,7 @@ import type { RecordedScenario, RecordedScenarios } from '../../compat/recorders
 import { listDistinctRecords } from '../../compat/releases.ts';
 import { serveHostPage } from './host-page.ts';
 import { listFirstOfKinds, type ScenarioPage, scenarioPages } from './runs.ts';
-import { expect, simulateReader } from './site.ts';
+import { expect, simulateReader, waitForHydration } from './site.ts';
 
 type ReleasedEmbed = Pick<RecordedScenario, 'width' | 'height' | 'opening' | 'length'>;
 
@@ -41,7 +41,6 @@ export const releasedKinds: ReadonlySet<ScenarioPage> = new Set(
   ),
 );
 
-const READY_TIMEOUT = { timeout: 20_000 };
 /** Overlap with the edge of the viewport that `keepBarInView` accepts too. */
 const TOLERANCE_PX = 2;
 const PARTS = { picture: '.stage .sheet', caption: ':scope > .caption', bar: '.transport' };
@@ -74,7 +73,7 @@ function listHiddenParts(figure: Locator, { length }: ReleasedEmbed): Promise<re
 }
 
 async function expectOpening(figure: Locator, { opening }: ReleasedEmbed): Promise<void> {
-  await expect(figure).toHaveAttribute('data-ready', 'true', READY_TIMEOUT);
+  await waitForHydration(figure);
   await expect(figure, 'the released opening frame').toHaveAttribute('data-frame', `${opening}`);
 }
 

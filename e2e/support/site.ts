@@ -179,12 +179,19 @@ export async function hydrateAll(page: Page): Promise<void> {
       const detail = { figure: id, cause: 'preload' };
       document.dispatchEvent(new CustomEvent('lockstep:goto', { detail }));
     });
-    await expect(figure).toHaveAttribute('data-ready', 'true', HYDRATION_TIMEOUT);
+    await waitForHydration(figure);
   }
 }
 
 /** A figure far down in an article starts after those that it has been scrolled past. */
 const HYDRATION_TIMEOUT = { timeout: 20_000 };
+
+/**
+ * Waits until a figure runs. An assertion would do so too, but each of its failed attempts takes a
+ * snapshot of the accessibility tree, while the page is still busy.
+ */
+export const waitForHydration = (figure: Locator): Promise<void> =>
+  figure.locator(':scope[data-ready=true]').waitFor({ state: 'attached', ...HYDRATION_TIMEOUT });
 
 /** Page object of one figure. */
 export class FigureView {
@@ -223,7 +230,7 @@ export class FigureView {
       return true;
     });
     if (!isScrolled) await this.root.locator('xpath=..').scrollIntoViewIfNeeded();
-    await expect(this.root).toHaveAttribute('data-ready', 'true', HYDRATION_TIMEOUT);
+    await waitForHydration(this.root);
     if (!isScrolled) return;
     await expect(this.root.locator('xpath=../..')).toHaveClass(/current/);
     await expect(this.root).not.toHaveAttribute('aria-busy', HYDRATION_TIMEOUT);
