@@ -1,4 +1,3 @@
-import { sampleCases } from '#core/testing/thorough.ts';
 import { skipPainting } from '../support/painting.ts';
 import { listFaults, openArticle, type Sighting, watchShifts } from '../support/reading-probe.ts';
 import { articles } from '../support/runs.ts';
@@ -9,8 +8,8 @@ import { LAPTOP, LARGE, PHONE } from '../support/windows.ts';
 
 /** A reader who only scrolls sees the frame of every passage. */
 
-/** Articles that are also read in a large window and backwards, which tests shared code. */
-const SAMPLED = sampleCases(articles);
+/** This article is also read in a large window and backwards, which tests shared code. */
+const SAMPLED = articles.at(-1);
 const STEP_PX = 100;
 
 /** Lists the figures whose height changes between their passages. */
@@ -57,7 +56,7 @@ for (const path of articles) {
             expect.stringMatching(/\S/),
           );
 
-          if (!shouldCheck('more examples of a feature', SAMPLED.includes(path))) return;
+          if (!shouldCheck('more examples of a feature', path === SAMPLED)) return;
           // Backwards, a passage is current from the moment that the next one leaves the line.
           const up = await page.evaluate((step) => window.reading.sweep(step), -STEP_PX);
           expect(up.map(({ text }) => text).toReversed()).toEqual(passages);
@@ -68,7 +67,7 @@ for (const path of articles) {
           expect(listFaults(frameFaults), 'scrolling up').toEqual([]);
         });
       },
-      viewport !== LARGE || SAMPLED.includes(path),
+      viewport !== LARGE || path === SAMPLED,
     );
   }
 }

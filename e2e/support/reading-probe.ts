@@ -21,7 +21,10 @@ interface ReadingProbe {
   read(passage: HTMLElement): Promise<void>;
   /** Describes the current passage, and its figure. */
   look(passage: HTMLElement): Promise<Sighting>;
-  /** Scrolls through the article in equal steps, and describes each passage that became current. */
+  /**
+   * Scrolls through the article, and describes each passage that became current. The steps are equal
+   * while a passage is in the window, and up to a window high elsewhere.
+   */
   sweep(step: number): Promise<readonly Sighting[]>;
 }
 declare global {
@@ -107,6 +110,12 @@ function installReadingProbe(): void {
       hiddenState: state ? state.scrollHeight - state.clientHeight : 0,
     };
   };
+  /** Returns the distance from the window to the nearest passage; at most 0 if one is inside. */
+  const measureGap = () => {
+    const boxes = Array.from(document.querySelectorAll('.passage'), getBox);
+    const shown = boxes.filter(({ height }) => height > 0);
+    return Math.min(...shown.map(({ top, bottom }) => Math.max(top - innerHeight, -bottom)));
+  };
   window.reading = {
     rest,
     look,
@@ -128,7 +137,8 @@ function installReadingProbe(): void {
       let [previous, position]: [Element | null, number] = [null, -1];
       while (scrollY !== position) {
         position = scrollY;
-        scrollBy(0, step);
+        const distance = Math.max(Math.abs(step), Math.min(measureGap(), innerHeight));
+        scrollBy(0, Math.sign(step) * distance);
         await rest();
         const passage = document.querySelector<HTMLElement>('.passage.current');
         if (passage && passage !== previous) sightings.push(await look(passage));
