@@ -6,6 +6,7 @@ import { type HTMLElement, parse } from 'node-html-parser';
 import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
 import { formatCheckTitle } from '#pieces/kit/check.ts';
+import { listRelatedPages } from '#site/navigation/related-pages.ts';
 import { pageTable } from '#site/navigation/testing/load-pages.ts';
 import { LEVELS } from '#topics/paxos/games/levels.ts';
 import { type BuiltPage, crawl, getBuiltFile } from '../support/built-site.ts';
@@ -34,6 +35,7 @@ test.beforeAll(async () => {
   pages = crawl(['/', '/404.html', ...frames.map(({ path }) => path)]);
 });
 
+const read = (path: string): HTMLElement => parse(readFileSync(getBuiltFile(path), 'utf8'));
 const isDrawn = (path: string) => {
   const { shapeCounts } = pages.get(path)!;
   return shapeCounts.length > 0 && Math.min(...shapeCounts) > 1;
@@ -230,7 +232,6 @@ test('a partial agreement is marked and explained in the list of proofs, and no 
 });
 
 test('a piece has the same check on its page and under /proofs/, ticked only for its default run', () => {
-  const read = (path: string): HTMLElement => parse(readFileSync(getBuiltFile(path), 'utf8'));
   const [allProofs, allChecks] = [read('/proofs/'), read('/proofs/pieces/')];
   for (const { id, check, proof } of pieces) {
     const page = read(`/pieces/${id}/`);
@@ -249,5 +250,19 @@ test('a piece has the same check on its page and under /proofs/, ticked only for
       titles.map((title) => [title?.text.trim(), Boolean(title?.querySelector('svg'))]),
       id,
     ).toEqual(titles.map(() => [formatCheckTitle(check), check.coverage === 'default-run']));
+  }
+});
+
+test('a piece links to its related pages, its game, its proof and the next page', () => {
+  for (const { id, games, proof } of pieces) {
+    const page = read(`/pieces/${id}/`);
+    const listLinks = (selector: string) =>
+      page.querySelectorAll(selector).map((link) => link.getAttribute('href'));
+    const entry = pageTable.get(id)!;
+    const related = listRelatedPages(entry, [...pageTable.values()]).map(({ href }) => href);
+    const game = games.slice(0, 1).map((first) => `/play/pieces/${first.id}/`);
+    expect(listLinks('.related a'), id).toEqual([...related, ...game]);
+    expect(listLinks('.check a'), id).toEqual(proof ? [`/proofs/pieces/${id}/`] : []);
+    expect(listLinks('[data-link=next] a'), id).toEqual([pageTable.get(entry.next)!.href]);
   }
 });

@@ -1,5 +1,12 @@
 import type { FrameLocator, Page } from '@playwright/test';
-import { kinds, loadRun, type ScenarioPage, sampledKinds, scenarioPages } from '../support/runs.ts';
+import {
+  isInCourse,
+  kinds,
+  loadRun,
+  type ScenarioPage,
+  sampledKinds,
+  scenarioPages,
+} from '../support/runs.ts';
 import { expect, FigureView, sharedPageTest } from '../support/site.ts';
 import {
   captureBackground,
@@ -125,7 +132,7 @@ const EXTREMES = new Set([
   'pieces/fencing-tokens-on-reads',
 ]);
 
-/** Expects legible words on a full slide and below a title. Leaves the key frame open. */
+/** Expects legible words on a full slide. Leaves the key frame open. */
 async function expectLegible(page: Page, measured: ScenarioPage): Promise<void> {
   const { topic, scenario, path } = measured;
   const ends = shouldCheck('more frames') ? [0, (await loadRun(topic, scenario)).last] : [];
@@ -144,6 +151,9 @@ async function expectLegible(page: Page, measured: ScenarioPage): Promise<void> 
     // A first or last frame may leave the room of other frames' content empty.
     await expectPainted(page, frame === scenario.poster);
   }
+}
+
+async function expectLegibleBelowTitle(page: Page): Promise<void> {
   await resize(page, BELOW_TITLE);
   const words = await listWords(page);
   const smallest = Math.min(...words.map(({ size }) => size));
@@ -154,12 +164,16 @@ async function expectLegible(page: Page, measured: ScenarioPage): Promise<void> 
 for (const measured of scenarioPages) {
   const id = `${measured.topic.id}/${measured.scenario.id}`;
   const isExtreme = EXTREMES.has(id);
+  const isSampled = isExtreme || sampledKinds.includes(measured);
+  const isCentral = !measured.piece || isInCourse(measured.piece);
   describeThorough(
     'more slides',
     () => {
       sharedPageTest(`${id} is legible on a slide`, tagPage(measured.path), async ({ page }) => {
         await expectLegible(page, measured);
-        if (!shouldCheck('more window sizes', isExtreme || sampledKinds.includes(measured))) return;
+        if (!shouldCheck('more window sizes', isCentral || isSampled)) return;
+        await expectLegibleBelowTitle(page);
+        if (!shouldCheck('more window sizes', isSampled)) return;
         for (const size of [LOW_FRAME, COLUMN]) {
           await resize(page, size);
           expectWhole(await listWords(page));

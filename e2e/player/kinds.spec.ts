@@ -1,7 +1,5 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { listSyllabusStops } from '#site/navigation/syllabus.ts';
-import { pageTable } from '#site/navigation/testing/load-pages.ts';
 import { isMainTopic } from '#site/navigation/topic-order.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { findJumps, listAnimatedElements } from '../support/motion-probe.ts';
@@ -9,6 +7,7 @@ import { restorePainting, skipPainting } from '../support/painting.ts';
 import { isReleased, openReleasedEmbed, releasedKinds } from '../support/released-embed.ts';
 import {
   type ExpectedRun,
+  isInCourse,
   kinds,
   loadRun,
   type ScenarioPage,
@@ -28,7 +27,6 @@ const HEIGHT_TOLERANCE_PX = 60;
 const SCROLLING_SCENARIO = 'nat/matrix';
 /** This picture has CSS variables in its attributes, which an export has to resolve. */
 const SCENARIO_WITH_VARIABLES = 'pieces/aba';
-const COURSE_IDS: ReadonlySet<string> = new Set(listSyllabusStops(pageTable).map(({ id }) => id));
 
 /** Expects a picture with shapes. Some are worked out before they can be drawn. */
 const expectDrawn = ({ drawing }: FigureView): Promise<void> =>
@@ -117,7 +115,7 @@ async function openEmbed(page: Page, { topic, scenario, path }: ScenarioPage): P
 for (const kind of kinds) {
   const { topic, scenario, path, piece } = kind;
   const id = `${topic.id}/${scenario.id}`;
-  const isCentral = !piece || COURSE_IDS.has(piece.id);
+  const isCentral = !piece || isInCourse(piece);
   const title = `${id} steps, fits, moves and is accessible`;
   sharedPageTest(title, tagPage(path), async ({ page }) => {
     const run = await loadRun(topic, scenario);

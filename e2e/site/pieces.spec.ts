@@ -1,8 +1,6 @@
 import type { Page } from '@playwright/test';
 import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
-import { listRelatedPages } from '#site/navigation/related-pages.ts';
-import { pageTable } from '#site/navigation/testing/load-pages.ts';
 import { expectAccessible, expectAccessibleStructure } from '../support/axe.ts';
 import {
   expectBarWithPicture,
@@ -11,10 +9,10 @@ import {
   SCREENS,
 } from '../support/first-sight.ts';
 import { skipPainting } from '../support/painting.ts';
-import { loadRun, sampledPieces } from '../support/runs.ts';
+import { isInCourse, loadRun, sampledPieces } from '../support/runs.ts';
 import { expectRunToSurviveSettings } from '../support/settings.ts';
 import { expect, FigureView, simulateReader, sharedPageTest as test } from '../support/site.ts';
-import { expectEnd, expectSteps } from '../support/stepping.ts';
+import { expectSteps } from '../support/stepping.ts';
 import { tagPage } from '../support/tags.ts';
 import { shouldCheck } from '../support/thorough.ts';
 
@@ -41,65 +39,49 @@ const findHiddenParts = (page: Page) =>
     }),
   );
 
-const listLinks = (page: Page, selector: string) =>
-  page.locator(selector).evaluateAll((links) => links.map((link) => link.getAttribute('href')));
-
 for (const piece of pieces) {
   const { id, scenarios, listedIn } = piece;
   const path = `/pieces/${id}/`;
   const topic = topics.find((each) => each.id === listedIn)!;
+  const isSampled = sampledPieces.includes(piece);
 
-  test(
-    `${id} shows its whole figure, keeps its height and links onwards`,
-    tagPage(path),
-    async ({ page }) => {
-      await page.goto(path);
+  test(`${id} shows its whole figure, and keeps its height`, tagPage(path), async ({ page }) => {
+    await page.goto(path);
+    await skipPainting(page);
+    expect(await findHiddenParts(page)).toEqual([]);
+    await page.evaluate(() => document.querySelector('.folded-figure')?.setAttribute('open', ''));
+    await simulateReader(page);
+    await page.waitForSelector('.narrative[data-ready]');
+    await expectWholeAtFirstSight(page);
+    await expectBarWithPicture(page, shouldCheck('more window sizes', isSampled));
+    await page.waitForFunction(() => document.getElementById('piece')!.dataset.ready);
+    const figure = new FigureView(page, 'piece');
+    for (const { viewport } of SCREENS) {
+      await page.setViewportSize(viewport);
+      await expect(figure.picture).toBeInViewport({ ratio: 0.99 });
+      const label = `${id} at ${viewport.width} px`;
+      // `kinds.spec.ts` scans the figures, and `static-html.spec.ts` every page's headings and links.
+      if (shouldCheck('more accessibility scans', piece === pieces[0]))
+        await expectAccessible(page, label);
+      else if (viewport === PHONE && isSampled) await expectAccessibleStructure(page, label);
       await skipPainting(page);
-      expect(await findHiddenParts(page)).toEqual([]);
-      await page.evaluate(() => document.querySelector('.folded-figure')?.setAttribute('open', ''));
-      await simulateReader(page);
-      await page.waitForSelector('.narrative[data-ready]');
-      await expectWholeAtFirstSight(page);
-      await expectBarWithPicture(page);
-      await page.waitForFunction(() => document.getElementById('piece')!.dataset.ready);
-      const figure = new FigureView(page, 'piece');
-      for (const { viewport } of SCREENS) {
-        await page.setViewportSize(viewport);
-        await expect(figure.picture).toBeInViewport({ ratio: 0.99 });
-        const label = `${id} at ${viewport.width} px`;
-        // `kinds.spec.ts` scans the figures, and `static-html.spec.ts` every page's headings and links.
-        if (shouldCheck('more accessibility scans', piece === pieces[0]))
-          await expectAccessible(page, label);
-        else if (viewport === PHONE && sampledPieces.includes(piece))
-          await expectAccessibleStructure(page, label);
-      }
-      await skipPainting(page);
-      const distance = await figure.root.evaluate((root) => {
-        const [picture, moves] = ['.picture', '.brief .moves'].map((part) =>
-          root.querySelector(part)?.getBoundingClientRect(),
-        );
-        return moves ? moves.top - picture!.bottom : 0;
-      });
-      expect(distance).toBeLessThanOrEqual(MAX_MOVES_DISTANCE_PX);
-      const run = await loadRun(topic, scenarios[0]!);
-      // `kinds.spec.ts` steps every figure at 320 px.
-      if (shouldCheck('more window sizes')) await expectSteps(figure, run);
-      else await expectEnd(figure, run);
-      await expectSteadyHeights(page);
-      if (scenarios[0]!.configSchema) await expectRunToSurviveSettings(figure);
-
-      const entry = pageTable.get(id)!;
-      const game = piece.games.slice(0, 1).map(({ id }) => ({ href: `/play/pieces/${id}/` }));
-      const related = [...listRelatedPages(entry, [...pageTable.values()]), ...game];
-      expect(await listLinks(page, '.related a')).toEqual(related.map(({ href }) => href));
-      expect(await listLinks(page, '.check a')).toEqual(
-        piece.proof ? [`/proofs/pieces/${id}/`] : [],
+      await expectSteadyHeights(page, [viewport]);
+    }
+    const distance = await figure.root.evaluate((root) => {
+      const [picture, moves] = ['.picture', '.brief .moves'].map((part) =>
+        root.querySelector(part)?.getBoundingClientRect(),
       );
-      expect(await listLinks(page, '[data-link=next] a')).toEqual([
-        pageTable.get(entry.next)!.href,
-      ]);
-    },
-  );
+      return moves ? moves.top - picture!.bottom : 0;
+    });
+    expect(distance).toBeLessThanOrEqual(MAX_MOVES_DISTANCE_PX);
+    // `kinds.spec.ts` steps every figure at 320 px.
+    if (shouldCheck('more window sizes'))
+      await expectSteps(figure, await loadRun(topic, scenarios[0]!));
+    // `src/catalog/settings.test.ts` checks in Node that a run survives each engine's settings.
+    if (!scenarios[0]!.configSchema) return;
+    if (shouldCheck('more examples of a feature', isSampled || isInCourse(piece)))
+      await expectRunToSurviveSettings(figure);
+  });
 }
 
 test.describe('without JavaScript', () => {

@@ -4,9 +4,11 @@ import { expectAccessible } from '../support/axe.ts';
 import { readEmbedCode } from '../support/embed-panel.ts';
 import { expectBarWithPicture, expectWholeAtFirstSight } from '../support/first-sight.ts';
 import { expectOneRunThatIsKept } from '../support/free-play.ts';
+import { skipPainting } from '../support/painting.ts';
 import { expectRunToSurviveSettings } from '../support/settings.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 import { tagPage } from '../support/tags.ts';
+import { shouldCheck } from '../support/thorough.ts';
 
 /** Expects the tabs that an action adds to fit the window, without covering the picture. */
 async function expectRoomForBranches(figure: FigureView): Promise<void> {
@@ -63,6 +65,7 @@ for (const { id, simulator } of topics.filter((topic) => topic.simulator)) {
     tagPage(path),
     async ({ page }) => {
       await page.goto(path);
+      await skipPainting(page);
       await expectWholeAtFirstSight(page);
       await expectBarWithPicture(page);
       const figure = new FigureView(page, 'simulator');
@@ -71,6 +74,7 @@ for (const { id, simulator } of topics.filter((topic) => topic.simulator)) {
       await expect(figure.root).toBeInViewport({ ratio: 0.999 });
       await figure.waitUntilReady();
       await expectAccessible(page, id);
+      await skipPainting(page);
       await expectRoomForBranches(figure);
       const menu = figure.root.getByLabel('Preset');
       await expect(menu.locator('option')).toHaveCount(simulator!.presets.length);
@@ -92,7 +96,9 @@ for (const { id, simulator } of topics.filter((topic) => topic.simulator)) {
       await menu.selectOption(simulator!.presets[0]!);
       await figure.expectFrame(0);
       await expectRunToSurviveSettings(figure);
-      await expectOneRunThatIsKept(figure, simulator!.presets[1]!);
+      // `src/catalog/free-play.test.ts` checks every simulator's Undo and links in Node.
+      if (shouldCheck('more examples of a feature', MAIN_TOPICS.includes(id)))
+        await expectOneRunThatIsKept(figure, simulator!.presets[1]!);
     },
   );
 }

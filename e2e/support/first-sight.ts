@@ -119,10 +119,10 @@ const SMALL_VIEWPORTS = [SCREENS[1].viewport, { width: 640, height: 360 }];
 
 /**
  * Expects the page's first figure to show its question and Step on a phone's first screen, and in
- * both small windows as long as its picture is at the top.
+ * the small windows as long as its picture is at the top.
  */
-export async function expectBarWithPicture(page: Page): Promise<void> {
-  for (const viewport of SMALL_VIEWPORTS) {
+export async function expectBarWithPicture(page: Page, hasZoom = true): Promise<void> {
+  for (const viewport of hasZoom ? SMALL_VIEWPORTS : SMALL_VIEWPORTS.slice(0, 1)) {
     await resize(page, viewport);
     const first = page.locator('section.figure').first();
     const hidden = await first.evaluate((figure, isPhone) => {
@@ -172,13 +172,16 @@ const listEmbedPaths = (page: Page) =>
   );
 
 /** Expects every figure of the page to keep its height over its run. */
-export async function expectSteadyHeights(page: Page): Promise<void> {
+export async function expectSteadyHeights(
+  page: Page,
+  viewports: readonly ViewportSize[] = SCREENS.map(({ viewport }) => viewport),
+): Promise<void> {
   // A figure jumps to a requested frame, instead of playing up to it.
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await simulateReader(page);
   await expect(page.locator('.narrative:not([data-ready])')).toHaveCount(0);
   const framesByFigure = await Promise.all((await listEmbedPaths(page)).map(listMeasuredFrames));
-  for (const { viewport } of SCREENS) {
+  for (const viewport of viewports) {
     await resize(page, viewport);
     const changes = await page.evaluate(
       async ([framesByFigure, maxChange]) => {

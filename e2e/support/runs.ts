@@ -5,6 +5,8 @@ import { getPieceId } from '#core/piece-figure.ts';
 import { type AnyFrame, computeFrames, createMainRun, labelFrames } from '#core/timeline.ts';
 import { getTopicPath, type Topic } from '#core/topic.ts';
 import { createInvitation } from '#player/invitation.ts';
+import { listSyllabusStops } from '#site/navigation/syllabus.ts';
+import { pageTable } from '#site/navigation/testing/load-pages.ts';
 import { CAMPAIGN_PATH, ENDING_PATH } from '#topics/paxos/games/campaign-paths.ts';
 
 /** Main run of a scenario, computed in Node as the expectation for its embed page at `path`. */
@@ -88,6 +90,11 @@ export const sampledPieces = Array.from(
   Map.groupBy(pieces, ({ subject }) => subject).values(),
   ([first]) => first!,
 );
+
+const COURSE_IDS: ReadonlySet<string> = new Set(listSyllabusStops(pageTable).map(({ id }) => id));
+
+/** Tests whether a piece is part of the course. The other pieces get fewer checks in CI. */
+export const isInCourse = (piece: { readonly id: string }): boolean => COURSE_IDS.has(piece.id);
 
 /** Loads the run that tests of the player use: the first of the registry. */
 export function loadDefaultRun(): Promise<ExpectedRun> {

@@ -53,11 +53,9 @@ export async function expectFrames(
   expect(await visitFrames(figure, frames)).toEqual(expected);
 }
 
-const STEP_KEYS = ['Home', 'ArrowRight', 'End'];
-
 /** Steps forward from the first frame and jumps to the last. Expects each to fit, with its caption. */
 export async function expectSteps(figure: FigureView, run: ExpectedRun): Promise<void> {
-  for (const key of STEP_KEYS) {
+  for (const key of ['Home', 'ArrowRight', 'End']) {
     const [{ frame, caption }] = (await visitFrames(figure, [key])) as [Shown];
     // One step may pass several frames.
     if (key === 'ArrowRight') expect(frame, key).toBeGreaterThanOrEqual(Math.min(1, run.last));
@@ -65,13 +63,4 @@ export async function expectSteps(figure: FigureView, run: ExpectedRun): Promise
     expect(caption, key).toBe(run.captionAt(frame));
     await expectFitted(figure, `after ${key}`);
   }
-}
-
-/** Takes the steps of `expectSteps` without measuring, and expects the last frame's caption. */
-export async function expectEnd(
-  figure: FigureView,
-  { last, captionAt }: ExpectedRun,
-): Promise<void> {
-  const shown = await visitFrames(figure, STEP_KEYS);
-  expect(shown.at(-1)).toEqual({ frame: last, caption: captionAt(last) });
 }
