@@ -77,7 +77,7 @@ for (const piece of pieces) {
     // `kinds.spec.ts` steps every figure at 320 px.
     if (shouldCheck('more window sizes'))
       await expectSteps(figure, await loadRun(topic, scenarios[0]!));
-    // `src/catalog/settings.test.ts` checks in Node that a run survives each engine's settings.
+    // `src/catalog/settings.test.ts` checks in Node that runs survive settings.
     if (!scenarios[0]!.configSchema) return;
     if (shouldCheck('more examples of a feature', isSampled || isInCourse(piece)))
       await expectRunToSurviveSettings(figure);
