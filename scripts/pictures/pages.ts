@@ -1,4 +1,4 @@
-import type { Browser } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
 import { isReady } from './camera.ts';
 import type { Form } from './forms.ts';
 import type { Site } from './site.ts';
@@ -50,6 +50,22 @@ function hidePort(): void {
       node.nodeValue = node.nodeValue!.replaceAll(location.host, location.hostname);
 }
 
+/** A page that keeps changing is compared as it is after this many screenshots. */
+const MAX_SCREENSHOTS = 5;
+
+/** Takes screenshots until two in a row are equal, since a simulator resizes after it has started. */
+async function captureAtRest(page: Page, { width, height }: Form['viewport']): Promise<Buffer> {
+  const clip = { x: 0, y: 0, width, height: SCREENS * height };
+  const capture = () => page.screenshot({ clip, fullPage: true, animations: 'disabled' });
+  let latest = await capture();
+  for (let count = 1; count < MAX_SCREENSHOTS; count += 1) {
+    const previous = latest;
+    latest = await capture();
+    if (latest.equals(previous)) break;
+  }
+  return latest;
+}
+
 /** Returns a PNG of the top of a page, as a new visitor sees it, or `null` if the site lacks the page. */
 export async function takePage(
   browser: Browser,
@@ -67,8 +83,7 @@ export async function takePage(
     for (const frame of page.mainFrame().childFrames())
       await frame.waitForFunction(isReady, frame.url().includes('view=slide'));
     await page.evaluate(hidePort);
-    const clip = { x: 0, y: 0, width: viewport.width, height: SCREENS * viewport.height };
-    return await page.screenshot({ clip, fullPage: true, animations: 'disabled' });
+    return await captureAtRest(page, viewport);
   } finally {
     await page.close();
   }
