@@ -1,6 +1,6 @@
 import type { FrameLocator, Page } from '@playwright/test';
 import {
-  isInCourse,
+  isOutsideCourse,
   kinds,
   loadRun,
   type ScenarioPage,
@@ -165,7 +165,7 @@ for (const measured of scenarioPages) {
   const id = `${measured.topic.id}/${measured.scenario.id}`;
   const isExtreme = EXTREMES.has(id);
   const isSampled = isExtreme || sampledKinds.includes(measured);
-  const isCentral = !measured.piece || isInCourse(measured.piece);
+  const isCentral = !isOutsideCourse(measured.piece);
   describeThorough(
     'more slides',
     () => {

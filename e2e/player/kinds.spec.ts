@@ -7,7 +7,7 @@ import { restorePainting, skipPainting } from '../support/painting.ts';
 import { isReleased, openReleasedEmbed, releasedKinds } from '../support/released-embed.ts';
 import {
   type ExpectedRun,
-  isInCourse,
+  isOutsideCourse,
   kinds,
   loadRun,
   type ScenarioPage,
@@ -115,7 +115,7 @@ async function openEmbed(page: Page, { topic, scenario, path }: ScenarioPage): P
 for (const kind of kinds) {
   const { topic, scenario, path, piece } = kind;
   const id = `${topic.id}/${scenario.id}`;
-  const isCentral = !piece || isInCourse(piece);
+  const isCentral = !isOutsideCourse(piece);
   const title = `${id} steps, fits, moves and is accessible`;
   sharedPageTest(title, tagPage(path), async ({ page }) => {
     const run = await loadRun(topic, scenario);

@@ -9,7 +9,7 @@ import {
   SCREENS,
 } from '../support/first-sight.ts';
 import { skipPainting } from '../support/painting.ts';
-import { isInCourse, loadRun, sampledPieces } from '../support/runs.ts';
+import { isOutsideCourse, loadRun, sampledPieces } from '../support/runs.ts';
 import { expectRunToSurviveSettings } from '../support/settings.ts';
 import { expect, FigureView, simulateReader, sharedPageTest as test } from '../support/site.ts';
 import { expectSteps } from '../support/stepping.ts';
@@ -79,7 +79,7 @@ for (const piece of pieces) {
       await expectSteps(figure, await loadRun(topic, scenarios[0]!));
     // `src/catalog/settings.test.ts` checks in Node that runs survive settings.
     if (!scenarios[0]!.configSchema) return;
-    if (shouldCheck('more examples of a feature', isSampled || isInCourse(piece)))
+    if (shouldCheck('more examples of a feature', isSampled || !isOutsideCourse(piece)))
       await expectRunToSurviveSettings(figure);
   });
 }

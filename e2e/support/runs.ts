@@ -93,8 +93,9 @@ export const sampledPieces = Array.from(
 
 const COURSE_IDS: ReadonlySet<string> = new Set(listSyllabusStops(pageTable).map(({ id }) => id));
 
-/** Tests whether a piece is part of the course. The other pieces get fewer checks in CI. */
-export const isInCourse = (piece: { readonly id: string }): boolean => COURSE_IDS.has(piece.id);
+/** Tests for a piece outside the course, which gets fewer checks in CI. A topic's figure has no piece. */
+export const isOutsideCourse = (piece: { readonly id: string } | undefined): boolean =>
+  piece !== undefined && !COURSE_IDS.has(piece.id);
 
 /** Loads the run that tests of the player use: the first of the registry. */
 export function loadDefaultRun(): Promise<ExpectedRun> {
