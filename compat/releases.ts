@@ -10,6 +10,7 @@ export const RECORDED_RELEASES = [
   '2b10bb44',
   'f823c6ab',
   'a6aaf1ad3',
+  'f239528bf',
 ] as const;
 export type RecordedRelease = (typeof RECORDED_RELEASES)[number];
 
