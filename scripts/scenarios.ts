@@ -32,9 +32,9 @@ const formatTitle = ({ title, questions }: AnyScenario): string =>
 
 function listScenarios(topic: Topic): string[] {
   return [
-    ...topic.scenarios.map(
-      (scenario) => `${formatTag(topic, scenario)}\n  ${formatTitle(scenario)}`,
-    ),
+    ...topic.scenarios
+      .filter(({ isUnlisted }) => !isUnlisted)
+      .map((scenario) => `${formatTag(topic, scenario)}\n  ${formatTitle(scenario)}`),
     `\nFor the frame labels and questions of one: npm run scenarios ${topic.id} ${topic.scenarios[0]!.id}`,
   ];
 }

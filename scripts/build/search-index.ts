@@ -33,6 +33,7 @@ const EXCLUDED_IN_PAGES = [
 
 const TITLE = /<h1[^>]*>(.*?)<\/h1>/s;
 const CAPTION = /<p class="words[^>]*>(.*?)<\/p>/s;
+const NOINDEX = '<meta name="robots" content="noindex"';
 /** Pagefind's own search boxes, which the site does not use. */
 const UNUSED_FILE = /^pagefind-(.*ui|highlight)\./;
 
@@ -99,8 +100,10 @@ function* readBuiltPages(root: string): Generator<HTMLFile> {
     const content = readFileSync(join(root, file), 'utf8');
     if (content.includes('data-pagefind-body')) yield { sourcePath: file, content };
   }
-  for (const file of globSync('embed/*/*/index.html', { cwd: root }).toSorted())
+  for (const file of globSync('embed/*/*/index.html', { cwd: root }).toSorted()) {
+    if (readFileSync(join(root, file), 'utf8').includes(NOINDEX)) continue;
     yield { sourcePath: file, content: createScenarioRecord(join(root, dirname(file))) };
+  }
 }
 
 /** Writes the index that the search page reads, after the pages are built. */

@@ -112,4 +112,6 @@ export interface ScenarioPresentation<State, Action, Event> {
   readonly compareWith?: string;
   /** Whether this is one of many similar scenarios, which the gallery lists without a picture. */
   readonly isVariant?: boolean;
+  /** Whether only links lead to it: the gallery, the search and `npm run scenarios` leave it out. */
+  readonly isUnlisted?: boolean;
 }

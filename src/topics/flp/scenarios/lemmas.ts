@@ -59,6 +59,7 @@ const createOptions = (figure: string, steps: Readonly<Record<string, number>>) 
 const COMMUTING = {
   ...createOptions('Commuting', { 'first-order': 2 }),
   phases: { 'e₁, then e₂': 0, 'e₂, then e₁': 'first-order' },
+  isUnlisted: true,
 };
 const CHAIN = {
   ...createOptions('Chain', {
@@ -67,6 +68,7 @@ const CHAIN = {
     'second-crash': FIRST_CRASH_STEP + 1,
   }),
   phases: { chain: 0, crashes: 'first-crash' },
+  isUnlisted: true,
 };
 const DELAY = {
   ...createOptions('Delay', { 'at-once': 1, delayed: 2 }),
@@ -89,7 +91,6 @@ export const lemmaScenarios: readonly AnyScenario[] = [
     title: 'Two steps of one process',
     summary: 'The order of two steps of the same process can change the result.',
     config: { run: COMMIT, prefix: parseMoves('p1'), events: [VOTE, { p: 0, message: null }] },
-    isVariant: true,
   }),
   defineScenario(twinRunsEngine, {
     id: 'indistinguishable-runs',
@@ -115,6 +116,7 @@ export const lemmaScenarios: readonly AnyScenario[] = [
       buttonLabel: 'Try each crash',
     },
     figures: ['Chain'],
+    isUnlisted: true,
     poster: 'conclusion',
   }),
   defineScenario(inputChainEngine, {
@@ -130,7 +132,6 @@ export const lemmaScenarios: readonly AnyScenario[] = [
     title: 'Lemma 2 for a blocking protocol',
     summary: 'A protocol that blocks after a crash need not have a bivalent initial configuration.',
     config: { name: 'wait-all', processes: 3 },
-    isVariant: true,
   }),
   defineScenario(delayProofEngine, {
     id: 'lemma-3-proof',
