@@ -28,9 +28,9 @@ const SCROLLING_SCENARIO = 'nat/matrix';
 /** This picture has CSS variables in its attributes, which an export has to resolve. */
 const SCENARIO_WITH_VARIABLES = 'pieces/aba';
 
-/** Expects a picture with shapes. Some are worked out before they can be drawn. */
+/** Expects a picture with shapes or cells. Some are worked out before they can be drawn. */
 const expectDrawn = ({ drawing }: FigureView): Promise<void> =>
-  expect.poll(() => drawing.locator('rect, path, circle, text').count()).toBeGreaterThan(1);
+  expect.poll(() => drawing.locator('rect, path, circle, text, td').count()).toBeGreaterThan(1);
 
 /** Expects a frame to fit at each width. */
 async function expectFittedAt(

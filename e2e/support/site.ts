@@ -282,9 +282,9 @@ export class FigureView {
   get picture(): Locator {
     return this.root.locator('.stage svg.picture').filter({ visible: true }).first();
   }
-  /** Element that contains the picture's shapes and texts. The Paxos board is HTML over its SVG. */
+  /** Element that contains the picture's shapes and texts. Two kinds are HTML over their SVG. */
   get drawing(): Locator {
-    return this.root.locator('.stage .paxos-board').or(this.picture).last();
+    return this.root.locator('.stage :is(.paxos-board, .lemma-table)').or(this.picture).last();
   }
   /** Serialises the picture's elements, with sorted attributes. */
   serializePicture(): Promise<readonly string[]> {

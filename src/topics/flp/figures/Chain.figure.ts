@@ -1,10 +1,10 @@
 import type { FigureSpec } from '#player/stage.ts';
 import { lemmaScenarios } from '../scenarios/lemmas.ts';
-import ChainStage from './lemmas/ChainStage.svelte';
+import TableStage from './lemmas/TableStage.svelte';
 
 export default {
   title: 'Lemma 2: a bivalent start',
-  extraHeight: 0,
-  stage: ChainStage,
+  extraHeight: -40,
+  stage: TableStage,
   scenarios: lemmaScenarios,
 } satisfies FigureSpec;

@@ -1,10 +1,10 @@
 import type { FigureSpec } from '#player/stage.ts';
 import { lemmaScenarios } from '../scenarios/lemmas.ts';
-import CommutingStage from './lemmas/CommutingStage.svelte';
+import TableStage from './lemmas/TableStage.svelte';
 
 export default {
   title: 'Lemma 1: commuting steps',
   extraHeight: -40,
-  stage: CommutingStage,
+  stage: TableStage,
   scenarios: lemmaScenarios,
 } satisfies FigureSpec;

@@ -15,7 +15,7 @@ interface CommutingConfig extends RunPrefix {
   readonly events: readonly [FlpEvent, FlpEvent];
 }
 
-/** A corner of the diamond, with the event that leads to it. */
+/** A configuration on one of the two schedules, with the event that leads to it. */
 export interface Corner {
   readonly state: FlpState;
   readonly valency: Valency | null;

@@ -17,12 +17,7 @@ const MAX_SMALL_RADIUS = 16;
   {#if name}<text class:large={r > MAX_SMALL_RADIUS} y="0.35em">{name}</text>{/if}
 {:else}
   <g transform="scale({r / SYMBOL_RADIUS})" opacity={isFaint ? 0.3 : 1}>
-    {#if look === 'reaches-zero' || look === 'reaches-one'}
-      <path class="rim" d="M0-12L12 0L0 12L-12 0z" />
-      <path class={look} d="M0-11v22L{look === 'reaches-zero' ? -11 : 11} 0z" />
-    {:else}
-      <Glyph valency={look === 'unknown' ? 'open' : look} x={0} y={0} r={SYMBOL_RADIUS} />
-    {/if}
+    <Glyph valency={look === 'unknown' ? 'open' : look} x={0} y={0} r={SYMBOL_RADIUS} />
   </g>
 {/if}
 
@@ -35,24 +30,13 @@ text {
 .large {
   font-size: max(16px, var(--min-font, 0px));
 }
-.plain,
-.rim {
+.plain {
   fill: var(--card);
   stroke: var(--ink);
   stroke-width: 1.5;
 }
 .faint {
   stroke: var(--rule);
-}
-.rim {
-  stroke-width: 1.2;
-  stroke-dasharray: 2.5 2.5;
-}
-.reaches-zero {
-  fill: var(--blue);
-}
-.reaches-one {
-  fill: var(--pink);
 }
 .impossible {
   fill: var(--card);

@@ -27,14 +27,11 @@ import {
 } from '#drawing/sketch/shapes.ts';
 import type { Valency } from '../../engine/valency.ts';
 
-/** Shapes that the sketches of Lemmas 2 and 3 share. */
-
-/** A valency, or what is known of one: nothing, or that one of the decisions is reachable. */
-export type Knowledge = Valency | 'unknown' | 'reaches-zero' | 'reaches-one';
+/** Shapes that the sketches of Lemma 3 share. */
 
 /** A configuration: a white circle with an optional name, or the symbol of its valency. */
 export interface Node {
-  readonly look: Knowledge | 'plain';
+  readonly look: Valency | 'unknown' | 'plain';
   /** Radius in CSS pixels. */
   readonly r: number;
   readonly name?: string | undefined;
@@ -44,7 +41,7 @@ export interface Node {
 }
 export type NodeStyle = Node & Pick<Style, 'id' | 'from'>;
 
-export const HEADING_HEIGHT = 30;
+const HEADING_HEIGHT = 30;
 const TITLE_HEIGHT = 24;
 const LINE_HEIGHT = 16;
 const CORNER_MARGIN = [8, 6] as const;
@@ -52,7 +49,7 @@ const PILL = { height: 21, minWidth: 20, padding: 8 } as const;
 const PROCESS_WIDTH = 30;
 
 export const BOLD = { isBold: true } as const;
-export const CARD = { isBold: true, thickness: 1 } as const;
+const CARD = { isBold: true, thickness: 1 } as const;
 export const TITLE = { isBold: true, isLarge: true } as const;
 
 /** Returns the box below the heading. */
@@ -71,8 +68,8 @@ export const flow = (canvas: Canvas, along: number, across: number): Point =>
 export const drawNode = (place: Place, { id, from, ...node }: NodeStyle): Shape =>
   symbol(place, node, { id, from });
 
-export const drawProcess = (place: Place, name: string, id: string, isSilent = false): Shape =>
-  machine(place, name, { id, isSilent, width: PROCESS_WIDTH });
+export const drawProcess = (place: Place, name: string, id: string): Shape =>
+  machine(place, name, { id, width: PROCESS_WIDTH });
 
 /** Draws an arrow that stops at a circle around `to`. */
 export function drawEdge(from: Point, to: Point, radius: number, style: Style): Shape {

@@ -8,8 +8,8 @@ import type { TextBlock } from '#drawing/sketch/text.ts';
 import { PROOF_STEPS, type ProofStep } from '../../engine/lemmas/delay-proof.ts';
 import { lemmaScenarios } from '../../scenarios/lemmas.ts';
 import type { Layout } from '../point.ts';
-import { getChainView } from './chain-view.ts';
 import { getDelayView } from './delay-view.ts';
+import { getLemmaTable } from './tables.ts';
 
 function listStates(id: string) {
   const scenario = lemmaScenarios.find((each) => each.id === id)!;
@@ -61,9 +61,23 @@ test('only the example and the exception of Lemma 3 are marked as computed', () 
   expect(PROOF_STEPS.filter((step) => !hasTag(step, 'Schematic'))).toEqual(computed);
 });
 
-test('001 gets one half of its symbol from each crash', () => {
-  const knowledge = listStates('indistinguishable-runs')
-    .filter(({ isGeneral }) => !isGeneral)
-    .map((state) => getChainView(state.facts, state).chain[1]!.knowledge);
-  expect([...new Set(knowledge)]).toEqual(['unknown', 'reaches-zero', 'bivalent']);
+test.each([
+  ['commuting-steps', true],
+  ['steps-of-one-process', false],
+])('the rows of both orders in %s are equal: %s', (id, isEqual) => {
+  const { rows } = getLemmaTable(listStates(id).at(-1));
+  const [first, second] = [rows[3]!, rows[5]!].map((cells) => cells.slice(1).join());
+  expect(first === second).toBe(isEqual);
 });
+
+test.each(['indistinguishable-runs', 'input-chain'])(
+  'in %s, 001 gets one decision from each crash before it is called bivalent',
+  (id) => {
+    const rows = listStates(id)
+      .filter(({ isGeneral }) => !isGeneral)
+      .map((state) => getLemmaTable(state).rows[2]!.join(' | '));
+    expect(rows[0]).toBe('001 | – | – | – | –');
+    expect(rows).toContain('001 | – | decide 0 | – | –');
+    expect(rows.at(-1)).toBe('001 | bivalent | decide 0 | decide 1 | –');
+  },
+);
