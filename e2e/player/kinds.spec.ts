@@ -4,13 +4,11 @@ import { isMainTopic } from '#site/navigation/topic-order.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { findJumps, listAnimatedElements } from '../support/motion-probe.ts';
 import { restorePainting, skipPainting } from '../support/painting.ts';
-import { isReleased, openReleasedEmbed, releasedKinds } from '../support/released-embed.ts';
 import {
   type ExpectedRun,
   isOutsideCourse,
   kinds,
   loadRun,
-  type ScenarioPage,
   sampledKinds,
   sampledPieces,
 } from '../support/runs.ts';
@@ -23,6 +21,8 @@ import { shouldCheck } from '../support/thorough.ts';
 
 /** Tolerance for figure-specific rows, which the oEmbed height does not measure. */
 const HEIGHT_TOLERANCE_PX = 60;
+/** Overlap with the iframe's edge that hides only the bar's padding. */
+const BAR_TOLERANCE_PX = 3;
 /** The table of all pairs of NATs stands under its picture, and scrolls. */
 const SCROLLING_SCENARIO = 'nat/matrix';
 /** This picture has CSS variables in its attributes, which an export has to resolve. */
@@ -84,7 +84,7 @@ async function expectSelfContainedExport(figure: FigureView): Promise<void> {
   expect(found.height).toBeGreaterThan(100);
 }
 
-/** Expects the figure to be as high as its oEmbed file states. */
+/** Expects the figure to be about as high as its oEmbed file states, with its bar inside that height. */
 async function expectStatedHeight(figure: FigureView, id: string): Promise<void> {
   const { height } = (await figure.root.boundingBox())!;
   const response = await figure.root.page().request.get(`/oembed/${id}.json`);
@@ -92,6 +92,15 @@ async function expectStatedHeight(figure: FigureView, id: string): Promise<void>
   expect(Math.abs(height - stated), 'difference from the stated height').toBeLessThan(
     HEIGHT_TOLERANCE_PX,
   );
+  // In an iframe, `keepBarInView` chooses between these two arrangements.
+  const ends = await figure.root.evaluate((root) =>
+    [true, false].map((isLow) => {
+      root.toggleAttribute('data-low', isLow);
+      const parts = [...root.querySelectorAll(':scope > .caption, .transport')];
+      return Math.max(...parts.map((part) => part.getBoundingClientRect().bottom + scrollY));
+    }),
+  );
+  expect(Math.min(...ends), 'end of caption and bar').toBeLessThan(stated + BAR_TOLERANCE_PX);
 }
 
 /** Expects no CSS motion with the system's setting, nor with the attribute that `motion=off` sets. */
@@ -104,13 +113,6 @@ async function expectMotionless(page: Page): Promise<void> {
   await page.evaluate(() => document.documentElement.removeAttribute('data-motion'));
 }
 
-/** Opens a scenario's embed page: as its released code does, if a release has the scenario. */
-async function openEmbed(page: Page, { topic, scenario, path }: ScenarioPage): Promise<FigureView> {
-  if (!isReleased(topic.id, scenario.id)) return FigureView.open(page, path);
-  await openReleasedEmbed(page, topic.id, scenario.id);
-  return new FigureView(page);
-}
-
 // All checks of a kind share one page load.
 for (const kind of kinds) {
   const { topic, scenario, path, piece } = kind;
@@ -120,9 +122,9 @@ for (const kind of kinds) {
   sharedPageTest(title, tagPage(path), async ({ page }) => {
     const run = await loadRun(topic, scenario);
     const poster = run.labels[scenario.poster] ?? Number(scenario.poster);
-    const figure = await openEmbed(page, kind);
-    await skipPainting(page);
     await page.setViewportSize({ width: 960, height: 700 });
+    const figure = await FigureView.open(page, path);
+    await skipPainting(page);
     await expectFrames(figure, run, [0]);
     // The figures of a topic share their styles.
     if (sampledKinds.includes(kind)) await expectMotionless(page);
@@ -152,12 +154,4 @@ for (const kind of kinds) {
     if (shouldCheck('more stills and exports', isExported)) await expectSelfContainedExport(figure);
     await expectStillLikeScreen(figure, `${path}?f=${poster}`);
   });
-}
-
-// A kind that had another first scenario in a release is opened again, for its released height.
-for (const { topic, scenario, path } of releasedKinds) {
-  if (kinds.some((kind) => kind.path === path)) continue;
-  sharedPageTest(`${topic.id}/${scenario.id} fits its released height`, tagPage(path), ({ page }) =>
-    openReleasedEmbed(page, topic.id, scenario.id),
-  );
 }

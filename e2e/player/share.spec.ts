@@ -67,20 +67,27 @@ test('the Embed panel leaves the picture in view, and shows each stop by its cap
   await figure.expectFrame(run.labels.dies!);
 });
 
-test('a released iframe of fixed height shows picture, caption and bar', async ({
+test('a reader scrolls to Step in an iframe that is too low for its figure', async ({
   page,
   baseURL,
 }) => {
-  // The example of docs/embedding.md at 6948fc4d.
-  const code = `<iframe src="${baseURL}/embed/nat/two-cones/?f=dies" title="NAT" width="100%" height="516" frameborder="0"></iframe>`;
+  const code = `<iframe src="${baseURL}/embed/nat/two-cones/?f=2" title="NAT" width="100%" height="260" sandbox="allow-scripts"></iframe>`;
   await page.goto(await serveHostPage(createBlogPage(code)));
-  const framed = page.frameLocator('iframe');
-  await expect(framed.locator('.figure')).toHaveAttribute('data-ready', 'true');
-  for (const width of ['690px', '1100px']) {
-    await page.evaluate((width) => (document.body.style.width = width), width);
-    for (const part of ['svg.picture:visible', '.caption', '.transport'])
-      await expect(framed.locator(part)).toBeInViewport({ ratio: 0.99 });
-  }
+  const figure = page.frameLocator('iframe').locator('section.figure[data-ready]');
+  const step = figure.getByRole('button', { name: 'Step', exact: true });
+  await expect(figure).toHaveAttribute('data-frame', '2');
+  // The state and the legend have moved below the bar, which is still out of view.
+  await expect(figure).toHaveAttribute('data-low');
+  await expect(step).not.toBeInViewport();
+  // A locator's own actions would scroll by script, even where a reader cannot.
+  await page.mouse.move(345, 130);
+  await expect(async () => {
+    await page.mouse.wheel(0, 100);
+    await expect(step).toBeInViewport({ ratio: 1, timeout: 200 });
+  }).toPass({ intervals: [0], timeout: 10_000 });
+  const { x, y, width, height } = (await step.boundingBox())!;
+  await page.mouse.click(x + width / 2, y + height / 2);
+  await expect.poll(async () => Number(await figure.getAttribute('data-frame'))).toBeGreaterThan(2);
 });
 
 test('the Embed panel’s link and codes follow the theme, the frame and the preset', async ({

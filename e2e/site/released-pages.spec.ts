@@ -2,12 +2,18 @@ import type { Page } from '@playwright/test';
 import { parse } from 'node-html-parser';
 import type { FrameChange } from '#player/figure-events.ts';
 import { parseGame, parseMounts } from '../../compat/built-site.ts';
+import { findScenarioChange } from '../../compat/changes.ts';
 import type { RecordedGames } from '../../compat/recorders/games.ts';
 import type { RecordedPage } from '../../compat/recorders/pages.ts';
-import { keepDistinct, listDistinctEntries, readRecord } from '../../compat/releases.ts';
+import type { RecordedScenarios } from '../../compat/recorders/scenarios.ts';
+import {
+  keepDistinct,
+  listDistinctEntries,
+  listDistinctRecords,
+  readRecord,
+} from '../../compat/releases.ts';
 import { mentions } from '../support/facts.ts';
 import { expectOutcome } from '../support/game.ts';
-import { releasedEmbeds } from '../support/released-embed.ts';
 import { readBuiltPage, resolveLink } from '../support/released-link.ts';
 import { loadRunAt } from '../support/runs.ts';
 import { browserlessTest, expect, sharedPageTest, simulateReader, test } from '../support/site.ts';
@@ -135,7 +141,11 @@ for (const [commit, path, { game }] of pages) {
 }
 
 browserlessTest('every released embed page opens at its released frame', () => {
-  const moved = [...releasedEmbeds].flatMap(([key, { opening }]) => {
+  const openings = new Map<string, number>();
+  for (const [commit, scenarios] of listDistinctRecords<RecordedScenarios>('176f4ba2', 'scenarios'))
+    for (const [key, { opening }] of Object.entries(scenarios))
+      openings.set(key, findScenarioChange(commit, key)?.opening ?? opening);
+  const moved = [...openings].flatMap(([key, opening]) => {
     const frame = parseMounts(readBuiltPage(`/embed/${key}/`))[0]?.frame;
     return frame === opening ? [] : [`${key} opens at ${frame} instead of ${opening}`];
   });

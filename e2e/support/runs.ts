@@ -73,14 +73,14 @@ export function loadRunAt(path: string): Promise<ExpectedRun> {
 
 export type ScenarioPage = (typeof scenarioPages)[number];
 
-/** Selects the first of some pages for each kind of figure. */
-export function listFirstOfKinds(pages: readonly ScenarioPage[]): readonly ScenarioPage[] {
-  const byKind = Map.groupBy(pages, ({ topic, scenario }) => `${topic.id}/${scenario.figures[0]}`);
-  return Array.from(byKind.values(), ([first]) => first!);
-}
-
 /** The first scenario of each kind of figure. */
-export const kinds = listFirstOfKinds(scenarioPages);
+export const kinds: readonly ScenarioPage[] = Array.from(
+  Map.groupBy(
+    scenarioPages,
+    ({ topic, scenario }) => `${topic.id}/${scenario.figures[0]}`,
+  ).values(),
+  ([first]) => first!,
+);
 
 /** For checks of code that all figures share: the first kind of each topic, and of all pieces. */
 export const sampledKinds = kinds.filter(({ topic, scenario }) => scenario === topic.scenarios[0]);
