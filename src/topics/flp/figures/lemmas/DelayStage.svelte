@@ -11,19 +11,12 @@ import { arrangeShapes, type Node } from './parts.ts';
 
 /** Lemma 3: configurations reached without the event e, the results of e, and the two cases. */
 const stage = getStage<DelayEngine>();
-const { state } = $derived(stage.frame);
-const view = $derived(getDelayView(state));
-/** The scenarios without the proof have to fit into their released embeds. */
-const wideHeight = $derived('example' in state.facts ? 330 : 276);
+const view = $derived(getDelayView(stage.frame.state));
 
 describePicture(() => ({ 'This frame is': view.source, 'The diagram shows': view.statements }));
 </script>
 
-<SketchStage
-  draw={(canvas) => arrangeShapes(view.draw(canvas))}
-  height={wideHeight}
-  narrowHeight={356}
->
+<SketchStage draw={(canvas) => arrangeShapes(view.draw(canvas))} height={330} narrowHeight={356}>
   {#snippet symbol(node: Node)}<NodeSymbol {...node} />{/snippet}
   {#snippet moreKeys()}
     <LegendItem meaning="reached without e" shortMeaning="before e" drawnAs=".plain">
