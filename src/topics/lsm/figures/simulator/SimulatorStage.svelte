@@ -7,13 +7,11 @@ if (!import.meta.env.SSR) storeText(LIST_NAME, restoreText(LIST_NAME));
 </script>
 
 <script lang="ts">
-import { MediaQuery } from 'svelte/reactivity';
 import Button from '#drawing/controls/Button.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../../engine/sim/engine.ts';
 import { getKeyName } from '../../engine/sim/names.ts';
 import KeyAxisStage from '../store/KeyAxisStage.svelte';
-import { USUAL_HEIGHT_PX } from '../store/layout.ts';
 import WriteTally from '../store/WriteTally.svelte';
 import CommandForm from './CommandForm.svelte';
 import { findKey, hasPendingFrame, planPlayback } from './commands.ts';
@@ -50,12 +48,6 @@ const parts = $derived({
   panelWidth: 300,
   isPanelBrief: true,
 });
-/** Windows in which the commands are under the picture, and must not move after a press. */
-const narrowWindow = new MediaQuery('width < 960px');
-/** The reader's runs get more room than a scenario's, whose embed codes have a fixed height. */
-const maxHeight = $derived(
-  frames.at(-1)!.state.manual && !narrowWindow.current ? 384 : USUAL_HEIGHT_PX,
-);
 const keyAction = { verb: 'Select', run: (pressed: number) => setKey(getKeyName(config, pressed)) };
 
 function setListText(text: string): void {
@@ -106,7 +98,7 @@ function play(): void {
 {#snippet resume()}<Button onclick={play}>Continue</Button>{/snippet}
 
 {#if config.hasLetterKeys}
-  <KeyAxisStage isOperated {maxHeight} {selectedKey} {keyAction} {...parts} />
+  <KeyAxisStage isOperated {selectedKey} {keyAction} {...parts} />
 {:else}
   <KeyRanges {parts} />
 {/if}

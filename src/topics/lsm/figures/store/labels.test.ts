@@ -5,7 +5,7 @@ import { formatKey, formatValue } from '../../engine/sim/phrases.ts';
 import { Typist } from '../simulator/testing/typist.ts';
 import { describeRows } from './describe.ts';
 import { measureName, OVERHANG_PX } from './labels.ts';
-import { getHeight, isShown, type Layout, layOut } from './layout.ts';
+import { getHeight, isShown, type Layout, layOut, USUAL_HEIGHT_PX } from './layout.ts';
 import { getCurrentKey, listArrows, listScanCursors } from './marks.ts';
 import { findScan } from './scan.ts';
 import { findCommandStart, measureColumns, measureRun } from './shape.ts';
@@ -75,7 +75,7 @@ describe.each(Object.entries(STORES))('a store with %s', (_, { keys, values, mem
       config,
       columns,
       walEntries: shape.walEntries,
-      height: getHeight(rows.length, 384, config),
+      height: getHeight(rows.length, USUAL_HEIGHT_PX, config),
     };
     const zoom =
       columns.slots > columns.windowSlots

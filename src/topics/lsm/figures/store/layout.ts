@@ -87,7 +87,7 @@ const TAPE_GAP_PX = 11;
 /** Height of the line that has the links to other parts of the axis. */
 const WINDOW_NOTE_PX = 18;
 const ROW_PITCH_PX = { min: 28, max: 48 } as const;
-/** Height to which the rows are fitted by default, as in released embed codes. */
+/** Height to which the rows are fitted by default, in CSS pixels. */
 export const USUAL_HEIGHT_PX = 332;
 
 /** Returns the height of a picture, which exceeds `maxHeight` only if its rows would be illegible. */

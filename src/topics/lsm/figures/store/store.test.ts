@@ -10,7 +10,7 @@ import { KEY_LETTERS } from '../../engine/sim/names.ts';
 import type { SimState } from '../../engine/sim/types.ts';
 import { listKeyChanges } from '../one-key/history.ts';
 import { BUTTONS, getScenario, Session } from '../simulator/testing/session.ts';
-import { getHeight, isShown, layOut } from './layout.ts';
+import { getHeight, isShown, layOut, USUAL_HEIGHT_PX } from './layout.ts';
 import {
   findHitX,
   getCurrentKey,
@@ -40,7 +40,7 @@ function createDrawer({ frames, timeline }: Session) {
       outputBelow: findFreeRowLevel(frames, frame.index),
     });
     const zoom = isWindow ? chooseZoom(frames, frame.index, columns, true) : 'whole';
-    const height = getHeight(rows.length, 384, frame.state.config);
+    const height = getHeight(rows.length, USUAL_HEIGHT_PX, frame.state.config);
     return {
       frame,
       pick,
@@ -86,8 +86,8 @@ describe.each(['leveled', 'tiered'] as const)('a %s store', (strategy) => {
     const draw = createDrawer(session);
     for (const { index } of session.frames.filter((frame) => frame.index % 7 === 0)) {
       const { layout, columns } = draw(index);
-      expect(layout.height).toBe(384);
-      expect(layout.boxHeight).toBeGreaterThanOrEqual(28);
+      expect(layout.height).toBe(USUAL_HEIGHT_PX);
+      expect(layout.boxHeight).toBeGreaterThanOrEqual(27);
       // Snapshots keep further versions of a key, and each needs a slot.
       expect(columns.slots).toBeLessThanOrEqual(40);
       const faults = layout.rows.flatMap(({ kind, boxes }) => {

@@ -8,7 +8,14 @@ import type { StoreSettings } from '../../engine/sim/settings.ts';
 import type { Entry } from '../../engine/sim/types.ts';
 import type { SimFrame } from '../sim-view.ts';
 import { BUTTONS, Session } from '../simulator/testing/session.ts';
-import { getHeight, isShown, type Layout, layOut, type PlacedBox } from './layout.ts';
+import {
+  getHeight,
+  isShown,
+  type Layout,
+  layOut,
+  type PlacedBox,
+  USUAL_HEIGHT_PX,
+} from './layout.ts';
 import { findScan } from './scan.ts';
 import { findCommandStart, measureColumns, measureRun } from './shape.ts';
 import { buildStoreView } from './view.ts';
@@ -102,7 +109,7 @@ describe.each([
     const { rows } = buildStoreView(frame, frames, shape, { hasWal: true, isOperated: true });
     const columns = measureColumns(frames, shape, findCommandStart(frames, frame.index));
     const { config } = frame.state;
-    const height = getHeight(rows.length, 384, config);
+    const height = getHeight(rows.length, USUAL_HEIGHT_PX, config);
     const size = { config, columns, walEntries: shape.walEntries, height };
     return {
       ...frame,
