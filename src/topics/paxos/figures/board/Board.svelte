@@ -47,9 +47,8 @@ let {
 }: Props = $props();
 const id = $props.id();
 
-/** Heights in CSS pixels that fit the embed codes of the releases. A page has more room. */
-const HEIGHTS = { compact: 204, few: 288, many: 300 } as const;
-const MAX_FEW_LANES = 4;
+/** Height of each form, in CSS pixels. */
+const HEIGHTS = { full: 330, direct: 300, compact: 204 } as const;
 const MAX_ROOMY_BALLOTS = 3;
 
 /** A prerendered board has no width, and gets the columns and cards that fit everywhere. */
@@ -58,7 +57,6 @@ const fitted = $derived(foldBallots(view, width));
 const { columns, lanes, mats, trail, arrival } = $derived(fitted);
 const ballots = $derived(columns.map(({ ballot }) => ballot));
 const isCramped = $derived(lanes.length >= MIN_CRAMPED);
-const fullHeight = $derived(lanes.length > MAX_FEW_LANES ? HEIGHTS.many : HEIGHTS.few);
 const hasNetwork = $derived(form !== 'direct' && !extra);
 
 const names = $derived(view.names);
@@ -77,7 +75,7 @@ const arrivalDepth = $derived.by(() => {
 describePicture(() => describeBoard(view));
 </script>
 
-<Stage {label} height={form === 'compact' ? HEIGHTS.compact : fullHeight} {...parts}>
+<Stage {label} height={HEIGHTS[form]} {...parts}>
   {#snippet picture()}
     <pattern id="{id}-closed" width="9" height="9" patternUnits="userSpaceOnUse">
       <path class="hatch" d="m-1 1 2-2M0 9l9-9M8 10l2-2" />
@@ -240,13 +238,16 @@ describePicture(() => describeBoard(view));
     pointer-events: auto;
   }
 }
-/* The sheet's own height is that for an embed. */
 @media screen {
-  :global(.figure.on-page .sheet):has(> .full) {
+  :global(.sheet):has(> .full) {
     --picture-height: calc(330px + var(--spare-height, 0px));
   }
 }
 @container (width >= 560px) {
+  /* A slide or a talk scales the figure to its height, so a lower board has larger text. */
+  :global(:is([data-min-font], [data-hall]) .sheet):has(> .full) {
+    --picture-height: 300px;
+  }
   /* The row of tools has to fit between the board and the caption. */
   @media screen and (height < 612px) {
     :global(.figure.on-page.simulator .sheet):has(> .full) {
@@ -308,12 +309,10 @@ describePicture(() => describeBoard(view));
     --square: minmax(0, 1fr);
     --roads: 20px;
   }
-  :global(.sheet):has(> .full),
-  :global(.figure.on-page .sheet):has(> .full) {
+  :global(.sheet):has(> .full) {
     --picture-height: 334px;
   }
-  :global(.sheet):has(> .pressable),
-  :global(.figure.on-page .sheet):has(> .pressable) {
+  :global(.sheet):has(> .pressable) {
     --picture-height: 342px;
   }
   :global(.sheet):has(> .compact) {
