@@ -2,7 +2,7 @@ import { type Box, cell, columns, inset, rows } from '#drawing/sketch/boxes.ts';
 import type { Canvas } from '#drawing/sketch/canvas.ts';
 import { NODE_IDS, type NodeId } from '../engine/types.ts';
 
-/** Heights of the picture, in CSS pixels. Released embeds have no room for a higher one. */
+/** Heights of the picture, in CSS pixels. */
 export const HEIGHT = 306;
 export const NARROW_HEIGHT = 264;
 const MAX_CELL_WIDTH = 180;

@@ -2,7 +2,7 @@ import { type Box, cell, columns, inset, rows } from '#drawing/sketch/boxes.ts';
 import type { Canvas } from '#drawing/sketch/canvas.ts';
 import type { PlaceName } from './story.ts';
 
-/** Heights of the opening's picture, in CSS pixels. The wide one fits the released embed codes. */
+/** Heights of the opening's picture, in CSS pixels. */
 export const HEIGHT_PX = { wide: 320, narrow: 310 } as const;
 
 /** The first slot keeps the trace of the followed entry, beside a later log of four entries. */

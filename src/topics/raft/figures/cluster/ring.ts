@@ -20,7 +20,7 @@ export interface Ring {
 
 const TOP: Seat = { x: 0.5, y: 0, place: 'top' };
 
-/** Rings by number of servers. The smaller ones are as low as their released embed codes need. */
+/** Rings by number of servers. */
 export const RINGS: Readonly<Record<number, Ring>> = {
   3: {
     aspect: 1.92,
