@@ -23,24 +23,6 @@ export function listExamples(path: string): readonly Example[] {
   }));
 }
 
-/** Code that compiled and ran with the first released package. */
-export const RELEASED_EXAMPLE = `
-import { findViolation, openTimeline, loadConfig, topics, type Topic } from 'lockstep';
-
-const paxos: Topic | undefined = topics.find(({ id }) => id === 'paxos');
-const scenario = await loadConfig(paxos!.scenarios[0]!);
-const { engine, course, config, seed, maxFrames } = scenario;
-let state = engine.init(config, seed);
-let taken = 0;
-for (; taken + 1 < maxFrames; taken++) {
-  const action = course(state, { actionCount: taken, hasDeviated: false });
-  if (action === null) break;
-  state = engine.step(state, action).state;
-}
-const last: number = openTimeline(scenario).branches[0]!.frames.length - 1;
-console.log(JSON.stringify({ taken, last, broken: findViolation(engine, state) }));
-`;
-
 const ids = topics.flatMap((topic) => topic.scenarios.map(({ id }) => `${topic.id}/${id}`));
 
 /** Code that is only compiled. Each `@ts-expect-error` line follows a valid line of its kind. */

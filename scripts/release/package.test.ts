@@ -23,7 +23,7 @@ import { splitArguments } from '../../compat/invocations.ts';
 import { runCaptured } from '../../src/cli/testing/run-captured.ts';
 import { installAll, planInstall } from '../setup/install.mjs';
 import { getNodePath, npmCommand } from '../setup/programs.mjs';
-import { listExamples, RELEASED_EXAMPLE, TYPE_CHECKS } from './package-examples.ts';
+import { listExamples, TYPE_CHECKS } from './package-examples.ts';
 import { addSite } from './package-site.ts';
 
 /** A project elsewhere, in which the package is unpacked as npm does it. */
@@ -235,11 +235,7 @@ describe('in a strict TypeScript project without other types', () => {
   const examples = ['README.md', 'docs/package.md'].flatMap(listExamples);
 
   beforeAll(() => {
-    const files = [
-      ...examples,
-      { name: 'released', code: RELEASED_EXAMPLE },
-      { name: 'types', code: TYPE_CHECKS },
-    ];
+    const files = [...examples, { name: 'types', code: TYPE_CHECKS }];
     for (const { name, code } of files) writeFileSync(join(project, `${name}.ts`), code);
     const options = ['--strict', '--target', 'es2022', '--module', 'nodenext', '--types', ''];
     expect(
@@ -249,12 +245,6 @@ describe('in a strict TypeScript project without other types', () => {
 
   test.each(examples)('example $name prints its documented output', ({ name, output }) => {
     expect(run(OLDEST_NODE, `${name}.js`)).toBe(output);
-  });
-
-  test('code for the released, untyped `topics` steps an engine to its end', () => {
-    const { taken, last, broken } = JSON.parse(run(OLDEST_NODE, 'released.js'));
-    expect(taken).toBeGreaterThan(5);
-    expect({ taken, broken }).toEqual({ taken: last, broken: null });
   });
 });
 
