@@ -1,145 +1,76 @@
 import type { Page } from '@playwright/test';
-import { CODE_ORIGIN, type RecordedCodes } from '../../compat/recorders/embed-codes.ts';
-import { readRecord } from '../../compat/releases.ts';
 import { expectSlideFrame, formatRevealScript, serveDeck } from '../support/decks.ts';
 import { createBlogPage, serveHostPage } from '../support/host-page.ts';
 import { extractPageTexts, normalizeSpaces } from '../support/pdf-text.ts';
-import { formatReleasedSlide } from '../support/released-slides.ts';
 import { loadRunAt } from '../support/runs.ts';
 import { expect, sharedPageTest as test } from '../support/site.ts';
-import { describeThorough } from '../support/thorough.ts';
 
-/** Pasted slides in a deck whose Markdown, scripts or figures arrive late. */
+/** The reveal.js plugin in a deck whose Markdown or figures arrive late. */
 test.use({ viewport: { width: 1280, height: 720 } });
 
 const run = await loadRunAt('/embed/nat/two-cones/');
 const [dies, enters] = [run.labels.dies!, run.labels.enters!];
 
-/** A code, and the frames at which its slide stops. */
-interface Slide {
-  readonly code: string;
-  readonly frames: readonly number[];
-}
+const formatFigure = (attributes: string, fallback = ''): string =>
+  `<lockstep-figure topic="nat" scenario="two-cones" view="slide" steps style="height: 600px" ${attributes}>${fallback}</lockstep-figure>`;
 
-/** The last release whose Embed panel wrote such codes. */
-const LATEST_SLIDE: Slide = {
-  code: formatReleasedSlide([2, dies, enters]),
-  frames: [2, dies, enters],
-};
+const WITH_STOPS = 'frame="dies" data-stops="enters"';
 
-/** Formats a code of the releases without stills, which have no record of their codes. */
-const formatEarlyCode = (attributes: string): string => `<section>
-  <lockstep-figure topic="nat" scenario="two-cones" ${attributes}></lockstep-figure>
-</section>
-<script type="module">
-  import '${CODE_ORIGIN}/embed/host.js';
-  import lockstep from '${CODE_ORIGIN}/embed/reveal.js';
-  Reveal.registerPlugin(lockstep());
-</script>`;
+const formatStart = (site: string): string => `${formatRevealScript('plugin/markdown.js')}
+  <script type="module">
+    import '${site}/embed/host.js';
+    import lockstep from '${site}/embed/reveal.js';
+    Reveal.initialize({ transition: 'none', plugins: [RevealMarkdown, lockstep()] });
+  </script>`;
 
-const recorded = readRecord<RecordedCodes>('176f4ba2', 'embed-codes')['reveal stops']!;
-/** The three structures of released codes. The other releases differ only in styles and stills. */
-const RELEASED_SLIDES = {
-  d334b5a: {
-    code: formatEarlyCode(`frame="${run.last - 1}" steps`),
-    frames: [run.last - 1, run.last],
-  },
-  c00b88f: {
-    code: formatEarlyCode('frame="dies" view="slide" steps data-stops="enters"'),
-    frames: [dies, enters],
-  },
-  '176f4ba2': { code: recorded.code, frames: recorded.stops.map(({ frame }) => frame) },
-} satisfies Record<string, Slide>;
-
-const START = `Reveal.initialize({ transition: 'none', plugins: [RevealMarkdown] });`;
-
-interface Timing {
-  /** What arrives only after the other has been handled. */
-  readonly late: 'Markdown' | 'plugin';
-  /** Type of the script that starts the deck. A module runs after those of the slides. */
-  readonly type?: 'module';
-  readonly query?: string;
-}
-
-/** Opens a deck whose first slide comes from a Markdown file. */
-async function openDeck(
-  page: Page,
-  site: string,
-  slides: readonly Slide[],
-  { late, type, query = '' }: Timing,
-  markdown = '# Notes',
-): Promise<void> {
-  const codes = slides.map(({ code }) => code.replaceAll(CODE_ORIGIN, site)).join('');
-  const deck = await serveDeck(
-    `<section data-markdown="notes.md"></section>${codes}`,
-    `${formatRevealScript('plugin/markdown.js')}<script type="${type ?? ''}">${START}</script>`,
-  );
+/**
+ * Opens a deck whose first two slides come from a Markdown file, which arrives after the scripts
+ * have run. The second slide has a figure with stops, and the third has `figure`.
+ */
+async function openDeck(page: Page, site: string, figure: string, query = ''): Promise<void> {
+  const slides = `<section data-markdown="notes.md"></section><section>${figure}</section>`;
+  const deck = await serveDeck(slides, formatStart(site));
   const { promise: loaded, resolve } = Promise.withResolvers<void>();
   await page.route('**/notes.md', async (route) => {
-    if (late === 'Markdown') await loaded;
-    await route.fulfill({ body: markdown });
-  });
-  await page.route('**/embed/reveal.js', async (route) => {
-    if (late === 'plugin') await page.locator('.reveal.ready').waitFor();
-    await route.continue();
+    await loaded;
+    await route.fulfill({ body: `# Notes\n\n---\n\n${formatFigure(WITH_STOPS)}` });
   });
   await page.goto(deck + query, { waitUntil: 'domcontentloaded' });
   resolve();
   await expect(page.locator('.reveal')).toHaveClass(/ready/);
 }
 
-async function expectSteps(page: Page, slides: readonly Slide[]): Promise<void> {
-  await expect(page.locator('section.present')).toHaveText('Notes');
-  for (const frame of slides.flatMap(({ frames }) => frames)) {
+test('figures step in a deck whose Markdown arrives late', async ({ page, baseURL }) => {
+  await openDeck(page, baseURL!, formatFigure(`class="fragment" frame="${run.last - 1}"`));
+  const stepThrough = async (frames: readonly number[]) => {
+    for (const frame of frames) {
+      await page.keyboard.press('PageDown');
+      await expectSlideFrame(page, frame);
+    }
     await page.keyboard.press('PageDown');
-    await expectSlideFrame(page, frame);
-    await expect(page.locator('section.present .fragment').first()).toBeAttached();
-  }
-  await page.keyboard.press('PageDown');
-  await expect(page.locator('section.present')).toHaveText('After');
-}
+  };
+  await expect(page.locator('section.present')).toHaveText('Notes');
+  await stepThrough([dies, enters]);
 
-// In one deck, the latest code could connect the earlier ones.
-for (const [name, slides] of [
-  ['the latest code steps', [LATEST_SLIDE]],
-  ['earlier codes step', Object.values(RELEASED_SLIDES)],
-] as const) {
-  const testSteps = (when: string, timing: Timing) =>
-    test(`${name} in a deck whose Markdown ${when}`, async ({ page, baseURL }) => {
-      await openDeck(page, baseURL!, slides, timing);
-      await expectSteps(page, slides);
-    });
-  testSteps('arrives late', { late: 'Markdown' });
-  describeThorough('embed codes', () => {
-    testSteps('arrives before the plugin', { late: 'plugin' });
-    testSteps('is requested after the plugin', { late: 'Markdown', type: 'module' });
+  await test.step('a figure that is a fragment appears first, and steps afterwards', async () => {
+    await expect(page.locator('section.present datalist .fragment')).toHaveCount(1);
+    await expect(page.locator('section.present lockstep-figure')).toBeHidden();
+    await stepThrough([run.last - 1, run.last]);
   });
-}
-
-test('a code steps where it is pasted into the Markdown file itself', async ({ page, baseURL }) => {
-  const code = LATEST_SLIDE.code.replaceAll(CODE_ORIGIN, baseURL!);
-  await openDeck(
-    page,
-    baseURL!,
-    [],
-    { late: 'Markdown' },
-    ['# Notes', code, code].join('\n\n---\n\n'),
-  );
-  await expectSteps(page, [LATEST_SLIDE, LATEST_SLIDE]);
+  await expect(page.locator('section.present')).toHaveText('After');
 });
 
 test('a deck whose Markdown arrives late prints its figures', async ({ page, baseURL }) => {
-  const slides = [LATEST_SLIDE, RELEASED_SLIDES.c00b88f];
-  await openDeck(page, baseURL!, slides, { late: 'Markdown', query: '?print-pdf' });
-  const frames = [...LATEST_SLIDE.frames, dies];
-  await expect(page.locator('.pdf-page')).toHaveCount(frames.length + 2);
-  // A code without stills prints the static page of its frame.
-  const iframe = page.locator('iframe').last();
-  await expect(iframe).toHaveAttribute('src', /\/two-cones\/dies\//);
-  await expect(iframe.contentFrame().locator('.caption .words')).toHaveText(run.captionAt(dies));
+  await openDeck(page, baseURL!, formatFigure('frame="enters"'), '?print-pdf');
+  await expect(page.locator('.pdf-page')).toHaveCount(4);
+  const captions = [dies, enters].map(run.captionAt);
+  for (const [i, caption] of captions.entries()) {
+    const figure = page.locator('iframe').nth(i).contentFrame();
+    await expect(figure.locator('.caption .words')).toHaveText(caption);
+  }
   const texts = await extractPageTexts(await page.pdf({ preferCSSPageSize: true }));
-  for (const [i, frame] of frames.entries())
-    expect(texts[i + 1]).toContain(normalizeSpaces(run.captionAt(frame)));
+  for (const [i, caption] of captions.entries())
+    expect(texts[i + 1]).toContain(normalizeSpaces(caption));
 });
 
 test('a figure that starts at its iframe’s second load catches up', async ({ page, baseURL }) => {
@@ -152,17 +83,21 @@ test('a figure that starts at its iframe’s second load catches up', async ({ p
   };
   const reloadFigure = () => placeholder.evaluate(() => void setTimeout(() => location.reload()));
 
-  await test.step('a slide steps through its stills meanwhile', async () => {
-    await openWithPlaceholder(await serveDeck(LATEST_SLIDE.code.replaceAll(CODE_ORIGIN, baseURL!)));
+  await test.step('a slide shows its fallback meanwhile, and counts presses', async () => {
+    const figure = formatFigure(`frame="2" data-stops="dies enters"`, 'Two cones');
+    await openWithPlaceholder(
+      await serveDeck(`<section>${figure}</section>`, formatStart(baseURL!)),
+    );
+    await expect(page.locator('section.present .fragment')).toHaveCount(2);
     await page.keyboard.press('PageDown');
-    await expect(page.locator('figcaption').nth(1)).toBeVisible();
+    await expect(page.locator('iframe')).toBeHidden();
     await reloadFigure();
     await expectSlideFrame(page, dies);
     await page.keyboard.press('PageDown');
     await expectSlideFrame(page, enters);
   });
 
-  await test.step('an element without a still shows the iframe, and queues steps', async () => {
+  await test.step('an element without a fallback shows the iframe, and queues steps', async () => {
     const code = `<script type="module" src="${baseURL}/embed/host.js"></script>
       <lockstep-figure topic="pieces" scenario="quorums" frame="2"></lockstep-figure>`;
     await openWithPlaceholder(await serveHostPage(createBlogPage(code)));

@@ -168,6 +168,32 @@ test('a plain iframe with the focus keeps its stops, and forwards other keys', a
   await expectPosition(page, 3, 7);
 });
 
+test('after a click into an element the stops hold, and other keys reach the deck', async ({
+  page,
+}) => {
+  await open(page, 2, 1);
+  await locateFigure(page).locator('.words').click();
+  for (const [key, frame] of [
+    ['PageDown', 3],
+    ['ArrowRight', 19],
+    ['Shift+Space', 3],
+    ['PageUp', 1],
+    ['Space', 3],
+    ['n', 19],
+    ['p', 3],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expectPosition(page, 2, frame);
+  }
+  expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('IFRAME');
+  await page.keyboard.press('b');
+  await expect(page.locator('.reveal')).toHaveClass(/paused/);
+  await page.keyboard.press('b');
+  await expect(page.locator('.reveal')).not.toHaveClass(/paused/);
+  await page.keyboard.press('End');
+  await expectPosition(page, 6);
+});
+
 test('the deck has the keys after Escape and in the overview', async ({ page }) => {
   await open(page, 2, 1);
 

@@ -2,10 +2,9 @@ import { writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
 import sharp from 'sharp';
-import { createDeck, expectSlideFrame } from '../support/decks.ts';
+import { createDeck } from '../support/decks.ts';
 import { type CopiedSlide, copySlide, locateLines, tickStops } from '../support/embed-panel.ts';
 import { extractPageTexts, normalizeSpaces } from '../support/pdf-text.ts';
-import { formatReleasedSlide } from '../support/released-slides.ts';
 import { loadRunAt } from '../support/runs.ts';
 import { expect, FigureView, test } from '../support/site.ts';
 import { checkLayouts, formatLayoutSlides } from '../support/slide-deck-checks.ts';
@@ -73,7 +72,6 @@ async function checkPrintOrder(
 
 test('two slide files play without the site, take a what-if, and print every stop', async ({
   page,
-  baseURL,
 }) => {
   test.slow();
   const nat = await loadRunAt(NAT);
@@ -192,15 +190,6 @@ test('two slide files play without the site, take a what-if, and print every sto
   await test.step('the pages of a PDF follow the order on screen', () =>
     checkPrintOrder(page, second, paxosStops.map(paxos.captionAt)));
   expect(requests).toEqual([]);
-
-  await test.step('a released code steps in the same deck', async () => {
-    const released = formatReleasedSlide([2, 5], baseURL);
-    await page.goto(saveDeck([], [released, toSlide(second), released]));
-    for (const frame of [2, 5, ...paxosStops, 2, 5]) {
-      await expectSlideFrame(page, frame);
-      await page.keyboard.press('PageDown');
-    }
-  });
 
   await test.step('the figure fits ordinary layouts, also at 4:3 and on a phone', () =>
     checkLayouts(page, saveDeck([], formatLayoutSlides(second.lines))));

@@ -38,9 +38,8 @@ const FLAGS = ['steps', 'autoplay', 'ask'];
 const selectIframe = (scope: string): string => `${scope} iframe, ${scope} ::slotted(iframe)`;
 
 /**
- * The default slot is the fallback: the element's own children, shown until the figure runs. A
- * slide's stills also replace it in print. The `i` mirrors the page's colours, and its transition
- * reports any change of them.
+ * The default slot is the fallback: the element's own children, shown until the figure runs. The
+ * `i` mirrors the page's colours, and its transition reports any change of them.
  */
 const STYLE = `
   :host { display: block }
@@ -50,11 +49,7 @@ const STYLE = `
   ${selectIframe(':host([view=slide])')} { height: 100% }
   ${selectIframe('.waiting')} { visibility: hidden }
   ${selectIframe(':host(:not([view=slide])) .waiting')} { height: 1px !important }
-  i { position: absolute; color: color-mix(in oklab, currentColor, currentColor); background: Canvas; transition: 1ms }
-  @media print {
-    :host([view=slide]) .stills > .fallback { display: contents }
-    ${selectIframe(':host([view=slide]) .stills')} { visibility: hidden }
-  }`;
+  i { position: absolute; color: color-mix(in oklab, currentColor, currentColor); background: Canvas; transition: 1ms }`;
 
 /** Text that is lighter than this, in Oklab, belongs to a dark page. */
 const DARK_PAGE_LIGHTNESS = 0.65;
@@ -75,13 +70,6 @@ function addQuery(page: string, query: URLSearchParams): string {
   for (const [name, value] of query)
     if (!url.searchParams.has(name)) url.searchParams.set(name, value);
   return url.href;
-}
-
-/** Decompresses the Page that a self-contained code has as a data URL, and gives it a query. */
-async function unpackPage(page: string, query: URLSearchParams): Promise<string> {
-  const { body } = await fetch(page);
-  const html = await new Response(body!.pipeThrough(new DecompressionStream('gzip'))).text();
-  return html.replace('<html', `<html data-query="${query}"`);
 }
 
 export class LockstepFigure extends HTMLElement {
@@ -202,16 +190,12 @@ export class LockstepFigure extends HTMLElement {
     this.#queue = [];
     this.#setTitle(frame);
     const load = ++this.#loadCount;
-    const show = (attribute: 'src' | 'srcdoc', value: string): void => {
-      if (load !== this.#loadCount) return;
-      frame.removeAttribute('srcdoc');
-      frame[attribute] = value;
-    };
     const page = this.getAttribute('src');
-    if (page?.startsWith('data:'))
-      void unpackPage(page, query).then((html) => show('srcdoc', html));
-    else if (page) show('src', addQuery(page, query));
-    else this.#locateFigure((address) => show('src', `${address}?${query}`));
+    if (page) frame.src = addQuery(page, query);
+    else
+      this.#locateFigure((address) => {
+        if (load === this.#loadCount) frame.src = `${address}?${query}`;
+      });
   }
 
   /** Finds the figure's embed page on its site. As in `locateSite`, a second call may correct it. */
@@ -242,9 +226,8 @@ export class LockstepFigure extends HTMLElement {
   };
 
   #syncFallback = (): void => {
-    const { classList } = this.#slots;
-    const hasStills = classList.toggle('stills', !!this.querySelector('img'));
-    classList.toggle('waiting', !!this.#queue && (hasStills || !!this.textContent!.trim()));
+    const hasFallback = !!this.querySelector('img') || !!this.textContent!.trim();
+    this.#slots.classList.toggle('waiting', !!this.#queue && hasFallback);
   };
 
   /** Dispatches a key press that happened in the figure, so that a deck's own handlers receive it. */

@@ -21,8 +21,6 @@ export interface Deck {
   isPrintView(): boolean;
   isSpeakerNotes(): boolean;
 }
-/** The page's global deck, with which a pasted slide registers the plugin. */
-declare const Reveal: (Deck & { hasPlugin(id: string): boolean }) | undefined;
 
 /** Message from a figure, as specified in docs/embedding.md. */
 interface FigureMessage {
@@ -47,14 +45,8 @@ const GOTO_TIMEOUT_MS = 1000;
 const sendCommand = (frame: FigureIframe, type: string, payload?: object) =>
   frame.contentWindow!.postMessage({ lockstep: 1, type, ...payload }, '*');
 
-/** Roots of the connected decks. Each pasted slide registers the plugin again. */
-const connected = new WeakSet<HTMLElement>();
-let pluginCount = 0;
-
 function connectDeck(deck: Deck): void {
   const root = deck.getRevealElement();
-  if (connected.has(root)) return;
-  connected.add(root);
   const forEachIframe = (act: (frame: FigureIframe) => void) =>
     root.querySelectorAll<FigureIframe>('iframe').forEach(act);
   const syncFigures = () =>
@@ -84,11 +76,6 @@ function connectDeck(deck: Deck): void {
       frame.lockstep?.(data);
     });
   };
-  // A pasted slide widens its figure to the window, by `--slide-scale`. The overview would cut it.
-  const overrideScale = (scale: string) => () =>
-    forEachIframe((frame) => frame.parentElement?.style.setProperty('--slide-scale', scale));
-  deck.on('overviewshown', overrideScale('99'));
-  deck.on('overviewhidden', overrideScale(''));
   deck.on('slidechanged', syncFigures);
   deck.on('fragmentshown', syncFigures);
   deck.on('fragmenthidden', syncFigures);
@@ -123,13 +110,8 @@ function prepareForPrint(frame: HTMLIFrameElement): void {
 const getStops = (frame: FigureIframe) =>
   frame.closest<HTMLElement>('[data-stops]')?.dataset.stops?.split(' ').filter(Boolean);
 
-/**
- * Returns the container of the fragments for a figure's steps, creating it if needed. The element
- * of a shared slide has them already.
- */
+/** Returns the container of the fragments for a figure's steps, creating it if needed. */
 function createFragments(deck: Deck, frame: FigureIframe, count: number): Element {
-  const element = frame.closest('lockstep-figure');
-  if (element?.querySelector('.fragment')) return element;
   const existing = frame.nextElementSibling;
   if (existing?.matches('datalist:has(i)')) return existing;
   const slide = frame.closest('section')!;
@@ -158,7 +140,7 @@ function createHandler(
   const isCurrent = () => deck.getCurrentSlide() === slide;
   const stops = getStops(frame) ?? saved?.map(String);
   const fragments = createFragments(deck, frame, stops?.length ?? last - start);
-  const children = fragments.getElementsByClassName('fragment');
+  const { children } = fragments;
   const countVisible = () => fragments.querySelectorAll('.visible').length;
   const getTarget = () =>
     (countVisible() && stops?.[countVisible() - 1]) || `${start + countVisible()}`;
@@ -224,11 +206,5 @@ export interface Plugin {
 
 export default function lockstep(deck?: Deck): Plugin {
   if (deck) connectDeck(deck);
-  // reveal.js warns about a repeated ID.
-  const id = `lockstep${pluginCount++ || ''}`;
-  // reveal.js never initialises a plugin that is registered while it waits for another one, as it
-  // does for external Markdown. The global may also be an element whose ID is `Reveal`.
-  if (typeof Reveal !== 'undefined')
-    Reveal.on?.('ready', () => Reveal.hasPlugin(id) && connectDeck(Reveal));
-  return { id, init: connectDeck };
+  return { id: 'lockstep', init: connectDeck };
 }

@@ -160,8 +160,6 @@ class SlideFigure extends HTMLElement {
   readonly #update = (): void => {
     // The parser adds the words about a missing file later, and a deck would read them aloud.
     removeMessage(this);
-    // A file of an earlier release may have repeated this slide, which reveal.js must not do again.
-    if (isRevealPrint && this.hasAttribute('step')) this.replaceChildren();
     const stops = listStops(this);
     const step = Math.min(this.#getWantedStep(), stops.length - 1);
     const [before, stop] = [this.#shown, stops[step]];

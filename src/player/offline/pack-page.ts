@@ -3,8 +3,8 @@ import { formatAssets, insertBefore, setAddress } from './markup.ts';
 import { Packer, type ReadFile } from './packer.ts';
 
 /**
- * Lets the file's own query override the saved one. A page in `srcdoc` has no URL, so
- * `<lockstep-figure>` passes its query in `data-query`.
+ * Lets the file's own query override the saved one. A page in `srcdoc` has no URL, so a slide
+ * file passes its query in `data-query`.
  */
 const MERGE_QUERY = `<script>{
   const { dataset } = document.documentElement;
