@@ -1,7 +1,10 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join, sep } from 'node:path';
 import { npmCommand } from '#scripts/setup/programs.mjs';
+
+/** Root of the working tree. */
+export const ROOT: string = join(import.meta.dirname, '..');
 
 /** The parts of a figure's `data-mount` that the records use. */
 export interface Mount {
@@ -28,6 +31,10 @@ const parseAttributes = <Value>(html: string, name: string): readonly Value[] =>
 /** Parses the figures of a built page. */
 export const parseMounts = (html: string): readonly Mount[] => parseAttributes(html, 'data-mount');
 
+/** Parses the figures that have the Embed panel, from which links to their runs come. */
+export const parseLinkedFigures = (html: string): readonly Mount[] =>
+  parseMounts(html).filter(({ controls }) => controls === 'full');
+
 /** Returns the game of a built page as `topic/challenge`; `undefined` if it has none. */
 export function parseGame(html: string): string | undefined {
   const [game] = parseAttributes<{ topic: string; id: string }>(html, 'data-game');
@@ -41,3 +48,21 @@ export function buildSite(checkout: string): string {
     execFileSync(...npmCommand('run', 'build'), { cwd: checkout, stdio: 'inherit' });
   return root;
 }
+
+/** Lists the files of a checkout's built site, as sorted paths that start with `/`. */
+export function listFiles(checkout: string): readonly string[] {
+  const root = buildSite(checkout);
+  return readdirSync(root, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name).slice(root.length).replaceAll(sep, '/'))
+    .toSorted();
+}
+
+export const readFile = (checkout: string, path: string): string =>
+  readFileSync(join(buildSite(checkout), path), 'utf8');
+
+/** Reads the pages of a checkout's built site, except the embed pages. */
+export const readPages = (checkout: string): readonly { path: string; html: string }[] =>
+  listFiles(checkout)
+    .filter((file) => file.endsWith('/index.html') && !file.startsWith('/embed/'))
+    .map((file) => ({ path: file.replace('index.html', ''), html: readFile(checkout, file) }));

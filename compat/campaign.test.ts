@@ -4,9 +4,9 @@ import { stops } from '#site/campaign/stops.ts';
 import { loadLevelResult } from '#topics/paxos/figures/level/level-results.ts';
 import { runInBrowser } from './browser.ts';
 import type { RecordedCampaign } from './recorders/campaign.ts';
-import { listDistinctEntries } from './releases.ts';
+import { listEntries } from './records.ts';
 
-describe.each(listDistinctEntries<RecordedCampaign>('f823c6ab', 'campaign'))(
+describe.each(listEntries<RecordedCampaign>('campaign'))(
   'a campaign of %s that is %s',
   (_, __, { browser, results }) => {
     test('has the stored result of each level', () => {

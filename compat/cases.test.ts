@@ -5,10 +5,10 @@ import { takeHandover } from '#site/yours/handover.ts';
 import { parseTextLink } from '#site/yours/text-link.ts';
 import { runInBrowser } from './browser.ts';
 import { FIELD_NAME, type RecordedCase } from './recorders/cases.ts';
-import { listDistinctEntries } from './releases.ts';
+import { listEntries } from './records.ts';
 
 describe('cases on /yours/', () => {
-  test.each(listDistinctEntries<RecordedCase>('6948fc4d', 'cases'))(
+  test.each(listEntries<RecordedCase>('cases'))(
     'of %s: %s',
     async (_commit, _name, { text, as, kind, browser }) => {
       const linked = runInBrowser(browser, parseTextLink).result!;

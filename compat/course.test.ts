@@ -8,11 +8,11 @@ import { listSteps, listSyllabusUnits } from '#site/navigation/syllabus.ts';
 import { pageTable } from '#site/navigation/testing/load-pages.ts';
 import { type BrowserState, runInBrowser } from './browser.ts';
 import type { RecordedCourse } from './recorders/course.ts';
-import { listDistinctRecords } from './releases.ts';
+import { listEntries } from './records.ts';
 
-describe.each(listDistinctRecords<RecordedCourse>('6b1e12dd', 'course'))(
+describe.each(listEntries<RecordedCourse>('course'))(
   'progress in the course of %s',
-  (_, { read, exercises, helped = [], place, own, imported }) => {
+  (_, __, { read, exercises, helped = [], place, own, imported }) => {
     const keys = Object.keys(exercises);
     const load = (browser: BrowserState) =>
       runInBrowser(browser, () => addWins(loadProgress(), keys, loadBestResults())).result;

@@ -3,7 +3,7 @@ import { pickInRotation } from '#player/game/day.ts';
 import { listWeekdayPositions } from '#site/today/positions.ts';
 import { getWeekday, getWeekdayIndex, parseIsoDay } from '#site/today/schedule.ts';
 import type { RecordedDay } from './recorders/days.ts';
-import { listDistinctRecords } from './releases.ts';
+import { listEntries } from './records.ts';
 
 const positions = await listWeekdayPositions();
 
@@ -15,9 +15,9 @@ function getPuzzle(date: string): RecordedDay {
   return [id, `${topic}/${challenge}`, setup];
 }
 
-const records = listDistinctRecords<Record<string, RecordedDay>>('6948fc4d', 'days');
-
-test.each(records)('each day has the puzzle that %s gave it', (_, recorded) => {
-  const puzzles = Object.keys(recorded).map((date) => [date, getPuzzle(date)]);
-  expect(Object.fromEntries(puzzles)).toEqual(recorded);
+test('each day has the puzzle that a release gave it', () => {
+  const recorded = listEntries<RecordedDay>('days').map(
+    ([, date, puzzle]) => [date, puzzle] as const,
+  );
+  expect(recorded.map(([date]) => [date, getPuzzle(date)])).toEqual(recorded);
 });

@@ -5,9 +5,9 @@ import { parseFragment } from '#topics/flp/figures/write/link.ts';
 import { isBuiltIn } from '#topics/flp/figures/write/tabs.ts';
 import { runInBrowser } from './browser.ts';
 import type { RecordedDraft } from './recorders/drafts.ts';
-import { listDistinctEntries } from './releases.ts';
+import { listEntries } from './records.ts';
 
-describe.each(listDistinctEntries<RecordedDraft>('6b1e12dd', 'drafts'))(
+describe.each(listEntries<RecordedDraft>('drafts'))(
   'code that %s stored in the FLP tab “%s”',
   (_, id, { browser, value }) => {
     test('loads with its earlier versions', () => {

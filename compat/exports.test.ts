@@ -1,17 +1,15 @@
 import { win32 } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { listExports, type RecordedExports, record } from './recorders/exports.ts';
-import { listDistinctRecords } from './releases.ts';
+import { ROOT } from './built-site.ts';
+import { type ExportsSnapshot, listExports, observe } from './interfaces/exports.ts';
+import { readSnapshot } from './records.ts';
 
-const root = fileURLToPath(new URL('..', import.meta.url));
-const present = await record(root);
-const records = listDistinctRecords<RecordedExports>('6948fc4d', 'exports');
+const present = await observe();
 
-test.each(records)('the package has every export of %s', (_, recorded) => {
-  expect(present).toMatchObject(recorded);
+test('the package has every export of the snapshot', () => {
+  expect(present).toMatchObject(readSnapshot<ExportsSnapshot>('exports'));
 });
 
 test('the same exports are found through paths with backslashes, as on Windows', () => {
-  expect(listExports((path) => win32.join(root, path))).toEqual(present.entries);
+  expect(listExports((path) => win32.join(ROOT, path))).toEqual(present.entries);
 });

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 
-/** Sorts the keys of an object, so that their order does not change a fingerprint. */
-const sortKeys = (_: string, value: unknown): unknown =>
+/** Sorts the keys of an object, so that their order does not change its JSON. */
+export const sortKeys = (_: string, value: unknown): unknown =>
   value && typeof value === 'object' && !Array.isArray(value)
     ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
     : value;

@@ -4,8 +4,8 @@ import { type AnyChallenge, assertWon, getGameStatus } from '#core/challenge.ts'
 import { openLink } from '#core/link.ts';
 import { getBranch } from '#core/timeline.ts';
 import { listChanges } from './changes.ts';
-import type { RecordedGames } from './recorders/games.ts';
-import { listDistinctEntries, type RecordedRelease } from './releases.ts';
+import type { RecordedGame } from './recorders/games.ts';
+import { groupEntries } from './records.ts';
 
 /** Returns the number of moves in which a link wins, or else the reason why it does not. */
 async function replay(challenge: AnyChallenge, link: string): Promise<number | string> {
@@ -20,27 +20,25 @@ async function replay(challenge: AnyChallenge, link: string): Promise<number | s
   return getGameStatus(challenge, frames).moves;
 }
 
-const findChange = (commit: RecordedRelease, key: string) =>
+const findChange = (commit: string, key: string) =>
   listChanges(commit, 'games').findLast((games) => key in games)?.[key];
 
-const entries = listDistinctEntries<RecordedGames[string]>(
-  'c00b88f',
-  'games',
-  ([commit, key, results]) => [results, findChange(commit, key)],
-);
-
 describe('games', () => {
-  test.each(entries)('of %s: %s has its par, and its results win', async (commit, key, results) => {
+  const games = [...groupEntries<RecordedGame>('games')];
+
+  test.each(games)('%s has its par, and its results win', async (key, entries) => {
     const [topic, id] = key.split('/');
     const challenge = topics.find((t) => t.id === topic)?.challenges?.find((c) => c.id === id);
     expect(challenge, `${key} is a game`).toBeDefined();
-    const change = findChange(commit, key);
-    expect(challenge!.par).toBe(change?.par ?? results[0]!.par);
     const mismatches: string[] = [];
-    for (const { link, moves } of results) {
+    for (const [commit, , { link, moves, par }] of entries) {
+      const change = findChange(commit, key);
+      expect(challenge!.par, `par in ${commit}`).toBe(change?.par ?? par);
       const outcome = await replay(challenge!, link);
-      if (outcome !== moves) mismatches.push(`${link}: expected ${moves} moves, got ${outcome}`);
+      if (!change) expect(outcome, `moves of ${link} of ${commit}`).toBe(moves);
+      else if (outcome !== moves) mismatches.push(`${link}: ${moves} moves, now ${outcome}`);
     }
-    expect(mismatches, mismatches.join('\n')).toHaveLength(change?.results ?? 0);
+    const [oldest] = entries[0]!;
+    expect(mismatches, mismatches.join('\n')).toHaveLength(findChange(oldest, key)?.results ?? 0);
   });
 });

@@ -7,14 +7,14 @@ import type { Position } from '#player/replaced-runs.svelte.ts';
 import { findScenarioChange } from './changes.ts';
 import { projectPosition } from './position-facts.ts';
 import type { RecordedEntry } from './recorders/history.ts';
-import { listDistinctEntries } from './releases.ts';
+import { listEntries } from './records.ts';
 
 const rewordCaptions = (scenario: AnyScenario): AnyScenario => ({
   ...scenario,
   engine: { ...scenario.engine, caption: () => 'Other words.' },
 });
 
-const entries = listDistinctEntries<RecordedEntry>('2b10bb44', 'history').filter(
+const entries = listEntries<RecordedEntry>('history').filter(
   ([commit, , { topic, restored }]) =>
     restored.length > 0 &&
     !restored.some(({ scenario }) => findScenarioChange(commit, `${topic}/${scenario}`)),

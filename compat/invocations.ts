@@ -1,9 +1,6 @@
 import { fileURLToPath } from 'node:url';
 
-/**
- * Command lines that are compared between releases: each command at least once, its flags, and bad
- * input. A release is asked only those whose command and flags it has.
- */
+/** Command lines of the snapshot: each command at least once, its flags, and bad input. */
 export const INVOCATIONS: readonly string[] = [
   'lsm replay public/samples/leveldb',
   'lsm replay public/samples/leveldb --max-file-size 65536',
@@ -134,7 +131,7 @@ export const INVOCATIONS: readonly string[] = [
   'lsm',
 ];
 
-/** Command lines that need the built site. Each runs in a new directory of `scratch-project.ts`. */
+/** Command lines that need the built site. Each runs in a new directory of `inScratchProject`. */
 export const SITE_INVOCATIONS: readonly string[] = [
   'serve --port 0',
   'serve dist --port 0',

@@ -1,25 +1,24 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { ROOT } from './built-site.ts';
+import { type Item, listEntries, locateRecord, RELEASES, selectNewEntries } from './records.ts';
 
-/**
- * Records what a released commit gave to its users, by running that commit's own code:
- * `npm run record -- <commit> [part …] [--checkout DIR]`. Each part is a file `<part>.ts` in
- * `recorders/`, and writes `<commit>/<part>.json`. `--checkout` names a prepared checkout of the
- * commit; without it, a temporary clone is made and its packages are installed.
- */
+/** Runs `npm run record`, which `README.md` describes. */
+
+/** A module of `recorders/`. `checkout` is the root of the release's source tree. */
 interface Recorder {
-  /**
-   * The recorded values, ready for JSON, or their JSON where its layout matters. `checkout` is the
-   * root of the commit's source tree, and `folder` is the place for any further file.
-   */
-  record(checkout: string, folder: string): Promise<unknown>;
+  record(checkout: string): Promise<readonly Item[]>;
 }
 
-const PARTS = [
+/** A module of `interfaces/`. It describes the working tree. */
+interface Interface {
+  observe(): Promise<unknown>;
+}
+
+const RECORDS = [
   'scenarios',
   'links',
   'own-runs',
@@ -27,11 +26,9 @@ const PARTS = [
   'saved-games',
   'saved-runs',
   'addresses',
+  'anchors',
+  'figure-scenarios',
   'pages',
-  'embed-codes',
-  'messages',
-  'commands',
-  'site-commands',
   'days',
   'storage',
   'course',
@@ -40,41 +37,88 @@ const PARTS = [
   'cases',
   'talks',
   'history',
-  'exports',
-  'tags',
 ];
-const here = fileURLToPath(new URL('.', import.meta.url));
+const SNAPSHOTS = ['commands', 'site-commands', 'exports', 'messages', 'tags', 'embed-codes'];
+const USAGE = `Usage: npm run record -- COMMIT [${RECORDS.join('|')} …] [--checkout DIR]
+       npm run record -- --snapshot [${SNAPSHOTS.join('|')} …]`;
 
-function cloneCommit(commit: string): string {
+function refuse(message: string): never {
+  console.error(message);
+  process.exit(2);
+}
+
+const writeJson = (path: string, value: unknown): void =>
+  writeFileSync(locateRecord(path), `${JSON.stringify(value, null, 1)}\n`);
+
+const runGit = (cwd: string, ...args: readonly string[]): string =>
+  execFileSync('git', args, { cwd, encoding: 'utf8' }).trim();
+
+/** Returns the requested names, or all if there is none. */
+function selectNames(requested: readonly string[], all: readonly string[]): readonly string[] {
+  if (requested.some((name) => !all.includes(name))) refuse(USAGE);
+  return requested.length > 0 ? requested : all;
+}
+
+function cloneCommit(hash: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-'));
-  const run = (command: string, ...args: string[]) =>
-    execFileSync(command, args, { cwd: folder, stdio: 'inherit' });
-  run('git', 'clone', '--quiet', join(here, '..'), '.');
-  run('git', 'checkout', '--quiet', commit);
-  run('node', 'scripts/setup.mjs', '--no-browser');
+  runGit(folder, 'clone', '--quiet', ROOT, '.');
+  runGit(folder, 'checkout', '--quiet', hash);
+  execFileSync(process.execPath, ['scripts/setup.mjs', '--no-browser'], {
+    cwd: folder,
+    stdio: 'inherit',
+  });
   return folder;
+}
+
+/** Returns the name of a release in the records, and lists the release if it is new. */
+function listRelease(hash: string, checkout: string): string {
+  const known = RELEASES.find(({ commit }) => hash.startsWith(commit));
+  if (known) return known.commit;
+  const commit = runGit(ROOT, 'rev-parse', '--short', hash);
+  const { version } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
+  writeJson('stored/releases.json', [...RELEASES, { commit, version }]);
+  return commit;
+}
+
+async function addEntries(name: string, commit: string, checkout: string): Promise<void> {
+  const { record }: Recorder = await import(`./recorders/${name}.ts`);
+  const items = await record(checkout);
+  const added = selectNewEntries(listEntries(name), commit, items);
+  const lines = added.map((entry) => `${JSON.stringify(entry)}\n`);
+  appendFileSync(locateRecord(`stored/${name}.jsonl`), lines.join(''));
+  console.log(`${name}: ${added.length} of ${items.length} are new.`);
+}
+
+async function recordRelease(
+  revision: string,
+  names: readonly string[],
+  prepared: string | undefined,
+): Promise<void> {
+  const hash = runGit(ROOT, 'rev-parse', '--verify', `${revision}^{commit}`);
+  if (prepared && runGit(prepared, 'rev-parse', 'HEAD') !== hash)
+    refuse(`${prepared} is not a checkout of ${revision}.`);
+  const checkout = prepared ? resolve(prepared) : cloneCommit(hash);
+  try {
+    const commit = listRelease(hash, checkout);
+    for (const name of names) await addEntries(name, commit, checkout);
+  } finally {
+    if (!prepared) rmSync(checkout, { recursive: true });
+  }
+}
+
+async function writeSnapshot(name: string): Promise<void> {
+  const { observe }: Interface = await import(`./interfaces/${name}.ts`);
+  writeJson(`snapshot/${name}.json`, await observe());
+  console.log(`compat/snapshot/${name}.json written.`);
 }
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
-  options: { checkout: { type: 'string' } },
+  options: { checkout: { type: 'string' }, snapshot: { type: 'boolean' } },
 });
-const [commit, ...parts] = positionals;
-if (!commit || parts.some((part) => !PARTS.includes(part))) {
-  console.error(`Usage: npm run record -- <commit> [${PARTS.join('|')} …] [--checkout DIR]`);
-  process.exit(2);
-}
-const checkout = values.checkout ?? cloneCommit(commit);
-try {
-  mkdirSync(join(here, commit), { recursive: true });
-  for (const part of parts.length > 0 ? parts : PARTS) {
-    const { record }: Recorder = await import(`./recorders/${part}.ts`);
-    const path = join(here, commit, `${part}.json`);
-    const recorded = await record(checkout, join(here, commit));
-    const text = typeof recorded === 'string' ? recorded : JSON.stringify(recorded, null, 1);
-    writeFileSync(path, `${text}\n`);
-    console.log(`${path} written.`);
-  }
-} finally {
-  if (!values.checkout && existsSync(checkout)) rmSync(checkout, { recursive: true });
+if (values.snapshot) {
+  for (const name of selectNames(positionals, SNAPSHOTS)) await writeSnapshot(name);
+} else {
+  const [revision = refuse(USAGE), ...names] = positionals;
+  await recordRelease(revision, selectNames(names, RECORDS), values.checkout);
 }

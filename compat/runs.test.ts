@@ -1,6 +1,5 @@
 import { afterAll } from 'vitest';
 import { clearMainLines } from './main-lines.ts';
-import { describeEmbedCodes } from './suites/embed-codes.ts';
 import { describeLinks } from './suites/links.ts';
 import { describeOwnRuns } from './suites/own-runs.ts';
 import { describeScenarios } from './suites/scenarios.ts';
@@ -10,6 +9,5 @@ import { describeTalks } from './suites/talks.ts';
 describeScenarios();
 describeLinks();
 describeOwnRuns();
-describeEmbedCodes();
 describeTalks();
 afterAll(clearMainLines);

@@ -11,7 +11,7 @@ import { listChanges } from './changes.ts';
 import { projectFrame, selectFacts } from './facts/index.ts';
 import type { Facts } from './facts/projection.ts';
 import type { SavedRun } from './recorders/saved-runs.ts';
-import { keepDistinct, RECORDED_RELEASES, type RecordedRelease, readRecord } from './releases.ts';
+import { listEntries } from './records.ts';
 
 /** Runs `lab open` on a file with this content. */
 async function open(content: string) {
@@ -20,8 +20,7 @@ async function open(content: string) {
   return { status, document: stdout && JSON.parse(stdout), error: stderr };
 }
 
-const readSavedRuns = (commit: RecordedRelease): readonly SavedRun[] =>
-  readRecord(commit, 'saved-runs');
+const entries = listEntries<SavedRun>('saved-runs');
 
 /** Projects the frame at which a file opens. */
 async function projectFile(topicId: string, content: string): Promise<Facts> {
@@ -41,30 +40,23 @@ const FRAME_OFFSETS: Readonly<Record<string, number>> = {
 };
 
 /**
- * Facts for a record with only a caption. 6948fc4d saved the same runs, apart from those in
+ * Facts for an entry with only a caption. 6948fc4d saved the same runs, apart from those in
  * `FRAME_OFFSETS`, which end on a direct path.
  */
 function findLaterFacts({ scenario, frame }: SavedRun['file']): object {
-  const sameRun = readSavedRuns('6948fc4d').find(
-    ({ file }) => file.scenario === scenario && file.frame === frame,
+  const sameRun = entries.find(
+    ([commit, key, { file }]) => commit === '6948fc4d' && key === scenario && file.frame === frame,
   );
   const directPath = { relayed: false };
-  return sameRun?.shows ?? { paths: [directPath, directPath] };
+  return sameRun?.[2].shows ?? { paths: [directPath, directPath] };
 }
 
-const savedRuns = keepDistinct(
-  RECORDED_RELEASES.flatMap((commit) =>
-    readSavedRuns(commit).map((run) => ({
-      ...run,
-      commit,
-      offset: FRAME_OFFSETS[`${commit} ${run.file.scenario}`] ?? 0,
-      isCorrected: listChanges(commit, 'savedRuns')
-        .flat()
-        .includes(run.file.scenario as string),
-    })),
-  ),
-  ({ commit: _, ...run }) => run,
-);
+const savedRuns = entries.map(([commit, scenario, run]) => ({
+  ...run,
+  commit,
+  offset: FRAME_OFFSETS[`${commit} ${scenario}`] ?? 0,
+  isCorrected: listChanges(commit, 'savedRuns').flat().includes(scenario),
+}));
 
 describe('saved runs', () => {
   test.each(savedRuns)('of $commit: $file.scenario', async (run) => {
@@ -92,7 +84,7 @@ describe('saved runs', () => {
 });
 
 describe('a file that is no such run is refused with its cause', () => {
-  const [{ file }] = readSavedRuns('c00b88f') as readonly [SavedRun];
+  const [, , { file }] = entries[0]!;
   const text = file.text as string;
   test.each([
     ['an empty file', '', /is no exported run/],
@@ -109,7 +101,7 @@ describe('a file that is no such run is refused with its cause', () => {
       JSON.stringify({
         ...file,
         scenario: 'doctors',
-        text: readSavedRuns('c00b88f')[1]!.file.text,
+        text: entries[1]![2].file.text,
       }),
       /not an action of this figure/,
     ],

@@ -16,19 +16,9 @@ import { loadLevelResult } from '#topics/paxos/figures/level/level-results.ts';
 import { LEVELS } from '#topics/paxos/games/levels.ts';
 import { runInBrowser } from './browser.ts';
 import { createQuestionPlayer } from './question-player.ts';
-import type { RecordedStorage } from './recorders/storage.ts';
-import { keepDistinct, listDistinctRecords } from './releases.ts';
+import { listStored } from './recorders/storage.ts';
 
-const records = listDistinctRecords<RecordedStorage>('6948fc4d', 'storage');
-
-/** Lists the distinct records of one kind of stored data. */
-const listStored = <Kind extends keyof RecordedStorage>(kind: Kind) =>
-  keepDistinct(
-    records.map(([commit, record]) => [commit, record[kind]] as const),
-    ([, stored]) => stored,
-  );
-
-describe.each(listStored('games'))('games that %s has stored', (_, games) => {
+describe.each(listStored('games'))('games that %s has stored', (_, __, games) => {
   test('best results load, and each belongs to a game', () => {
     const keys = topics.flatMap(({ id, challenges = [] }) =>
       challenges.map((challenge) => `${id}/${challenge.id}`),
@@ -61,7 +51,7 @@ describe.each(listStored('games'))('games that %s has stored', (_, games) => {
   });
 });
 
-describe.each(listStored('days'))('days that %s has stored', (_, days) => {
+describe.each(listStored('days'))('days that %s has stored', (_, __, days) => {
   test.each(days)('the result of $date', ({ date, kind, par, browser, value, ...expected }) => {
     const record = runInBrowser(browser, () => loadRecord(parseIsoDay(date)!)).result;
     expect(record).toEqual(value);
@@ -72,7 +62,7 @@ describe.each(listStored('days'))('days that %s has stored', (_, days) => {
   });
 });
 
-describe.each(listStored('progress'))('progress that %s has stored', (_, progress) => {
+describe.each(listStored('progress'))('progress that %s has stored', (_, __, progress) => {
   test('reading progress loads in its order, from storage and from its link', () => {
     const stored = runInBrowser(progress.browser, loadProgress).result;
     const linked = parseProgress(progress.browser.address!.split('#')[1]!);
@@ -104,7 +94,7 @@ describe.each(listStored('progress'))('progress that %s has stored', (_, progres
   });
 });
 
-describe.each(listStored('questions'))('questions that %s has stored', (_, questions) => {
+describe.each(listStored('questions'))('questions that %s has stored', (_, __, questions) => {
   test('a speaker’s questions load', () => {
     const { key, browser, value } = questions;
     const scenario = topics

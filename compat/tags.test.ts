@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { ARTICLE_COMPONENTS, PIECE_COMPONENTS } from '#scripts/narrative/components.ts';
-import { listDistinctEntries } from './releases.ts';
+import type { TagsSnapshot } from './interfaces/tags.ts';
+import { readSnapshot } from './records.ts';
 
-const tags = listDistinctEntries<string[]>('2b10bb44', 'tags');
+const tags = Object.entries(readSnapshot<TagsSnapshot>('tags'));
 
-test.each(tags)('an MDX tag of %s keeps its attributes: %s', (_, key, attributes) => {
+test.each(tags)('the MDX tag “%s” keeps its attributes', (key, attributes) => {
   const [text, tag] = key.split(' ');
   const components = text === 'piece' ? PIECE_COMPONENTS : ARTICLE_COMPONENTS;
-  expect(components[tag!]).toEqual(expect.arrayContaining(attributes));
+  expect(components[tag!]).toEqual(expect.arrayContaining([...attributes]));
 });

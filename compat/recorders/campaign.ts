@@ -1,8 +1,8 @@
 import { importFile } from '#core/testing/import-file.ts';
 import type { LevelResult } from '#topics/paxos/figures/level/level-results.ts';
 import { type BrowserState, runInBrowser } from '../browser.ts';
+import type { Item } from '../records.ts';
 import { visitSite } from '../site-in-browser.ts';
-import { formatJsonLines } from './json-lines.ts';
 
 /** Results of a player of the Paxos campaign. */
 export interface RecordedCampaign {
@@ -38,7 +38,7 @@ async function loadModules(checkout: string) {
   };
 }
 
-export async function record(checkout: string): Promise<string> {
+export async function record(checkout: string): Promise<readonly Item<RecordedCampaign>[]> {
   const code = await loadModules(checkout);
   const play = (plays: readonly Play[]): readonly LevelResult[] =>
     code.LEVELS.map(({ game: { id, par } }, i) => {
@@ -68,6 +68,6 @@ export async function record(checkout: string): Promise<string> {
         marks,
       };
     }
-    return formatJsonLines(players);
+    return Object.entries(players);
   });
 }

@@ -1,6 +1,6 @@
 import { importFile } from '#core/testing/import-file.ts';
 import { type BrowserState, runInBrowser } from '../browser.ts';
-import { formatJsonLines } from './json-lines.ts';
+import type { Item } from '../records.ts';
 
 /** A text on `/yours/`, in each form that a release kept it in. */
 export interface RecordedCase {
@@ -28,7 +28,7 @@ async function loadModules(checkout: string) {
 }
 
 /** Records the sample of each kind, and a short text with each kind as the reader's choice. */
-export async function record(checkout: string): Promise<string> {
+export async function record(checkout: string): Promise<readonly Item<RecordedCase>[]> {
   const code = await loadModules(checkout);
   const inputs = code.TEXT_KINDS.flatMap(({ id, sample }) => [
     { name: id, text: sample, as: null },
@@ -46,5 +46,5 @@ export async function record(checkout: string): Promise<string> {
     const { analysis } = await code.readAnyText(linked.text, linked.as);
     cases[name] = { ...linked, kind: analysis?.kind ?? null, browser: { ...browser, address } };
   }
-  return formatJsonLines(cases);
+  return Object.entries(cases);
 }

@@ -1,6 +1,6 @@
 import { importFile } from '#core/testing/import-file.ts';
 import { type BrowserState, runInBrowser } from '../browser.ts';
-import { formatJsonLines } from './json-lines.ts';
+import type { Item } from '../records.ts';
 
 /** Progress of a reader who has read the whole course, and has won the exercises of some units. */
 export interface RecordedCourse {
@@ -36,7 +36,7 @@ async function loadModules(checkout: string) {
   };
 }
 
-export async function record(checkout: string): Promise<string> {
+export async function record(checkout: string): Promise<readonly Item<RecordedCourse>[]> {
   const here = process.cwd();
   // The table of pages reads the articles by a relative path.
   process.chdir(checkout);
@@ -58,12 +58,13 @@ export async function record(checkout: string): Promise<string> {
     );
     return code.formatProgress(code.addWins(code.loadProgress(), keys, code.loadBestResults()));
   });
-  return formatJsonLines({
+  const course: RecordedCourse = {
     read,
     exercises: Object.fromEntries(keys.map((key) => [key, won.includes(key)])),
     helped,
     place,
     own: { ...browser, address: `/start/#${fragment}` },
     imported: runInBrowser({}, () => code.storeProgress(code.parseProgress(fragment))).browser,
-  } satisfies RecordedCourse);
+  };
+  return [['progress', course]];
 }

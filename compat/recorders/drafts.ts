@@ -1,18 +1,15 @@
 import { importFile } from '#core/testing/import-file.ts';
 import type { Draft } from '#topics/flp/figures/write/drafts.ts';
 import { type BrowserState, runInBrowser } from '../browser.ts';
-import { formatJsonLines } from './json-lines.ts';
+import type { Item } from '../records.ts';
 
-/** A reader's code in one tab of the FLP exercises. */
+/** A reader's code in one tab of the FLP exercises. Its key is the tab's ID. */
 export interface RecordedDraft {
   /** The address is the copied link, which contains the code. */
   readonly browser: BrowserState;
   /** What the release read from the storage. */
   readonly value: Omit<Draft, 'version'>;
 }
-
-/** By the ID of the tab. */
-export type RecordedDrafts = Readonly<Record<string, RecordedDraft>>;
 
 const REPLACED_AT = Date.UTC(2026, 11, 30);
 
@@ -30,7 +27,7 @@ async function loadModules(checkout: string) {
 }
 
 /** Stores an attempt in each tab, replaces it by a solution, and marks every second tab as solved. */
-export async function record(checkout: string): Promise<string> {
+export async function record(checkout: string): Promise<readonly Item<RecordedDraft>[]> {
   const { DraftStore, TABS, exercisePage, formatFragment, isBuiltIn } = await loadModules(checkout);
   const openStore = () =>
     new DraftStore({ getStorage: () => localStorage, now: () => REPLACED_AT, isBuiltIn });
@@ -47,5 +44,5 @@ export async function record(checkout: string): Promise<string> {
     const { version: _, ...value } = runInBrowser(browser, () => openStore().read(tab.id)).result;
     drafts[tab.id] = { browser, value };
   }
-  return formatJsonLines(drafts);
+  return Object.entries(drafts);
 }

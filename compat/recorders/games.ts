@@ -4,25 +4,22 @@ import type * as Slices from '#core/slices.ts';
 import { importFile } from '#core/testing/import-file.ts';
 import type * as Timelines from '#core/timeline.ts';
 import type { Topic } from '#core/topic.ts';
+import type { Item } from '../records.ts';
 
-/** Shared result of a won game: its link, and its number of moves. */
+/** Shared result of a won game: its link, and its number of moves. Its key is `topic/challenge`. */
 export interface RecordedGame {
   readonly link: string;
   readonly moves: number;
   readonly par: number;
 }
 
-/** By topic and game; none where the commit had no games. */
-export type RecordedGames = Readonly<Record<string, readonly RecordedGame[]>>;
-
 /** Number of positions that are solved of a daily game. */
 const DAYS = 3;
 
-export async function record(checkout: string): Promise<RecordedGames> {
+export async function record(checkout: string): Promise<readonly Item<RecordedGame>[]> {
   const load = (path: string) => importFile(checkout, path);
   const { topics }: { topics: readonly Topic[] } = await load('src/catalog/topics.ts');
-  const games: Record<string, readonly RecordedGame[]> = {};
-  if (topics.every(({ challenges = [] }) => challenges.length === 0)) return games;
+  const games: Item<RecordedGame>[] = [];
   const code: ReleaseModules = {
     challenge: await load('src/core/challenge.ts'),
     link: await load('src/core/link.ts'),
@@ -31,8 +28,8 @@ export async function record(checkout: string): Promise<RecordedGames> {
   };
   for (const { id, challenges = [] } of topics) {
     for (const challenge of challenges) {
-      games[`${id}/${challenge.id}`] = await solveChallenge(code, challenge);
-      console.log(`${id}/${challenge.id} solved.`);
+      for (const game of await solveChallenge(code, challenge))
+        games.push([`${id}/${challenge.id}`, game]);
     }
   }
   return games;

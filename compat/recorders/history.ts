@@ -4,8 +4,8 @@ import { FigureView } from '../../e2e/support/site.ts';
 import { DISPLAY_CONTROLS } from '../display-controls.ts';
 import { NAMED_RUNS } from '../own-input.ts';
 import { type PositionFacts, projectPosition } from '../position-facts.ts';
+import type { Item } from '../records.ts';
 import { visitSite } from '../site-in-browser.ts';
-import { formatJsonLines } from './json-lines.ts';
 
 /** An entry of the browser's history, after a reader has used one figure of its page. */
 export interface RecordedEntry {
@@ -67,7 +67,7 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
   ),
 };
 
-export async function record(checkout: string): Promise<string> {
+export async function record(checkout: string): Promise<readonly Item<RecordedEntry>[]> {
   const load = <Module>(path: string): Promise<Module> => importFile(checkout, path);
   const { topics } = await load<typeof import('#catalog/topics.ts')>('src/catalog/topics.ts');
   const { loadPosition } = await load<typeof import('#player/saved-position.ts')>(
@@ -88,6 +88,6 @@ export async function record(checkout: string): Promise<string> {
       const address = page.url().slice(origin.length);
       entries[name] = { topic, figure, address, state, frame: await view.getFrame(), restored };
     }
-    return formatJsonLines(entries);
+    return Object.entries(entries);
   });
 }

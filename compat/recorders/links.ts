@@ -6,10 +6,11 @@ import type * as Timelines from '#core/timeline.ts';
 import type { Topic } from '#core/topic.ts';
 import { projectFrame } from '../facts/index.ts';
 import type { Facts } from '../facts/projection.ts';
+import type { Item } from '../records.ts';
 import { collectValues, createDraw, type Draw, sampleValue } from './sample.ts';
 import { listStageActions } from './stage-actions.ts';
 
-/** A link as a commit wrote it, and what that commit's own code showed there. */
+/** A link as a release wrote it, and what that release showed there. Its key is `topic/scenario`. */
 export interface RecordedLink {
   /** Query string of the link. */
   readonly link: string;
@@ -23,9 +24,6 @@ export interface RecordedLink {
   readonly shows: Facts;
   readonly ends?: Facts;
 }
-
-/** By topic and scenario. */
-export type RecordedLinks = Readonly<Record<string, readonly RecordedLink[]>>;
 
 /** Core modules, imported from the release's checkout. */
 interface ReleaseModules {
@@ -51,7 +49,7 @@ const getActionShape = (action: unknown): string =>
 const getActionType = (action: unknown): string =>
   (action as { readonly type?: string } | null)?.type ?? (action ? 'press' : 'none');
 
-export async function record(checkout: string): Promise<string> {
+export async function record(checkout: string): Promise<readonly Item<RecordedLink>[]> {
   const load = (path: string) => importFile(checkout, path);
   const { topics }: { topics: readonly Topic[] } = await load('src/catalog/topics.ts');
   const code: ReleaseModules = {
@@ -62,18 +60,17 @@ export async function record(checkout: string): Promise<string> {
   const here = process.cwd();
   // A scenario may read a file of the site by a relative path.
   process.chdir(checkout);
-  const lines: string[] = [];
+  const items: Item<RecordedLink>[] = [];
   for (const { id, scenarios } of topics) {
     for (const scenario of scenarios) {
       const links = await recordScenario(code, id, scenario, scenarios).catch((cause: Error) => {
         throw new Error(`The links of ${id}/${scenario.id} cannot be recorded.`, { cause });
       });
-      const rows = links.map((link) => `  ${JSON.stringify(link)}`);
-      lines.push(`${JSON.stringify(`${id}/${scenario.id}`)}: [\n${rows.join(',\n')}\n ]`);
+      for (const link of links) items.push([`${id}/${scenario.id}`, link]);
     }
   }
   process.chdir(here);
-  return `{\n ${lines.join(',\n ')}\n}`;
+  return items;
 }
 
 async function recordScenario(
@@ -132,8 +129,8 @@ async function sampleWhatIfs(
   main: Timelines.Timeline,
   draw: Draw,
 ): Promise<readonly Timelines.Branch[]> {
-  const schema = await loadActionSchema(scenario);
   const { engine } = scenario;
+  const schema = engine.actions;
   const branches = new Map<string, Timelines.Branch>();
   for (let i = 0; i < TRIES; i++) {
     const earlier = [...branches.values()];
@@ -160,12 +157,6 @@ async function sampleWhatIfs(
     }
   }
   return [...branches.values()];
-}
-
-/** Before an engine had its actions' schema, a scenario loaded it. */
-async function loadActionSchema(scenario: Engine.AnyScenario): Promise<v.GenericSchema> {
-  const loaded = scenario as unknown as { actionSchema?: () => Promise<v.GenericSchema> };
-  return (await loaded.actionSchema?.()) ?? scenario.engine.actions;
 }
 
 /**

@@ -4,8 +4,8 @@ import { expect, FigureView } from '../../e2e/support/site.ts';
 import { projectFrame } from '../facts/index.ts';
 import type { Facts } from '../facts/projection.ts';
 import { CUSTOM_RUNS, NAMED_RUNS, type OwnInput } from '../own-input.ts';
+import type { Item } from '../records.ts';
 import { visitSite } from '../site-in-browser.ts';
-import { formatJsonLines } from './json-lines.ts';
 
 /** The copied link to the end of a run that a reader has made from their own input. */
 export interface RecordedOwnRun extends Pick<OwnInput, 'figure' | 'names'> {
@@ -41,7 +41,7 @@ async function copyLinkToEnd(figure: FigureView): Promise<URL> {
   return new URL(await field.inputValue());
 }
 
-export async function record(checkout: string): Promise<string> {
+export async function record(checkout: string): Promise<readonly Item<RecordedOwnRun>[]> {
   const code = await loadModules(checkout);
   return visitSite(checkout, async (page, origin) => {
     const runs: Record<string, RecordedOwnRun> = {};
@@ -64,6 +64,6 @@ export async function record(checkout: string): Promise<string> {
         shows: projectFrame(topic, scenario, code.getBranch(timeline, branch).frames[frame]!),
       };
     }
-    return formatJsonLines(runs);
+    return Object.entries(runs);
   });
 }

@@ -1,13 +1,13 @@
-import { globSync, readFileSync } from 'node:fs';
-import { join, sep } from 'node:path';
 import { importFile } from '#core/testing/import-file.ts';
 import { withGlobals } from '../browser.ts';
-import { buildSite, type Mount, parseGame, parseMounts } from '../built-site.ts';
+import { type Mount, parseGame, parseMounts, readPages } from '../built-site.ts';
 import { createQuestionPlayer } from '../question-player.ts';
-import { formatJsonLines } from './json-lines.ts';
+import type { Item } from '../records.ts';
 
 /** A figure of a page, with the run that it shows unless a link names another. */
 export interface RecordedFigure {
+  /** ID of the element. */
+  readonly id: string;
   /** As `topic/scenario`. */
   readonly scenario: string;
   /** Query string and fragment that “Copy link” wrote at `frame`. */
@@ -15,15 +15,11 @@ export interface RecordedFigure {
   readonly frame: number;
 }
 
-export interface RecordedPage {
-  /** By element ID. */
-  readonly figures?: Readonly<Record<string, RecordedFigure>>;
-  /** As `topic/challenge`. The links of a game name neither. */
-  readonly game?: string;
-}
-
-/** By path. Embed pages have their scenario in the path, and are not listed. */
-export type RecordedPages = Readonly<Record<string, RecordedPage>>;
+/**
+ * A figure of a page, or its game as `topic/challenge`, which the game's links do not name. The key
+ * is the page's path. An embed page has its scenario in the path, and is not listed.
+ */
+export type PageContent = RecordedFigure | { readonly game: string };
 
 async function loadModules(checkout: string) {
   const load = <Module>(path: string): Promise<Module> => importFile(checkout, path);
@@ -55,28 +51,22 @@ async function recordFigure(
   const { search, hash } = new URL(
     withGlobals(page, () => code.getFrameLink(player, topic, id, null, scenarios))!,
   );
-  return { scenario: `${topic}/${scenario}`, link: `${search}${hash}`, frame };
+  return { id, scenario: `${topic}/${scenario}`, link: `${search}${hash}`, frame };
 }
 
-export async function record(checkout: string): Promise<string> {
-  const root = buildSite(checkout);
+export async function record(checkout: string): Promise<readonly Item<PageContent>[]> {
+  const pages = readPages(checkout);
   const code = await loadModules(checkout);
-  const pages: Record<string, RecordedPage> = {};
+  const items: Item<PageContent>[] = [];
   const here = process.cwd();
   // A scenario may read a file of the site by a relative path.
   process.chdir(checkout);
-  const files = globSync('**/index.html', { cwd: root }).map((file) => file.replaceAll(sep, '/'));
-  for (const file of files.toSorted()) {
-    if (file.startsWith('embed/')) continue;
-    const path = `/${file.replace('index.html', '')}`;
-    const html = readFileSync(join(root, file), 'utf8');
-    const figures: Record<string, RecordedFigure> = {};
+  for (const { path, html } of pages) {
     for (const mount of parseMounts(html))
-      figures[mount.id] = await recordFigure(code, path, mount);
+      items.push([path, await recordFigure(code, path, mount)]);
     const game = parseGame(html);
-    if (Object.keys(figures).length > 0) pages[path] = { figures };
-    if (game) pages[path] = { ...pages[path], game };
+    if (game) items.push([path, { game }]);
   }
   process.chdir(here);
-  return formatJsonLines(pages);
+  return items;
 }

@@ -1,7 +1,7 @@
 import type { SavedGame } from '#player/game/saved-game.ts';
 import { expect } from '../../e2e/support/site.ts';
+import type { Item } from '../records.ts';
 import { visitSite } from '../site-in-browser.ts';
-import { formatJsonLines } from './json-lines.ts';
 
 /** The history entry of a game's page, after the reader has followed some hints. */
 export interface RecordedSavedGame {
@@ -12,7 +12,7 @@ export interface RecordedSavedGame {
 const PAGES = ['/play/paxos/nobody-asks/', '/play/flp/never-let-it-decide/'];
 const MOVES = 2;
 
-export const record = (checkout: string): Promise<string> =>
+export const record = (checkout: string): Promise<readonly Item<RecordedSavedGame>[]> =>
   visitSite(checkout, async (page) => {
     const games: Record<string, RecordedSavedGame> = {};
     const press = (name: string): Promise<void> =>
@@ -29,5 +29,5 @@ export const record = (checkout: string): Promise<string> =>
       }
       games[path] = { state: await page.evaluate(() => history.state), moves: MOVES };
     }
-    return formatJsonLines(games);
+    return Object.entries(games);
   });

@@ -3,12 +3,13 @@ import { importFile } from '#core/testing/import-file.ts';
 import type { Player } from '#player/player.svelte.ts';
 import { projectFrame } from '../facts/index.ts';
 import type { Facts } from '../facts/projection.ts';
+import type { Item } from '../records.ts';
 
 /** A file that “Export run as JSON” saves in a release, and what the release shows of it. */
 export interface SavedRun {
   /** The file, without its lists of all actions and frames, which its text stands for. */
   readonly file: Readonly<Record<string, unknown>>;
-  /** Facts of the file's frame. Records up to c00b88f have its caption instead. */
+  /** Facts of the file's frame. Entries up to c00b88f have its caption instead. */
   readonly shows?: Facts;
   readonly caption?: string;
   /** Number of the last frame. */
@@ -62,7 +63,7 @@ async function loadModules(checkout: string) {
   };
 }
 
-export async function record(checkout: string): Promise<string> {
+export async function record(checkout: string): Promise<readonly Item<SavedRun>[]> {
   const { topics, pieces, openTimeline, takeAction, getBranch, exportRun } =
     await loadModules(checkout);
   const save = async (topic: string, scenario: AnyScenario, actions: number): Promise<SavedRun> => {
@@ -93,5 +94,5 @@ export async function record(checkout: string): Promise<string> {
     for (const [first] of Map.groupBy(scenarios, ({ engine }) => engine).values())
       saved.push(await save(listedIn, first!, PIECE_ACTIONS));
   }
-  return `[\n ${saved.map((run) => JSON.stringify(run)).join(',\n ')}\n]`;
+  return saved.map((run) => [run.file.scenario as string, run]);
 }

@@ -1,19 +1,11 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { importFile } from '#core/testing/import-file.ts';
-import { buildSite, parseMounts } from '../built-site.ts';
 import { projectFrame } from '../facts/index.ts';
 import type { Facts } from '../facts/projection.ts';
 import { fingerprint } from '../fingerprint.ts';
-import { formatJsonLines } from './json-lines.ts';
+import type { Item } from '../records.ts';
 
-/** The main line and the embed page of a scenario. */
+/** The main line of a scenario. Its key is `topic/scenario`. */
 export interface RecordedScenario {
-  /** Size in CSS pixels that oEmbed stated. The Embed panel's iframe had the same height. */
-  readonly width: number;
-  readonly height: number;
-  /** Index of the frame that the embed page shows without parameters. */
-  readonly opening: number;
   /** Number of frames. */
   readonly length: number;
   /** Frame index by label. */
@@ -26,9 +18,6 @@ export interface RecordedScenario {
   readonly fingerprints: string;
 }
 
-/** By `topic/scenario`. */
-export type RecordedScenarios = Readonly<Record<string, RecordedScenario>>;
-
 async function loadModules(checkout: string) {
   const load = <Module>(path: string): Promise<Module> => importFile(checkout, path);
   return {
@@ -38,9 +27,7 @@ async function loadModules(checkout: string) {
   };
 }
 
-export async function record(checkout: string): Promise<string> {
-  const root = buildSite(checkout);
-  const read = (path: string) => readFileSync(join(root, path), 'utf8');
+export async function record(checkout: string): Promise<readonly Item<RecordedScenario>[]> {
   const { topics, loadConfig, openTimeline, labelFrames } = await loadModules(checkout);
   const recorded: Record<string, RecordedScenario> = {};
   const here = process.cwd();
@@ -54,11 +41,7 @@ export async function record(checkout: string): Promise<string> {
       const facts = frames.map((frame) => projectFrame(topic, scenario, frame));
       const labels = labelFrames(scenario, frames);
       const notable = [...Object.values(labels), frames.length - 1];
-      const { width, height } = JSON.parse(read(`oembed/${key}.json`));
       recorded[key] = {
-        width,
-        height,
-        opening: parseMounts(read(`embed/${key}/index.html`))[0]!.frame,
         length: frames.length,
         labels,
         facts: Object.fromEntries(notable.map((index) => [index, facts[index]!])),
@@ -68,5 +51,5 @@ export async function record(checkout: string): Promise<string> {
     }
   }
   process.chdir(here);
-  return formatJsonLines(recorded);
+  return Object.entries(recorded);
 }

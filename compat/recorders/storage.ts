@@ -6,7 +6,7 @@ import type { DayRecord } from '#site/today/records.ts';
 import type { KindId } from '#site/today/schedule.ts';
 import { type BrowserState, runInBrowser } from '../browser.ts';
 import { createQuestionPlayer } from '../question-player.ts';
-import { formatJsonLines } from './json-lines.ts';
+import { type Entry, type Item, listEntries } from '../records.ts';
 
 /** State that a release left in a browser, and what the release read from it. */
 interface Stored<Value> {
@@ -30,6 +30,12 @@ export interface RecordedStorage {
   readonly progress: Stored<Progress>;
   readonly questions: Stored<readonly PosedQuestion[]> & { readonly key: string };
 }
+
+/** Lists the entries of one kind of stored data. */
+export const listStored = <Kind extends keyof RecordedStorage>(
+  kind: Kind,
+): readonly Entry<RecordedStorage[Kind]>[] =>
+  listEntries<RecordedStorage[Kind]>('storage').filter(([, key]) => key === kind);
 
 type ReleaseModules = Awaited<ReturnType<typeof loadModules>>;
 
@@ -150,13 +156,13 @@ function recordQuestions(code: ReleaseModules): RecordedStorage['questions'] {
   return { key, ...stored };
 }
 
-export async function record(checkout: string): Promise<string> {
+export async function record(checkout: string): Promise<readonly Item[]> {
   const here = process.cwd();
   // The table of pages reads the articles by a relative path.
   process.chdir(checkout);
   const code = await loadModules(checkout);
   process.chdir(here);
-  return formatJsonLines({
+  return Object.entries({
     games: recordGames(code),
     days: recordDays(code),
     progress: recordProgress(code),

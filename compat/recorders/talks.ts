@@ -5,8 +5,8 @@ import type { Slide } from '#player/talk/talk.ts';
 import type { BrowserState } from '../browser.ts';
 import { projectFrame } from '../facts/index.ts';
 import type { Facts } from '../facts/projection.ts';
+import type { Item } from '../records.ts';
 import { visitSite } from '../site-in-browser.ts';
-import { formatJsonLines } from './json-lines.ts';
 import { collectOwnTalk } from './own-talk.ts';
 
 /** A downloaded talk, and what the release shows of it. */
@@ -90,7 +90,7 @@ async function copyLecture(page: Page): Promise<BrowserState> {
   return readStorage(page);
 }
 
-export async function record(checkout: string): Promise<string> {
+export async function record(checkout: string): Promise<readonly Item<RecordedTalk>[]> {
   const code = await loadModules(checkout);
   return visitSite(checkout, async (page, origin) => {
     await collectOwnTalk(page);
@@ -106,6 +106,6 @@ export async function record(checkout: string): Promise<string> {
       const address = page.url().slice(origin.length);
       talks[slug] = { ...lecture, address, browser: await copyLecture(page) };
     }
-    return formatJsonLines(talks);
+    return Object.entries(talks);
   });
 }

@@ -5,15 +5,12 @@ import { findScenarioChange } from '../changes.ts';
 import { projectFrame, selectFacts } from '../facts/index.ts';
 import { loadMainLine } from '../main-lines.ts';
 import type { RecordedOwnRun } from '../recorders/own-runs.ts';
-import { listDistinctEntries } from '../releases.ts';
+import { listEntries } from '../records.ts';
 
 /** Declares the tests that a link with a reader's own input opens their run. */
 export function describeOwnRuns(): void {
   describe('a link with own input', () => {
-    const runs = listDistinctEntries<RecordedOwnRun>('f823c6ab', 'own-runs', ([commit, , run]) => [
-      run,
-      findScenarioChange(commit, run.scenario),
-    ]);
+    const runs = listEntries<RecordedOwnRun>('own-runs');
 
     test.each(runs)('of %s: %s', async (commit, _, { scenario: key, address, frame, shows }) => {
       const base = await loadMainLine(key);

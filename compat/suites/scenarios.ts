@@ -1,15 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { pieces } from '#catalog/pieces.ts';
-import { labelFrames, resolveFrame } from '#core/timeline.ts';
-import { createInvitation } from '#player/invitation.ts';
+import { labelFrames } from '#core/timeline.ts';
 import { findScenarioChange } from '../changes.ts';
 import { projectFrame, selectFacts } from '../facts/index.ts';
 import { fingerprint } from '../fingerprint.ts';
 import { loadMainLine } from '../main-lines.ts';
-import type { RecordedScenario, RecordedScenarios } from '../recorders/scenarios.ts';
-import { listDistinctEntries, listReleasesFrom, readRecord } from '../releases.ts';
+import type { RecordedScenario } from '../recorders/scenarios.ts';
+import { groupEntries } from '../records.ts';
 
-/** Computes the present main line of a scenario, with the facts and labels that a record has. */
+/** Computes the present main line of a scenario, with the facts and labels that an entry has. */
 async function describeRun(key: string, recorded: RecordedScenario) {
   const timeline = await loadMainLine(key);
   const { scenario } = timeline;
@@ -17,58 +16,62 @@ async function describeRun(key: string, recorded: RecordedScenario) {
   const [topic, keys] = [key.split('/')[0]!, recorded.keys.split(' ')];
   const facts = frames.map((frame) => selectFacts(projectFrame(topic, scenario, frame), keys));
   const labels = Object.entries(labelFrames(scenario, frames));
-  const resolve = (frame: number | string) => resolveFrame(timeline, 0, String(frame));
   return {
     facts,
     fingerprints: facts.map(fingerprint),
     labels: Object.fromEntries(labels.filter(([label]) => Object.hasOwn(recorded.labels, label))),
-    opening: createInvitation(scenario, frames.length - 1, resolve).from,
   };
 }
 
-/** Declares the tests that each released scenario has its run, labels and opening frame. */
+type Run = Awaited<ReturnType<typeof describeRun>>;
+
+const getFingerprint = ({ fingerprints, labels }: Run): string =>
+  fingerprint([fingerprints, labels]);
+
+function expectRecordedRun(run: Run, recorded: RecordedScenario, hint: string): void {
+  const { facts, fingerprints, labels } = run;
+  expect(labels, `frames of the labels ${hint}`).toEqual(recorded.labels);
+  expect(facts.length, `number of frames ${hint}`).toBe(recorded.length);
+  for (const [index, expected] of Object.entries(recorded.facts))
+    expect(facts[Number(index)], `facts of frame ${index} ${hint}`).toEqual(expected);
+  const changed = recorded.fingerprints
+    .split(' ')
+    .flatMap((each, index) => (each === fingerprints[index] ? [] : [index]));
+  expect(changed, `frames with other facts ${hint}`).toEqual([]);
+}
+
+/** Declares the tests that each released scenario has its run and its labels. */
 export function describeScenarios(): void {
   describe('scenarios', () => {
-    // Only a browser checks the height.
-    const entries = listDistinctEntries<RecordedScenario>(
-      '176f4ba2',
-      'scenarios',
-      ([commit, key, { height: _, ...run }]) => [run, findScenarioChange(commit, key)],
-    );
+    const scenarios = groupEntries<RecordedScenario>('scenarios');
 
-    test.each(entries)('of %s: %s', async (commit, key, recorded) => {
-      const { facts, fingerprints, labels, opening } = await describeRun(key, recorded);
-      const change = findScenarioChange(commit, key);
-      expect(Object.keys(labels).sort(), 'labels').toEqual(Object.keys(recorded.labels).sort());
-      expect(opening, 'opening frame').toBe(change?.opening ?? recorded.opening);
-      // Equal facts in all frames would fit any other run of this length.
-      expect(
-        new Set(fingerprints).size,
-        'frames that the projection distinguishes',
-      ).toBeGreaterThan(Math.min(1, facts.length - 1));
-
-      const ofRun = fingerprint([fingerprints, labels]);
-      if (change) return expect(ofRun, 'fingerprint of the corrected run').toBe(change.fingerprint);
-      const name = (subject: string) => `${subject} (the run's fingerprint is ${ofRun})`;
-      expect(labels, name('frames of the labels')).toEqual(recorded.labels);
-      expect(facts.length, name('number of frames')).toBe(recorded.length);
-      for (const [index, expected] of Object.entries(recorded.facts)) {
-        expect(facts[Number(index)], name(`facts of frame ${index}`)).toEqual(expected);
+    test.each([...scenarios])('%s', async (key, entries) => {
+      // The newest entry has the most facts and labels, so a correction is stated in its terms.
+      const lastCorrected = entries.findLast(([commit]) => findScenarioChange(commit, key));
+      for (const entry of entries.toReversed()) {
+        const [commit, , recorded] = entry;
+        const run = await describeRun(key, recorded);
+        const labels = Object.keys(recorded.labels).sort();
+        expect(Object.keys(run.labels).sort(), `labels of ${commit}`).toEqual(labels);
+        // Equal facts in all frames would fit any other run of this length.
+        expect(
+          new Set(run.fingerprints).size,
+          'frames that the projection distinguishes',
+        ).toBeGreaterThan(Math.min(1, run.facts.length - 1));
+        const corrected = findScenarioChange(commit, key);
+        const hint = `of ${commit} (the run's fingerprint is ${getFingerprint(run)})`;
+        if (!corrected) expectRecordedRun(run, recorded, hint);
+        else if (entry === lastCorrected) expect(getFingerprint(run)).toBe(corrected);
       }
-      const changed = recorded.fingerprints
-        .split(' ')
-        .flatMap((each, index) => (each === fingerprints[index] ? [] : [index]));
-      expect(changed, name('frames with other facts')).toEqual([]);
     });
 
-    test.each(listReleasesFrom('176f4ba2'))('of %s differ within each piece', (commit) => {
-      const scenarios = readRecord<RecordedScenarios>(commit, 'scenarios');
+    test('differ within each piece', () => {
       const alike = pieces.flatMap(({ listedIn, scenarios: own }) => {
-        const keys = own.map(({ id }) => `${listedIn}/${id}`).filter((key) => key in scenarios);
-        const groups = Map.groupBy(keys, (key) => scenarios[key]!.fingerprints);
+        const newest = own.flatMap(({ id }) => scenarios.get(`${listedIn}/${id}`)?.slice(-1) ?? []);
+        const groups = Map.groupBy(newest, ([, , { fingerprints }]) => fingerprints);
         return [...groups.values()].filter(({ length }) => length > 1);
       });
-      expect(alike).toEqual([]);
+      expect(alike.map((group) => group.map(([, key]) => key))).toEqual([]);
     });
   });
 }

@@ -10,14 +10,14 @@ import { findScenarioChange } from '../changes.ts';
 import { projectFrame, selectFacts } from '../facts/index.ts';
 import { loadMainLine } from '../main-lines.ts';
 import type { RecordedStop, RecordedTalk } from '../recorders/talks.ts';
-import { listDistinctEntries, type RecordedRelease } from '../releases.ts';
+import { listEntries } from '../records.ts';
 
 /** Reads the data of a recorded file without the code that is tested. */
 const readData = (html: string): Talk =>
   JSON.parse(parse(html).getElementById('talk-data')!.rawText);
 
 async function expectStops(
-  commit: RecordedRelease,
+  commit: string,
   figure: SlideFigure,
   stops: readonly RecordedStop[],
 ): Promise<void> {
@@ -40,7 +40,7 @@ async function expectStops(
 /** Declares the tests that stored and downloaded talks open whole. */
 export function describeTalks(): void {
   describe('talks', () => {
-    const talks = listDistinctEntries<RecordedTalk>('2b10bb44', 'talks');
+    const talks = listEntries<RecordedTalk>('talks');
     const stored = talks.filter(([, , { browser }]) => browser);
 
     test.each(talks)('downloaded from %s: %s', async (commit, _, { html, stops }) => {

@@ -1,13 +1,11 @@
-import { observeCommand } from '../../compat/recorders/site-commands.ts';
-import { listDistinctEntries } from '../../compat/releases.ts';
+import { observeCommand } from '../../compat/interfaces/site-commands.ts';
+import { readSnapshot } from '../../compat/records.ts';
 import { expect, browserlessTest as test } from '../support/site.ts';
 
-const outcomes = listDistinctEntries<Record<string, unknown>>('2b10bb44', 'site-commands');
+const outcomes = readSnapshot<Record<string, Record<string, unknown>>>('site-commands');
 
 // One test, so that only one worker loads the commands of all topics.
-test('serve and export do what they did in each release', async () => {
-  for (const [commit, line, outcome] of outcomes)
-    expect
-      .soft(await observeCommand(process.cwd(), line), `${commit}: ${line}`)
-      .toMatchObject(outcome);
+test('serve and export do what the snapshot says', async () => {
+  for (const [line, outcome] of Object.entries(outcomes))
+    expect.soft(await observeCommand(line), line).toMatchObject(outcome);
 });

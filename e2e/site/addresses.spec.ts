@@ -3,24 +3,13 @@ import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
 import { THOROUGH } from '#core/testing/thorough.ts';
 import { getScenario, getSimulatorPath, type Topic } from '#core/topic.ts';
-import { type GroupedAddresses, listAddresses } from '../../compat/addresses.ts';
 import { parseMounts } from '../../compat/built-site.ts';
-import { keepDistinct, RECORDED_RELEASES, readRecord } from '../../compat/releases.ts';
+import type { FigureScenario } from '../../compat/recorders/figure-scenarios.ts';
+import { groupEntries, listEntries } from '../../compat/records.ts';
 import { parseRedirects, resolveRedirect } from '../../src/cli/server/redirects-file.ts';
 import { getBuiltFile } from '../support/built-site.ts';
 import { loadRun } from '../support/runs.ts';
 import { browserlessTest, expect, sharedPageTest as test } from '../support/site.ts';
-
-/** Record of `npm run record -- <commit> addresses`. */
-interface AddressRecord {
-  readonly addresses: GroupedAddresses;
-  /** IDs that links point at, by page. */
-  readonly hashes: Readonly<Record<string, string>>;
-  /** Scenarios that a figure could show, by page and by the figures' ids. */
-  readonly runs: Readonly<Record<string, Readonly<Record<string, string>>>>;
-}
-
-const records = RECORDED_RELEASES.map((commit) => readRecord<AddressRecord>(commit, 'addresses'));
 
 const textAt = (address: string) => readFileSync(getBuiltFile(address), 'utf8');
 const redirects = parseRedirects(textAt('/_redirects'));
@@ -42,15 +31,6 @@ function findFault(address: string): string | null {
   return shown === `${own}/${id}` ? null : `shows ${own}/${id}`;
 }
 
-/** Each pair of a figure and a scenario that a release's links could open on a page. */
-const listPairs = ({ runs }: AddressRecord) =>
-  Object.entries(runs).flatMap(([page, figures]) =>
-    Object.entries(figures).flatMap(([ids, scenarios]) =>
-      ids
-        .split(' ')
-        .flatMap((figure) => scenarios.split(' ').map((scenario) => ({ page, figure, scenario }))),
-    ),
-  );
 /** An article, and then perhaps another page, on a busy machine. */
 const NAVIGATION_TIMEOUT = { timeout: 20_000 };
 
@@ -63,22 +43,23 @@ function getTopic(page: string): Topic {
   )!;
 }
 
-const pairs = keepDistinct(records.flatMap(listPairs), (pair) => pair);
+const pairs = listEntries<FigureScenario>('figure-scenarios').map(([, page, pair]) => ({
+  page,
+  ...pair,
+}));
 
 browserlessTest('every released address is answered with what it stood for', () => {
-  const lists = records.map(({ addresses }) => listAddresses(addresses));
-  for (const { length } of lists) expect(length).toBeGreaterThan(1000);
-  const faults = [...new Set(lists.flat())].map(
-    (address) => [address, findFault(address)] as const,
-  );
+  const addresses = listEntries('addresses').map(([, address]) => address);
+  expect(addresses.length).toBeGreaterThan(1000);
+  const faults = addresses.map((address) => [address, findFault(address)] as const);
   expect(faults.filter(([, fault]) => fault !== null)).toEqual([]);
 });
 
 browserlessTest('every released hash is an element of its page', () => {
-  const entries = records.flatMap(({ hashes }) => Object.entries(hashes));
-  const gone = [...Map.groupBy(entries, ([page]) => page)].flatMap(([page, own]) => {
+  const gone = [...groupEntries<string>('anchors')].flatMap(([page, entries]) => {
     const html = textAt(page);
-    return [...new Set(own.flatMap(([, ids]) => ids.split(' ')))]
+    return entries
+      .map(([, , id]) => id)
       .filter((id) => html.split(` id="${id}"`).length !== 2)
       .map((id) => `${page}#${id}`);
   });

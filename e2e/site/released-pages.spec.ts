@@ -2,16 +2,9 @@ import type { Page } from '@playwright/test';
 import { parse } from 'node-html-parser';
 import type { FrameChange } from '#player/figure-events.ts';
 import { parseGame, parseMounts } from '../../compat/built-site.ts';
-import { findScenarioChange } from '../../compat/changes.ts';
-import type { RecordedGames } from '../../compat/recorders/games.ts';
-import type { RecordedPage } from '../../compat/recorders/pages.ts';
-import type { RecordedScenarios } from '../../compat/recorders/scenarios.ts';
-import {
-  keepDistinct,
-  listDistinctEntries,
-  listDistinctRecords,
-  readRecord,
-} from '../../compat/releases.ts';
+import type { RecordedGame } from '../../compat/recorders/games.ts';
+import type { PageContent } from '../../compat/recorders/pages.ts';
+import { groupEntries, listEntries } from '../../compat/records.ts';
 import { mentions } from '../support/facts.ts';
 import { expectOutcome } from '../support/game.ts';
 import { readBuiltPage, resolveLink } from '../support/released-link.ts';
@@ -38,12 +31,9 @@ const AREA = 'released links to pages';
 /** A page, and then perhaps another, on a busy machine. */
 const NAVIGATION_TIMEOUT = { timeout: 20_000 };
 
-const pages = listDistinctEntries<RecordedPage>('176f4ba2', 'pages');
-const figures = keepDistinct(
-  pages.flatMap(([commit, path, page]) =>
-    Object.entries(page.figures ?? {}).map(([id, figure]) => ({ commit, path, id, ...figure })),
-  ),
-  ({ commit: _, ...figure }) => figure,
+const pages = listEntries<PageContent>('pages');
+const figures = pages.flatMap(([commit, path, content]) =>
+  'game' in content ? [] : [{ commit, path, ...content }],
 );
 const figuresByPage = Map.groupBy(figures, ({ path }) => path);
 
@@ -129,25 +119,14 @@ for (const [path, own] of figuresByPage) {
   }
 }
 
-for (const [commit, path, { game }] of pages) {
-  if (!game || (parseGame(readBuiltPage(path)) === game && !path.startsWith(SAMPLED_GAMES)))
-    continue;
+for (const [commit, path, content] of pages) {
+  if (!('game' in content)) continue;
+  const { game } = content;
+  if (parseGame(readBuiltPage(path)) === game && !path.startsWith(SAMPLED_GAMES)) continue;
   sharedPageTest(`${path} of ${commit} replays a result of ${game}`, async ({ page }) => {
-    const { link, moves } = readRecord<RecordedGames>(commit, 'games')[game]![0]!;
+    const [, , { link, moves }] = groupEntries<RecordedGame>('games').get(game)![0]!;
     await page.goto(`${path}?${link}`);
     await expectOutcome(page, 'shared', NAVIGATION_TIMEOUT.timeout);
     await expect(page.locator('.game-caption')).toHaveText(mentions(moves));
   });
 }
-
-browserlessTest('every released embed page opens at its released frame', () => {
-  const openings = new Map<string, number>();
-  for (const [commit, scenarios] of listDistinctRecords<RecordedScenarios>('176f4ba2', 'scenarios'))
-    for (const [key, { opening }] of Object.entries(scenarios))
-      openings.set(key, findScenarioChange(commit, key)?.opening ?? opening);
-  const moved = [...openings].flatMap(([key, opening]) => {
-    const frame = parseMounts(readBuiltPage(`/embed/${key}/`))[0]?.frame;
-    return frame === opening ? [] : [`${key} opens at ${frame} instead of ${opening}`];
-  });
-  expect(moved).toEqual([]);
-});

@@ -1,14 +1,11 @@
 import { DISPLAY_CONTROLS } from '../../compat/display-controls.ts';
 import type { RecordedEntry } from '../../compat/recorders/history.ts';
 import type { RecordedOwnRun } from '../../compat/recorders/own-runs.ts';
-import { keepDistinct, listDistinctEntries } from '../../compat/releases.ts';
+import { keepDistinct, listEntries } from '../../compat/records.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 import { tagPage } from '../support/tags.ts';
 
-const entries = keepDistinct(
-  listDistinctEntries<RecordedEntry>('2b10bb44', 'history'),
-  ([, , { address }]) => address,
-);
+const entries = keepDistinct(listEntries<RecordedEntry>('history'), ([, , { address }]) => address);
 
 for (const [commit, name, { address, figure: id, frame }] of entries) {
   const [path, query] = address.split('?');
@@ -24,7 +21,7 @@ for (const [commit, name, { address, figure: id, frame }] of entries) {
 }
 
 // `compat/` checks the facts of these runs, and of those without names.
-for (const [commit, name, run] of listDistinctEntries<RecordedOwnRun>('f823c6ab', 'own-runs')) {
+for (const [commit, name, run] of listEntries<RecordedOwnRun>('own-runs')) {
   const { address, figure: id, frame, names } = run;
   if (names.length === 0) continue;
   test(

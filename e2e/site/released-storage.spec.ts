@@ -1,59 +1,46 @@
 import { LEVEL_LINKS, type RecordedCampaign } from '../../compat/recorders/campaign.ts';
 import type { RecordedCase } from '../../compat/recorders/cases.ts';
 import type { RecordedCourse } from '../../compat/recorders/course.ts';
-import type { RecordedDrafts } from '../../compat/recorders/drafts.ts';
+import type { RecordedDraft } from '../../compat/recorders/drafts.ts';
 import type { RecordedSavedGame } from '../../compat/recorders/saved-games.ts';
-import type { RecordedStorage } from '../../compat/recorders/storage.ts';
-import {
-  keepDistinct,
-  listDistinctEntries,
-  listDistinctRecords,
-  listReleasesFrom,
-  readRecord,
-} from '../../compat/releases.ts';
+import { listStored } from '../../compat/recorders/storage.ts';
+import { groupEntries, listEntries } from '../../compat/records.ts';
 import { expect, sharedPageTest, test } from '../support/site.ts';
 import { tagPage } from '../support/tags.ts';
 
 // Keys and names that only a page's own scripts know. `compat/` tests the formats.
-const states = keepDistinct(
-  listReleasesFrom('6948fc4d').map((commit) => {
-    const { days, progress } = readRecord<RecordedStorage>(commit, 'storage');
-    const { plug } = readRecord<Record<'plug', RecordedCase>>(commit, 'cases');
-    return { commit, progress, plug, won: days.find(({ squares }) => squares !== null)! };
-  }),
-  ({ progress, plug, won }) => [Object.keys(progress.browser.localStorage!), plug, won],
-);
+test('pages read what a release has left in a browser', async ({ page }) => {
+  const [, , progress] = listStored('progress')[0]!;
+  const [, , days] = listStored('days')[0]!;
+  const [, , plug] = groupEntries<RecordedCase>('cases').get('plug')![0]!;
+  const won = days.find(({ squares }) => squares !== null)!;
+  await page.goto(progress.browser.address!);
+  await expect
+    .poll(() => page.evaluate(() => localStorage.getItem('progress')))
+    .toBe(progress.browser.localStorage!.progress);
 
-for (const { commit, progress, plug, won } of states) {
-  test(`pages read what ${commit} has left in a browser`, async ({ page }) => {
-    await page.goto(progress.browser.address!);
-    await expect
-      .poll(() => page.evaluate(() => localStorage.getItem('progress')))
-      .toBe(progress.browser.localStorage!.progress);
+  await page.goto('/yours/');
+  const { case: _, ...field } = plug.browser.sessionStorage!;
+  await page.addInitScript(
+    ([local, session]) => {
+      Object.assign(localStorage, local);
+      Object.assign(sessionStorage, session);
+    },
+    [{ ...won.browser.localStorage, theme: 'dark' }, field],
+  );
+  await page.reload();
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  // The field hydrates at the first input.
+  await page.keyboard.press('Tab');
+  await expect(page.getByLabel('What your system printed')).toHaveValue(plug.text);
 
-    await page.goto('/yours/');
-    const { case: _, ...field } = plug.browser.sessionStorage!;
-    await page.addInitScript(
-      ([local, session]) => {
-        Object.assign(localStorage, local);
-        Object.assign(sessionStorage, session);
-      },
-      [{ ...won.browser.localStorage, theme: 'dark' }, field],
-    );
-    await page.reload();
-    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-    // The field hydrates at the first input.
-    await page.keyboard.press('Tab');
-    await expect(page.getByLabel('What your system printed')).toHaveValue(plug.text);
+  // The fake clock comes last, since it hides the type of a navigation.
+  await page.clock.setFixedTime(new Date(`${won.date}T12:00`));
+  await page.reload();
+  await expect(page.locator('html')).toHaveAttribute('data-played');
+});
 
-    // The fake clock comes last, since it hides the type of a navigation.
-    await page.clock.setFixedTime(new Date(`${won.date}T12:00`));
-    await page.reload();
-    await expect(page.locator('html')).toHaveAttribute('data-played');
-  });
-}
-
-for (const [commit, course] of listDistinctRecords<RecordedCourse>('6b1e12dd', 'course')) {
+for (const [commit, , course] of listEntries<RecordedCourse>('course')) {
   sharedPageTest(`the course shows the progress in a link of ${commit}`, async ({ page }) => {
     const won = Object.keys(course.exercises).filter((key) => course.exercises[key]);
     await page.goto(course.own.address!);
@@ -65,10 +52,7 @@ for (const [commit, course] of listDistinctRecords<RecordedCourse>('6b1e12dd', '
   });
 }
 
-for (const [commit, name, { browser, marks }] of listDistinctEntries<RecordedCampaign>(
-  'f823c6ab',
-  'campaign',
-)) {
+for (const [commit, name, { browser, marks }] of listEntries<RecordedCampaign>('campaign')) {
   sharedPageTest(
     `the ending shows the ${name} campaign of ${commit}`,
     { tag: '@paxos' },
@@ -84,10 +68,7 @@ for (const [commit, name, { browser, marks }] of listDistinctEntries<RecordedCam
   );
 }
 
-for (const [commit, path, { state, moves }] of listDistinctEntries<RecordedSavedGame>(
-  'f823c6ab',
-  'saved-games',
-)) {
+for (const [commit, path, { state, moves }] of listEntries<RecordedSavedGame>('saved-games')) {
   sharedPageTest(
     `${path} continues the game that ${commit} saved`,
     tagPage(path),
@@ -101,11 +82,10 @@ for (const [commit, path, { state, moves }] of listDistinctEntries<RecordedSaved
   );
 }
 
-for (const [commit, drafts] of listDistinctRecords<RecordedDrafts>('6b1e12dd', 'drafts')) {
+for (const [commit, , { browser, value }] of groupEntries<RecordedDraft>('drafts').get('commit')!) {
   test(`an FLP exercise shows the code that ${commit} stored`, { tag: '@flp' }, async ({
     page,
   }) => {
-    const { browser, value } = drafts.commit!;
     await page.addInitScript((items) => Object.assign(localStorage, items), browser.localStorage);
     await page.goto(browser.address!.replace(/&code=.*/, ''));
     await expect(page.getByRole('textbox')).toHaveValue(value.text!);

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { parseLecture, type Slide } from '#player/talk/talk.ts';
 import type { RecordedStop, RecordedTalk } from '../../compat/recorders/talks.ts';
-import { listDistinctEntries } from '../../compat/releases.ts';
+import { listEntries } from '../../compat/records.ts';
 import { expect, sharedPageTest, test } from '../support/site.ts';
 import { LOAD_TIMEOUT, locateFigure, readHeadline, readLecture } from '../support/talks.ts';
 
@@ -35,7 +35,7 @@ async function expectTextSlide(
 }
 
 // `compat/` checks the facts of each stop.
-for (const [commit, name, talk] of listDistinctEntries<RecordedTalk>('2b10bb44', 'talks')) {
+for (const [commit, name, talk] of listEntries<RecordedTalk>('talks')) {
   const { html, stops, browser, address } = talk;
 
   // A lecture's copy has the same format, and many more stops.

@@ -81,7 +81,7 @@ describe('in a small project', () => {
     'src/catalog/all.ts',
     'src/core/deleted.ts',
     'src/pieces/load/deleted/piece.ts',
-    'compat/abc/addresses.json',
+    'compat/stored/addresses.jsonl',
     'examples/slides/slidev/slides.md',
     'public/fonts/new.woff2',
     'package-lock.json',
