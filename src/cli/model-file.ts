@@ -35,21 +35,13 @@ export const toOutputModel = ({ fields }: Model): object =>
 const isObject = (json: unknown): json is Record<string, unknown> =>
   typeof json === 'object' && json !== null && !Array.isArray(json);
 
-/**
- * Reads corrections from the command's whole output, its `model`, or an object of bare values. A
- * list alone is the value of `listKey`.
- */
-export async function readModelFile(
-  context: CommandContext,
-  path: string,
-  listKey?: string,
-): Promise<Values> {
+/** Reads corrections from the command's whole output, its `model`, or an object of bare values. */
+export async function readModelFile(context: CommandContext, path: string): Promise<Values> {
   const json = parseJsonFile(v.unknown(), await readTextFile(context, path, MAX_BYTES), path);
   const model = isObject(json) && 'kind' in json && 'model' in json ? json.model : json;
-  const fields = listKey && Array.isArray(model) ? { [listKey]: model } : model;
-  if (!isObject(fields)) throw new BadInput(`${path} has no model.`);
+  if (!isObject(model)) throw new BadInput(`${path} has no model. Write {"key": value}.`);
   return Object.fromEntries(
-    Object.entries(fields).map(([key, field]) => {
+    Object.entries(model).map(([key, field]) => {
       const given = isObject(field) ? field.value : field;
       const value = typeof given === 'number' ? String(given) : given;
       if (!isModelValue(value))

@@ -1,4 +1,4 @@
-import { Option, Command as Program } from 'commander';
+import { Command as Program } from 'commander';
 import { BadInput, type CliCommand, type CommandContext } from '#core/command.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { nodeContext } from './context.ts';
@@ -40,10 +40,9 @@ function addCommand(parent: Program, command: CliCommand, invocation: Invocation
   for (const { name, optional, summary } of command.arguments) {
     program.argument(optional ? `[${name}]` : `<${name}>`, summary);
   }
-  for (const { flag, value, summary, legacyFlag } of command.options) {
+  for (const { flag, value, summary } of command.options) {
     const optional = value?.startsWith('[');
     program.option(value === null ? flag : `${flag} ${optional ? value : `<${value}>`}`, summary);
-    if (legacyFlag) program.addOption(new Option(legacyFlag).hideHelp());
   }
   program.action(async () => {
     const positionals = program.args;
@@ -63,8 +62,8 @@ function collectOptions(program: Program, { options }: CliCommand): Record<strin
     program.options.map((o) => [o.long, program.getOptionValue(o.attributeName())]),
   );
   return Object.fromEntries(
-    options.flatMap(({ flag, legacyFlag }) => {
-      const value = values.get(flag) ?? values.get(legacyFlag);
+    options.flatMap(({ flag }) => {
+      const value = values.get(flag);
       return value === undefined ? [] : [[flag.slice(2), value]];
     }),
   );

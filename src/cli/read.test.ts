@@ -53,24 +53,30 @@ describe('the steps of a handler', () => {
   const HANDLER = 'src/topics/once/paste/testing/pastes/reports/next-route.txt';
   const folder = mkdtempSync(join(tmpdir(), 'steps-'));
   afterAll(() => rmSync(folder, { recursive: true }));
-  function passBack(json: unknown, flag = '--steps'): ReturnType<typeof runCaptured> {
+  function passBack(json: unknown): ReturnType<typeof runCaptured> {
     writeFileSync(join(folder, 'steps.json'), JSON.stringify(json));
-    return runCaptured(['read', HANDLER, flag, join(folder, 'steps.json')]);
+    return runCaptured(['read', HANDLER, '--model', join(folder, 'steps.json')]);
   }
 
-  test('are printed, and are taken back as a list or in the whole output', async () => {
+  test('are printed, and are taken back alone or in the whole output', async () => {
     const output = await read(HANDLER);
     const steps = output.model.steps.value;
     expect(steps[0]).toMatchObject({ idempotent: 'no', guessed: 'store idempotent' });
-    expect(JSON.parse((await passBack(output, '--model')).stdout).facts).toEqual(output.facts);
-    const { status, stdout } = await passBack(steps.with(0, { ...steps[0], idempotent: 'yes' }));
+    expect(JSON.parse((await passBack(output)).stdout).facts).toEqual(output.facts);
+    const { status, stdout } = await passBack({
+      steps: steps.with(0, { ...steps[0], idempotent: 'yes' }),
+    });
     expect([status, JSON.parse(stdout).verdict]).toEqual([0, expect.stringMatching(/^No problem/)]);
   });
 
-  test.each([[[{ action: 'dance' }]], [[{ step: 1 }]], [{ other: 'x' }], [{ steps: 'x' }], [null]])(
-    'are bad input as %j',
-    async (json) => expect((await passBack(json)).status).toBe(2),
-  );
+  test.each([
+    [{ steps: [{ action: 'dance' }] }],
+    [{ steps: [{ step: 1 }] }],
+    [[]],
+    [{ other: 'x' }],
+    [{ steps: 'x' }],
+    [null],
+  ])('are bad input as %j', async (json) => expect((await passBack(json)).status).toBe(2));
 });
 
 test('SQL gets its all-clear only after its model was passed back', async ({ onTestFinished }) => {

@@ -87,24 +87,15 @@ export const readCommand: CliCommand = {
       summary:
         'JSON file with corrections to the values that the command inferred from the text. Edit an earlier output, or write {"key": value}',
     },
-    {
-      flag: '--steps',
-      value: 'file',
-      summary: 'same as --model, but also accepts a JSON list of a request handler’s steps',
-    },
   ],
   async run(input, context) {
     const path = input.arguments.file ?? '';
     const text = decodeText(await context.readFile(path, await getMaxTextBytes()));
     const kind = parseChoiceOption(input, 'as', KIND_IDS) ?? null;
-    const { model, steps } = input.options;
-    if (model && steps) throw new BadInput('Give --model or --steps, not both.');
-    const modelPath = model ?? steps;
+    const modelPath = input.options.model;
     if (modelPath === '-' && path === '-')
       throw new BadInput('Only one file can be standard input.');
-    const values =
-      typeof modelPath === 'string' &&
-      (await readModelFile(context, modelPath, steps ? 'steps' : undefined));
+    const values = typeof modelPath === 'string' && (await readModelFile(context, modelPath));
     try {
       const source = values ? withConfirmation(withCorrections(text, values)) : text;
       const result = await readAnyText(source, kind);

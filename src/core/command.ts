@@ -17,8 +17,6 @@ export interface CommandOption {
   /** Name of the value in the help, in brackets if it is optional; `null` for a switch. */
   readonly value: string | null;
   readonly summary: string;
-  /** Switch that earlier releases had instead: still accepted, and hidden in the help. */
-  readonly legacyFlag?: string;
 }
 
 export interface CommandArgument {

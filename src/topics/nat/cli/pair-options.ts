@@ -4,12 +4,11 @@ import { CARRIER } from '../engine/pair.ts';
 
 /** Command-line options that describe a `PairConfig`: `--a-…` for A's side, `--b-…` for B's. */
 
-const option = (
-  name: string,
-  value: string | null,
-  summary: string,
-  legacyFlag?: string,
-): CommandOption => ({ flag: `--${name}`, value, summary, ...(legacyFlag && { legacyFlag }) });
+const option = (name: string, value: string | null, summary: string): CommandOption => ({
+  flag: `--${name}`,
+  value,
+  summary,
+});
 
 /** Behavior options, without their device prefix. */
 const BEHAVIOR_OPTIONS: readonly (readonly [name: string, value: string, summary: string])[] = [
@@ -38,7 +37,7 @@ const createBehaviorOptions = (device: string): readonly CommandOption[] =>
 const OPTIONS_A: readonly CommandOption[] = [
   option('a', 'device', `A’s NAT or firewall: ${formatKeys(DEVICE_CHOICES)}`),
   ...createBehaviorOptions('a'),
-  option('a-portmap', null, 'request a port mapping for A (UPnP, NAT-PMP or PCP)', '--portmap-a'),
+  option('a-portmap', null, 'request a port mapping for A (UPnP, NAT-PMP or PCP)'),
   option('a-forward', null, 'add a static port forwarding rule for A'),
   option('a-port', 'n', 'A’s local port'),
   option(
@@ -51,17 +50,11 @@ const OPTIONS_A: readonly CommandOption[] = [
     'a-cgn',
     '[device]',
     `put A behind a second NAT, such as a carrier-grade NAT (default: ${CARRIER.kind})`,
-    '--cgn-a',
   ),
   ...createBehaviorOptions('a-cgn'),
 ];
-const toOptionForB = ({ flag, value, legacyFlag }: CommandOption): CommandOption =>
-  option(
-    flag.replace('--a', 'b'),
-    value,
-    `same as ${flag}, but for host B`,
-    legacyFlag?.replace(/-a$/, '-b'),
-  );
+const toOptionForB = ({ flag, value }: CommandOption): CommandOption =>
+  option(flag.replace('--a', 'b'), value, `same as ${flag}, but for host B`);
 
 export const PAIR_OPTIONS: readonly CommandOption[] = [
   ...OPTIONS_A,
