@@ -83,8 +83,9 @@ export class SharedRun {
     this.selection = selections.get(branch) ?? new Selection();
     if (selections.has(branch)) return;
     selections.set(branch, this.selection);
-    // Unlike the summary, an invitation does not give the outcome away.
-    this.selection.introduction = this.encodedRun ? '' : (scenario.opening?.prompt ?? '');
+    // The summary, or a prompt about a later frame, could give an answer away.
+    const { opening } = scenario;
+    this.selection.introduction = !this.encodedRun && opening?.from === 0 ? opening.prompt : '';
     if (getPageUrl().searchParams.get('share') !== 'ask' || !this.fitsInLink) return;
     this.setAsking(true);
   }

@@ -50,6 +50,7 @@ export default definePiece({
       ...defineRun({ awaitsFirst: true, isPreemptive: false }),
       isNarrated: true,
       opening: {
+        from: 0,
         prompt: 'Two tasks take turns on one CPU, to add 2 and 3 to total. Does total end at 5?',
         buttonLabel: 'Run both tasks',
       },

@@ -50,9 +50,9 @@ export default definePiece({
       ...defineRun({ input: 'html' }),
       isNarrated: true,
       opening: {
-        from: 'halves',
+        from: 'first',
         prompt:
-          'The whole line crashes the program, but neither half does. Which characters does the crash need?',
+          'Test 8 still crashes the program with 30 of the 40 characters. Which characters does the crash need?',
         buttonLabel: 'Reduce the input',
       },
     },

@@ -167,7 +167,7 @@ export default definePiece({
       opening: {
         from: 'newest',
         prompt:
-          'Worker A checked plan 1, a list of IP addresses, and was then delayed. Meanwhile worker B applied plan 3.',
+          'Worker A checked plan 1, a list of addresses, and stalled. B applied plan 3. What if A continues?',
         buttonLabel: 'Let A continue',
       },
       expectedViolations: ['active-plan-exists'],

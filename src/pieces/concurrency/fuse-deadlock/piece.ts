@@ -63,9 +63,9 @@ export default definePiece({
     'fuse-deadlock': {
       ...defineRun('one'),
       opening: {
-        from: 0,
+        from: 2,
         prompt:
-          'The daemon’s only worker answers lookups, and sends invalidations in between. Is every order safe?',
+          'A lookup holds a lock until the only worker replies. Can that worker also invalidate cached names safely?',
         buttonLabel: 'Run the threads',
       },
       next: { buttonLabel: 'Add a notifier', scenario: 'fuse-deadlock-dedicated', from: 6 },

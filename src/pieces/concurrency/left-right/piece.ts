@@ -39,10 +39,10 @@ export default definePiece({
       title: 'The writer waits',
       config: CONFIG,
       opening: {
-        from: 'stalled',
+        from: 0,
         prompt:
-          'The reader stalls between reading x and reading y. How many times can the writer publish?',
-        buttonLabel: 'Run the writer',
+          'A reader will stall between reading x and y. How many times can the writer publish meanwhile?',
+        buttonLabel: 'Run both threads',
       },
       next: { buttonLabel: 'Remove the wait', scenario: 'left-right-torn', from: 7 },
       poster: 'second',

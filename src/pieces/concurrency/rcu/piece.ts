@@ -52,7 +52,7 @@ export default definePiece({
       opening: {
         from: 'published',
         prompt:
-          'The writer has published version 2, but R1 still holds version 1. When can version 1 be freed?',
+          'The writer has published version 2, but reader R1 still holds version 1. When can version 1 be freed?',
         buttonLabel: 'Finish the update',
       },
       next: { buttonLabel: 'Skip the wait', scenario: 'rcu-no-grace', from: 4 },

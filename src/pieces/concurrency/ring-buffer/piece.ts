@@ -67,12 +67,13 @@ export default definePiece({
       ...defineRun({ rings: 1, situation: 'steady' }),
       isNarrated: true,
       opening: {
-        from: 0,
+        from: 6,
         prompt:
-          'Two producers have five records to send. Can all five pass through four slots, and stay in order?',
-        buttonLabel: 'Send the records',
+          'Record b2 is ready, but waits behind the unfinished a1. Will all five records pass through four slots in order?',
+        buttonLabel: 'Send the rest',
       },
       next: { buttonLabel: 'Let A stall', scenario: 'ring-buffer', from: 0 },
+      poster: 'drained',
     },
     'ring-buffer': {
       ...defineRun({ rings: 1, situation: 'stall' }),

@@ -28,10 +28,10 @@ export default definePiece({
       config: CONFIG,
       poster: 'end',
       opening: {
-        from: 0,
+        from: 'first',
         prompt:
-          'With bad timing, this server books two seats for one request. Can a test repeat that timing exactly?',
-        buttonLabel: 'Run seed 511',
+          'With seed 511, a client’s retry has booked a second seat. Can the test repeat that exact timing?',
+        buttonLabel: 'Repeat the test',
       },
       next: { buttonLabel: 'Fix the server', scenario: 'simulation-testing-replay-fixed', from: 0 },
     },

@@ -49,7 +49,12 @@ export default definePiece({
       },
       phases: { 'all loyal': 0, 'C lies': 'c-lies', 'A lies': 'a-lies', four: 'four' },
       expectedViolations: ['agreement'],
-      opening: { from: 0, prompt: listing.question, buttonLabel: 'Send the orders' },
+      opening: {
+        from: 8,
+        prompt:
+          'Among three generals, B cannot tell whether A or C is lying. Does a fourth general help?',
+        buttonLabel: 'Add a general',
+      },
       isNarrated: true,
       storyPause: 'split',
       nextPage: { buttonLabel: 'See PBFT', path: '/pieces/byzantine/#pbft' },

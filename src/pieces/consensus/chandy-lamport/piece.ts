@@ -55,14 +55,14 @@ export default definePiece({
       },
       phases: { quiet: 0, 'no markers': 'busy', markers: 'markers' },
       opening: {
-        from: 0,
+        from: 'wrong',
         prompt:
-          'Each bank sees only its own balance. Can they count all $200 without stopping their transfers?',
-        buttonLabel: 'Count the money',
+          'The banks recorded their balances while money moved, and counted $210. Can they count $200 without stopping?',
+        buttonLabel: 'Count again',
       },
       isNarrated: true,
       nextPage: { buttonLabel: 'Play the game', path: '/play/pieces/money-from-nowhere/' },
-      poster: 'noted',
+      poster: 'complete',
     },
   },
   pars,

@@ -39,12 +39,12 @@ export default definePiece({
     'failure-detector': {
       ...createRun({ timeout: 3, doubles: false }),
       // A longer story would be a time-lapse, which shows no captions.
-      poster: 'late',
+      poster: 'end',
       opening: {
-        from: 0,
+        from: 6,
         prompt:
-          'The registry removes a server after 3 s without a heartbeat. Will it remove only a server that has crashed?',
-        buttonLabel: 'Wait for heartbeats',
+          'The registry has twice removed a server that was only slow. Can it tell that from a real crash?',
+        buttonLabel: 'Crash the server',
       },
       next: { buttonLabel: 'Try a longer timeout', scenario: 'failure-detector-long', from: 0 },
     },

@@ -28,9 +28,9 @@ export default definePiece({
       phases: { classic: 0, fast: 'classic', collision: 'fast' },
       poster: 'end',
       opening: {
-        from: 0,
+        from: 6,
         prompt:
-          'In classic Paxos, every value passes through a leader. Is it always faster to skip the leader?',
+          'With one client, skipping the leader saved a delay. Now two clients send at once. Is it still faster?',
         buttonLabel: 'Count the delays',
       },
     },

@@ -35,10 +35,10 @@ export default definePiece({
       phases: { 'A’s lease': 0, 'B’s lease': 4, 'A resumes': 'saved' },
       script: { ...OVERLAP, saved: write(B), refused: write(A) },
       opening: {
-        from: 'saved',
+        from: 'two',
         prompt:
-          'Worker A paused until its lease expired. Worker B took the lock and wrote. What happens when worker A resumes?',
-        buttonLabel: 'Let A write',
+          'Worker A paused and lost its lease. B has the lock and will write. Can A overwrite B’s update?',
+        buttonLabel: 'Let both write',
       },
       next: { buttonLabel: 'Resume A earlier', scenario: 'fencing-tokens-early', from: 5 },
       poster: 'refused',

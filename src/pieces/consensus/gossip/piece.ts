@@ -225,6 +225,12 @@ export default definePiece({
         'last-one': ({ state }) => countUninformed(state) === 1,
       },
       next: { buttonLabel: 'Stop pushing early', scenario: 'gossip', from: 3 },
+      opening: {
+        from: 'spreading',
+        prompt:
+          'Four rounds of push have spread the update from one node to 14. Will two more rounds reach all 40?',
+        buttonLabel: 'Spread the update',
+      },
     },
     gossip: {
       ...PUSH,

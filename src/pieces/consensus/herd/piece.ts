@@ -26,10 +26,10 @@ export default definePiece({
       title: 'Cache stampede',
       config: { ...LOAD, protection: 'shared' },
       opening: {
-        from: 0,
+        from: 6,
         prompt:
-          'A key is read every 20 ms, and takes 400 ms to reload. How many queries does its expiry cause?',
-        buttonLabel: 'Let the key expire',
+          'Without protection, one expired key caused 20 identical queries. Can one shared query serve all 20 clients?',
+        buttonLabel: 'Share the query',
       },
       next: { buttonLabel: 'Serve the stale value', scenario: 'herd-stale', from: 5 },
     },

@@ -62,15 +62,15 @@ export default definePiece({
       },
       phases: { 'all arrive': 0, 'one is lost': 'rewound', 'new rules': 'moved' },
       opening: {
-        from: 0,
+        from: 3,
         prompt:
-          'The enemy can capture any message. Can generals A and B make sure that they attack together?',
-        buttonLabel: 'Send the messages',
+          'Three messages have arrived, but the fourth could be captured. Can the generals be sure to attack together?',
+        buttonLabel: 'Send message 4',
       },
       isNarrated: true,
       next: { buttonLabel: 'See an RPC timeout', scenario: 'two-generals-rpc', from: 0 },
       storyPause: 'compared',
-      poster: 'compared',
+      poster: 'impossible',
     },
     'two-generals-rpc': {
       title: 'RPC timeout',

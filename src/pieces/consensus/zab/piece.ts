@@ -46,9 +46,10 @@ export default definePiece({
       poster: 'end',
       isNarrated: true,
       opening: {
-        from: 0,
-        prompt: 'Leader A will crash in the middle of a write. Which writes survive?',
-        buttonLabel: 'Run the writes',
+        from: 'proposed',
+        prompt:
+          'The write x = 1 is committed, but only leader A has x = 2. Which survives if A crashes?',
+        buttonLabel: 'Crash the leader',
       },
     },
     'zab-logged': {

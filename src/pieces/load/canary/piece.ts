@@ -52,11 +52,13 @@ export default definePiece({
       title: 'Measure the canary',
       config: { scope: 'canary', faultRate: 0.03, sample: 1 },
       opening: {
-        from: 0,
-        prompt: 'A new version has a bug. How many requests fail before the rollout notices it?',
-        buttonLabel: 'Start the rollout',
+        from: 'first',
+        prompt:
+          'A canary with a bug has passed the 1% stage. How many requests will fail before the rollout stops?',
+        buttonLabel: 'Raise the share',
       },
       next: { buttonLabel: 'Measure the service', scenario: 'canary-diluted', from: 0 },
+      poster: 'end',
     },
     'canary-diluted': {
       ...WITH_RESTORE,

@@ -30,10 +30,10 @@ export default definePiece({
       title: 'Cold, warm, cold again',
       config: { sandbox: 'container', keepWarm: 1000 },
       opening: {
-        from: 0,
+        from: 'burst',
         prompt:
-          'This function runs in 200 ms. Is the first request the only one that takes longer?',
-        buttonLabel: 'Send six requests',
+          'Three of five requests had to wait for a new instance. After a pause, will the next request wait too?',
+        buttonLabel: 'Pause, then send',
       },
       next: { buttonLabel: 'Use isolates', scenario: 'cold-starts-isolates', from: 0 },
     },

@@ -42,10 +42,10 @@ export default definePiece({
       storyPause: 'idle',
       phases: { 'clients take turns': 0, 'a setting leaks': 'set' },
       opening: {
-        from: 0,
+        from: 'set',
         prompt:
-          'Three clients take turns on two server connections. Does each client keep its own settings?',
-        buttonLabel: 'Run the clients',
+          'Client A set a timeout on connection 1, and released the connection. Does each client keep its own settings?',
+        buttonLabel: 'Read the timeouts',
       },
       next: { buttonLabel: 'Try SET LOCAL', scenario: 'connection-pool-local', from: 0 },
     },

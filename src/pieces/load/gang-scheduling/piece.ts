@@ -50,10 +50,10 @@ export default definePiece({
       config: { ...CONFIG, isGang: true },
       labels: { waiting: ({ state }) => state.rejected.length > 0, end },
       opening: {
-        from: 0,
+        from: 1,
         prompt:
-          'Each job needs six of the eight GPUs at the same time. Can both jobs get their turn?',
-        buttonLabel: 'Place the jobs',
+          'Job A holds six of the eight GPUs, and job B needs six too. When are B’s pods bound?',
+        buttonLabel: 'Place job B',
       },
       next: { buttonLabel: 'Place single pods', scenario: 'gang-scheduling', from: 0 },
     },

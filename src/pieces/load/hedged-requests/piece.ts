@@ -33,10 +33,10 @@ export default definePiece({
       title: 'Hedge after 20 ms',
       config: { hedging: 'on', cause: 'server' },
       opening: {
-        from: 'slow',
+        from: 'next',
         prompt:
-          'Request A took 10 ms, but server 2 needs 100 ms for request B. Must its client wait that long?',
-        buttonLabel: 'Hedge request B',
+          'Server 3 answered a copy of slow request B. Request C queues behind the original. How long will C take?',
+        buttonLabel: 'Hedge request C',
       },
       next: { buttonLabel: 'Cancel the slower one', scenario: 'hedged-requests-cancel', from: 0 },
     },

@@ -46,12 +46,13 @@ export default definePiece({
       config: CONFIG,
       isNarrated: true,
       opening: {
-        from: 'ineligible',
+        from: 5,
         prompt:
-          'All three tasks are always busy, but task B has nice 5. What share of the CPU will it get?',
+          'All three tasks are busy, but B has nice 5 and misses turns. Where will its CPU share settle?',
         buttonLabel: 'Run the tasks',
       },
       next: { buttonLabel: 'Try a real-time task', scenario: 'linux-scheduler-fifo', from: 0 },
+      poster: 'one-second',
     },
     'linux-scheduler-cfs': {
       ...RUN,

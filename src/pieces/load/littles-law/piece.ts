@@ -32,12 +32,13 @@ export default definePiece({
       title: 'Rate limit of 50 per second',
       config: { limit: 0, slowDuration: 1000 },
       opening: {
-        from: 'slow',
+        from: 0,
         prompt:
-          'Tenant B’s queries have just slowed from 0.05 s to 1 s. What will happen to tenant A?',
+          'Two tenants use three of ten slots. If tenant B’s queries become slow, what happens to tenant A?',
         buttonLabel: 'Send requests',
       },
       next: { buttonLabel: 'Limit concurrency', scenario: 'littles-law-bulkhead', from: 2 },
+      poster: 'end',
     },
     'littles-law-bulkhead': {
       ...RUN,

@@ -91,10 +91,10 @@ const piece = definePiece({
       config: { stopMs: 1000 },
       script,
       opening: {
-        from: 0,
+        from: 'stopped',
         prompt:
-          'Requests take 10 ms, but the server stalls for one second per minute. What p99 latency does the closed-loop test report?',
-        buttonLabel: 'Run the test',
+          'The server stalls for one second of a one-minute test. What p99 latency will the closed-loop test report?',
+        buttonLabel: 'Finish the test',
       },
       poster: 'reported',
     },

@@ -39,10 +39,10 @@ export default definePiece({
       title: 'A server fails',
       config: { size: 7 },
       opening: {
-        from: 0,
+        from: 'opened',
         prompt:
-          'Three servers share seven slots. If server B fails, can that break a connection to server A?',
-        buttonLabel: 'Fill the table',
+          'The lookup table has sent a connection to server A. If server B fails, can that connection break?',
+        buttonLabel: 'Let server B fail',
       },
       next: { buttonLabel: 'Use a larger table', scenario: 'maglev-large-table', from: 9 },
     },

@@ -25,10 +25,10 @@ export default definePiece({
       title: 'One long request',
       config: { quantum: 5, workload: 'mixed' },
       opening: {
-        from: 'preempted',
+        from: 'blocked',
         prompt:
-          'Each worker gets one long request and four short ones. How long will the short requests take?',
-        buttonLabel: 'Run the requests',
+          'With preemption, four short requests took 5 µs each. Without it, they still wait. How long will they take?',
+        buttonLabel: 'Finish the run',
       },
       next: { buttonLabel: 'Try similar requests', scenario: 'preemption-similar', from: 0 },
     },

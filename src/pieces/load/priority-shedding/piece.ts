@@ -33,12 +33,13 @@ export default definePiece({
       title: 'Proportional + integral',
       config: CONFIG,
       opening: {
-        from: 'surge',
+        from: 0,
         prompt:
-          'Batch jobs have raised the traffic to twice the server’s capacity. Must user requests fail?',
+          'Batch jobs are about to raise the traffic to twice the server’s capacity. Must user requests fail?',
         buttonLabel: 'Shed the load',
       },
       next: { buttonLabel: 'Try a threshold', scenario: 'priority-shedding-threshold', from: 0 },
+      poster: 'end',
     },
     'priority-shedding-threshold': {
       ...RUN,

@@ -65,12 +65,13 @@ export default definePiece({
       config: { controller: 'level' },
       isNarrated: true,
       opening: {
-        from: 'deleted',
+        from: 0,
         prompt:
-          'First, the normal case: a user has deleted pod 1, and a watch event will tell the controller.',
+          'The controller must keep three pods running. Will it replace deleted pods, even if it crashes?',
         buttonLabel: 'Run the controller',
       },
       next: { buttonLabel: 'Try edge-triggered', scenario: 'reconcile-loop-edge', from: 0 },
+      poster: 'end',
     },
     'reconcile-loop-edge': {
       ...CRASH,

@@ -32,10 +32,10 @@ export default definePiece({
       title: 'Bucket size 10',
       config: { burst: 10, scanCost: 0 },
       opening: {
-        from: 0,
+        from: 'burst',
         prompt:
-          'Each limiter is set to 10 requests per second. Can more than 10 pass within one second?',
-        buttonLabel: 'Send requests',
+          'Each limiter is set to 10 requests per second, and has just admitted 10. Can more pass within one second?',
+        buttonLabel: 'Keep sending',
       },
     },
     'token-bucket-no-burst': {

@@ -36,8 +36,8 @@ export default definePiece({
       phases: { 'own tasks': 0, stealing: 3, 'remaining tasks': 6 },
       isNarrated: true,
       opening: {
-        from: 'idle',
-        prompt: 'Shard A has ten of the 16 tasks, and three cores have run out of work.',
+        from: 0,
+        prompt: 'Shard A has ten of the 16 tasks. Which runtime finishes first?',
         buttonLabel: 'Run the tasks',
       },
       next: { buttonLabel: 'Try equal shards', scenario: 'work-stealing-balanced', from: 0 },

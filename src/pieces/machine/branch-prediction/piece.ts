@@ -37,12 +37,12 @@ export default definePiece({
         'last-miss': ({ state }) => state.cycle > 0 && !findWrongGuess(state),
         ...RUN.labels,
       },
-      poster: 'last-miss',
+      poster: 'end',
       opening: {
-        from: 0,
+        from: 11,
         prompt:
-          'One loop runs over the same 16 values, in random order and sorted. Why does the sorted run finish first?',
-        buttonLabel: 'Run the loop',
+          'So far, random values have caused three wrong guesses, and sorted values none. How long will each loop take?',
+        buttonLabel: 'Finish the loops',
       },
       next: { buttonLabel: 'Remove the branch', scenario: 'branch-prediction-cmov', from: 0 },
     },

@@ -64,10 +64,10 @@ export default definePiece({
       storyPause: 'verdict',
       isNarrated: true,
       opening: {
-        from: 0,
+        from: 'verdict',
         prompt:
-          'Line 3 keeps the index inside the 64-byte buffer. Does the verifier accept every program that does so?',
-        buttonLabel: 'Run the verifier',
+          'Line 3 checks the index, so the verifier accepts the program. Will it accept an equally safe modulo?',
+        buttonLabel: 'Try a modulo',
       },
     },
     'ebpf-verifier': {

@@ -46,10 +46,10 @@ export default definePiece({
       ...createRun({ batch: 4 }),
       isNarrated: true,
       opening: {
-        from: 0,
+        from: 'completed',
         prompt:
-          'Each server must read 12 requests and write them back. How many system calls will it make?',
-        buttonLabel: 'Serve the requests',
+          'The epoll server made nine system calls for four requests. How many will each server need for all 12?',
+        buttonLabel: 'Serve the rest',
       },
       next: { buttonLabel: 'Try one at a time', scenario: 'io-uring-single', from: 0 },
     },

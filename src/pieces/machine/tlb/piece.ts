@@ -60,6 +60,12 @@ export default definePiece({
     'tlb-four': {
       ...createRun({ blocks: 4, size: 'small' }),
       next: { buttonLabel: 'Add a fifth page', scenario: 'tlb', from: 10 },
+      opening: {
+        from: 8,
+        prompt:
+          'A loop has loaded A, B and C, with four page-table reads each. Will loading A again cost as much?',
+        buttonLabel: 'Run the loop',
+      },
     },
     tlb: {
       ...createRun({ blocks: 5, size: 'small' }),

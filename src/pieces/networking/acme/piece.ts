@@ -57,7 +57,7 @@ export default definePiece({
         from: 'scaled',
         prompt:
           'The site has a certificate, and has just added a second web server. Will the automatic renewal work?',
-        buttonLabel: 'Wait for the renewal',
+        buttonLabel: 'Try the renewal',
       },
       next: { buttonLabel: 'Try shared storage', scenario: 'acme-shared', from: 9 },
     },

@@ -45,7 +45,7 @@ export default definePiece({
       title: 'Planned removal',
       config: CONFIG,
       opening: {
-        from: 'request',
+        from: 0,
         prompt:
           'Balancer A carries four of the 20 connections. How many connections break when balancer A leaves?',
         buttonLabel: 'Remove balancer A',

@@ -40,11 +40,12 @@ export default definePiece({
       config: { order: 'interleaved', lost: 2 },
       isNarrated: true,
       opening: {
-        from: 'lost',
+        from: 6,
         prompt:
-          'Packet 2, which belongs to download B, is lost. Do downloads A and C have to wait for it?',
+          'Packet 2, of download B, is lost, and later packets keep arriving. How many will each protocol block in total?',
         buttonLabel: 'Receive the rest',
       },
+      poster: 'retransmitted',
     },
     'head-of-line-sequential': {
       ...RUN,

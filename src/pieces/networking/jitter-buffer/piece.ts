@@ -47,8 +47,8 @@ export default definePiece({
       opening: {
         from: 'steady',
         prompt:
-          'The network delays each packet differently, but loses none. With a 20 ms buffer, does every packet play in time?',
-        buttonLabel: 'Play the call',
+          'With a 20 ms buffer, ten packets have played in time. How many of the 40 will be too late?',
+        buttonLabel: 'Play the rest',
       },
       next: { buttonLabel: 'Try an adaptive target', scenario: 'jitter-buffer-adaptive', from: 3 },
     },

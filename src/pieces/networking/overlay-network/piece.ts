@@ -41,9 +41,14 @@ export default definePiece({
         end: ({ state }) => state.packet?.bytes === 1450 && state.packet.place === 'delivered',
       },
       phases: { 'tenant A': 0, 'tenant B': 'other', MTU: 'full', fix: 'lowered' },
-      opening: { from: 0, prompt: listing.question, buttonLabel: 'Send packets' },
+      opening: {
+        from: 'encapsulated',
+        prompt:
+          'Host 1 has encapsulated a packet for 10.0.0.2. Two VMs have that address, so how does host 2 choose?',
+        buttonLabel: 'Send packets',
+      },
       isNarrated: true,
-      poster: 'delivered',
+      poster: 'end',
     },
   },
   second,

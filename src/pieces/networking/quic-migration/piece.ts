@@ -32,8 +32,14 @@ export default definePiece({
     'quic-migration-download': {
       ...createRun('move'),
       title: 'From Wi-Fi to mobile',
-      opening: { from: 0, prompt: listing.question, buttonLabel: 'Compare both' },
+      opening: {
+        from: 'changed',
+        prompt:
+          'The phone has left Wi-Fi, 6 MB into a download. Must both TCP and QUIC start again?',
+        buttonLabel: 'Compare both',
+      },
       next: { buttonLabel: 'Try a new NAT port', scenario: 'quic-migration-nat', from: 3 },
+      poster: 'end',
     },
     'quic-migration-nat': {
       ...createRun('rebind'),

@@ -24,7 +24,12 @@ export default definePiece({
         end: ({ state }) => isOver(state.tcp),
       },
       phases: { 'slow start': 0, loss: 'lost', 'linear growth': 'linear' },
-      opening: { from: 0, prompt: listing.question, buttonLabel: 'Start sending' },
+      opening: {
+        from: 'lost',
+        prompt:
+          'The window has doubled twice, to 40 packets, and one packet is lost. What happens to the window now?',
+        buttonLabel: 'Keep sending',
+      },
       isNarrated: true,
       poster: 'end',
     },

@@ -43,10 +43,10 @@ export default definePiece({
       labels: { ...RUN.labels, 'time-wait': hasEntered('TIME_WAIT') },
       isNarrated: true,
       opening: {
-        from: 'established',
+        from: 'again',
         prompt:
-          'The client has four ports, and closes each connection before the next. Does its fifth connection succeed?',
-        buttonLabel: 'Open five connections',
+          'A client with four ports connects every 10 s. Two ports are still reserved. Will its fifth connection succeed?',
+        buttonLabel: 'Open three more',
       },
       next: {
         buttonLabel: 'Let the server close first',

@@ -35,10 +35,10 @@ export default definePiece({
       config: CONFIG,
       isNarrated: true,
       opening: {
-        from: 3,
+        from: 5,
         prompt:
-          'A script sends “GET /js”, which looks like an HTTP request. What does a proxy on the path see?',
-        buttonLabel: 'Send the text',
+          'The client is masking “GET /js”, byte by byte. What will a proxy see, and what will the server read?',
+        buttonLabel: 'Mask the rest',
       },
       next: {
         buttonLabel: 'Try it without masking',

@@ -31,8 +31,13 @@ export default definePiece({
         end: ({ state }) => !findNextStep(state),
       },
       phases: { initiation: 0, response: 'ee' },
-      opening: { from: 0, prompt: listing.question, buttonLabel: 'Connect' },
-      poster: 'keys',
+      opening: {
+        from: 'initiation',
+        prompt:
+          'The router has sent the first of two messages. How do both peers get encryption keys without sending them?',
+        buttonLabel: 'Send the response',
+      },
+      poster: 'end',
     },
   },
   second,

@@ -35,10 +35,10 @@ export default definePiece({
       title: 'Default settings',
       config: { query: 'disk full', k1: 1.2, b: 0.75 },
       opening: {
-        from: 'first',
+        from: 5,
         prompt:
-          'Document 1 repeats “disk” eight times. Will it rank first for the query “disk full”?',
-        buttonLabel: 'Rank all documents',
+          'Document 1 leads after the word “disk”, which it repeats eight times. Will it still lead after “full”?',
+        buttonLabel: 'Score both words',
       },
       next: { buttonLabel: 'Reward repetition', scenario: 'bm25-repetition', from: 1 },
     },

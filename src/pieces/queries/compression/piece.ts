@@ -41,10 +41,10 @@ export default definePiece({
       summary: 'At 0.1 Gbit/s, the link is the bottleneck, so smaller blocks arrive sooner.',
       config: { ...DEFAULT, linkGbit: 0.1 },
       opening: {
-        from: 0,
+        from: 8,
         prompt:
-          'zstd shrinks each 100 MB block to 35 MB, which takes time. On a slow link, which transfer finishes first?',
-        buttonLabel: 'Start both transfers',
+          'On this slow link, zstd has delivered 6 blocks, and the uncompressed transfer 2. How much time will zstd save?',
+        buttonLabel: 'Finish both',
       },
       next: { buttonLabel: 'Try 10 Gbit/s', scenario: 'compression', from: 3 },
     },

@@ -34,7 +34,7 @@ export default definePiece({
       phases: { 'back up': 0, drop: 'dropped', destroy: 'destroyed', expire: 'expired' },
       poster: 'shredded',
       opening: {
-        from: 'copied',
+        from: 0,
         prompt:
           'Three files hold encrypted emails and amounts. Can you erase the emails even from a backup that cannot change?',
         buttonLabel: 'Erase the emails',

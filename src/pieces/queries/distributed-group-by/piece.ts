@@ -36,10 +36,10 @@ export default definePiece({
       summary: 'Each worker counts its own rows, and the coordinator adds up the counts.',
       config: { strategy: 'all', rareKeys: 0 },
       opening: {
-        from: 0,
+        from: 'reporting',
         prompt:
-          'Each letter is one row’s key, and no worker has all the rows. Which key is the most frequent?',
-        buttonLabel: 'Run the query',
+          'Each worker has a different top key, and worker 1 has sent its counts. Which key is most frequent overall?',
+        buttonLabel: 'Add up the counts',
       },
       next: { buttonLabel: 'Send only top keys', scenario: 'distributed-group-by', from: 3 },
     },

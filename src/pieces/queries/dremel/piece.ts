@@ -40,10 +40,10 @@ export default definePiece({
       config: { column: 'tags', omitted: 'none' },
       isNarrated: true,
       opening: {
-        from: 'values',
+        from: 'shredded',
         prompt:
-          'Orders contain items, and items contain tags. Can one flat column of tags preserve that nesting?',
-        buttonLabel: 'Write, then read back',
+          'The tags of four orders are now one flat column. Can a reader restore the nesting from it alone?',
+        buttonLabel: 'Read it back',
       },
       next: { buttonLabel: 'Leave out r', scenario: 'dremel-no-repetition', from: 7 },
     },

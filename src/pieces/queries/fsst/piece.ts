@@ -48,9 +48,9 @@ export default definePiece({
       title: 'A table of 16 symbols',
       config: DEFAULT,
       opening: {
-        from: 'round-2',
+        from: 0,
         prompt:
-          'These six lines take 130 bytes uncompressed. How small can a table of 16 symbols make them?',
+          'Without symbols, these 130 characters are all escaped and take 260 bytes. How small can 16 symbols make them?',
         buttonLabel: 'Build the table',
       },
     },

@@ -36,7 +36,7 @@ export default definePiece({
       config: { ...QUERY, ef: 8 },
       isNarrated: true,
       opening: {
-        from: 'sparse',
+        from: 0,
         prompt:
           'Twelve rows (squares) match your filter. You ask for the three nearest squares. How many does the search return?',
         buttonLabel: 'Search, then filter',

@@ -44,10 +44,10 @@ export default definePiece({
       poster: 'ignored',
       isNarrated: true,
       opening: {
-        from: 0,
+        from: 'chosen',
         prompt:
-          'One query selects 100 of 100,000 rows, and the next selects 60,000. Does PostgreSQL use the index for both?',
-        buttonLabel: 'Plan both queries',
+          'PostgreSQL uses the index to select 100 of 100,000 rows. Will it also use it for 60,000?',
+        buttonLabel: 'Select 60,000 rows',
       },
       next: { buttonLabel: 'Filter on id', scenario: 'index-scan-ordered', from: 0 },
     },

@@ -25,10 +25,10 @@ export default definePiece({
       title: 'Good estimates',
       config: { hasExtraFilters: false, hasStatistics: false },
       opening: {
-        from: 0,
+        from: 'plan-a',
         prompt:
-          'The query finds the orders of kites from Rome. Should it join the customers or the products first?',
-        buttonLabel: 'Run both plans',
+          'Joining the customers first produces 20,000 rows, of which 10 remain. Is it better to start with the products?',
+        buttonLabel: 'Compare the plans',
       },
       next: { buttonLabel: 'Mislead the planner', scenario: 'join-order-misled', from: 6 },
     },

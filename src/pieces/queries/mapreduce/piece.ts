@@ -48,10 +48,10 @@ export default definePiece({
         'Map tasks count words, the shuffle groups the counts by word, and reduce tasks add them up.',
       config: { fault: 'none', hasBackups: false },
       opening: {
-        from: 0,
+        from: 4,
         prompt:
-          'The input is split over eight map tasks. How do four workers find the total for each word?',
-        buttonLabel: 'Count the words',
+          'Eight map tasks have left their counts on four workers’ disks. How does the job get each word’s total?',
+        buttonLabel: 'Shuffle and reduce',
       },
       next: { buttonLabel: 'Crash two workers', scenario: 'mapreduce', from: 5 },
     },

@@ -21,13 +21,13 @@ export default definePiece({
       config: {},
       course: createPlannedCourse(blocksEngine, PLAN),
       labels: LABELS,
-      poster: 'second',
+      poster: 'end',
       phases: { 'first block': 0, 'second block': 5, delete: 9 },
       opening: {
-        from: 0,
+        from: 'second',
         prompt:
-          'A client inserts two blocks of rows, and then deletes one row. Do the view’s totals stay right?',
-        buttonLabel: 'Insert and delete',
+          'After two inserts, the view’s totals match the source table. Do they still match if a client deletes a row?',
+        buttonLabel: 'Delete row 6',
       },
       next: { buttonLabel: 'Repair the totals', scenario: 'materialized-view-backfill', from: 10 },
     },

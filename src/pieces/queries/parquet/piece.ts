@@ -34,10 +34,10 @@ export default definePiece({
       title: 'User 0: some pages pruned',
       config: DEFAULT,
       opening: {
-        from: 'footer',
+        from: 'decoding',
         prompt:
-          'Each box is a page with 8 values of one column. How many of the 64 pages must be decoded?',
-        buttonLabel: 'Run the query',
+          'The scan has decoded 6 pages to find user 0. How many of the 64 will the whole query decode?',
+        buttonLabel: 'Finish the query',
       },
       next: { buttonLabel: 'Find user 5', scenario: 'parquet-unpruned', from: 1 },
     },

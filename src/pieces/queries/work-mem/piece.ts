@@ -41,9 +41,10 @@ export default definePiece({
       phases: { 'write sorted runs': 0, 'merge on disk': 'buffers', 'final merge': 'final' },
       isNarrated: true,
       opening: {
-        from: 'spilled',
-        prompt: 'Each bar is a row. Only 8 of 48 fit in memory. How many get written to disk?',
-        buttonLabel: 'Sort the rows',
+        from: 10,
+        prompt:
+          'The sort has spilled all 48 rows, and is merging the runs. How many rows will it write in total?',
+        buttonLabel: 'Finish the sort',
       },
       next: { buttonLabel: 'Make room for 47', scenario: 'work-mem-almost', from: 0 },
     },

@@ -44,13 +44,13 @@ export default definePiece({
       phases: { 'miss, hit': 0, invalidate: 'hit', 'the race': 7 },
       isNarrated: true,
       opening: {
-        from: 0,
+        from: 10,
         prompt:
-          'The writer changes a price, and then deletes its cached copy. Can the old price still stay in the cache?',
-        buttonLabel: 'Read and write',
+          'The price rose to 12 while the reader was caching 10. Will the writer’s delete prevent a stale entry?',
+        buttonLabel: 'Finish the race',
       },
       next: { buttonLabel: 'Delete first', scenario: 'cache-invalidation-delete-first', from: 0 },
-      poster: 'stale',
+      poster: 'reloaded',
     },
     'cache-invalidation-delete-first': {
       title: 'Deleting too early',

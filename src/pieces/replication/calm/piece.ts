@@ -54,10 +54,10 @@ export default definePiece({
       },
       phases: { ...RUN.phases, fixes: 'retracted' },
       opening: {
-        from: 0,
+        from: 5,
         prompt:
-          'A customer edits a cart at replica B, and checks out at A. Which query can A safely answer without asking B?',
-        buttonLabel: 'Fill the cart',
+          'The book’s removal from a cart has not reached replica A yet. Which query can A safely answer now?',
+        buttonLabel: 'Check out at A',
       },
       next: { buttonLabel: 'Coordinate', scenario: 'calm-coordinate', from: 5 },
     },

@@ -41,10 +41,10 @@ export default definePiece({
       title: 'Bob’s write is delayed',
       config: { delayed: 1 },
       opening: {
-        from: 0,
+        from: 'latest',
         prompt:
-          'Alice pays, and then Bob ships. Can a reader see the shipment without the whole payment?',
-        buttonLabel: 'Pay, ship and read',
+          'A reader sees Bob’s shipment, but only half of the payment that caused it. Can a snapshot prevent that?',
+        buttonLabel: 'Read snapshots',
       },
       next: { buttonLabel: 'Delay the order', scenario: 'causal-snapshot-order', from: 0 },
     },

@@ -84,12 +84,12 @@ export default definePiece({
       title: 'A middle server fails',
       isNarrated: true,
       opening: {
-        from: 0,
-        prompt:
-          'Every write passes through A, B, C and D. Are writes lost if C crashes on the way?',
-        buttonLabel: 'Write, then crash C',
+        from: 'read',
+        prompt: 'Writes 3, 4 and 5 are on their way to the tail. Are any lost if C crashes now?',
+        buttonLabel: 'Crash server C',
       },
       next: { buttonLabel: 'Turn resending off', scenario: 'chain-replication-gap', from: 11 },
+      poster: 'finished',
     },
     'chain-replication-gap': {
       ...defineCrash(C, false),

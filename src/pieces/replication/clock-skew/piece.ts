@@ -45,10 +45,10 @@ export default definePiece({
       },
       phases: { writes: 0, NTP: 'asked', afterwards: 'measured' },
       opening: {
-        from: 0,
+        from: 'lost',
         prompt:
-          'Both nodes keep the write with the highest timestamp, but B’s clock is behind. Does the newest write always win?',
-        buttonLabel: 'Write to both nodes',
+          'B’s newer write was lost, because its timestamp was lower. Can synchronizing the clocks prevent that?',
+        buttonLabel: 'Synchronize clocks',
       },
       isNarrated: true,
       poster: 'again',

@@ -69,7 +69,7 @@ export default definePiece({
       nextPage: { buttonLabel: 'Play the game', path: '/play/pieces/balance-the-ring/' },
       storyPause: 'joined',
       isNarrated: true,
-      poster: 'joined',
+      poster: 'end',
     },
     'hash-ring-virtual-nodes': {
       title: '160 virtual nodes',

@@ -28,10 +28,10 @@ export default definePiece({
       title: 'One event is too late',
       config: { wait: 3, late: 'drop' },
       opening: {
-        from: 0,
+        from: 8,
         prompt:
-          'Events are counted by when they happened, but some arrive out of order. Is waiting 3 s enough?',
-        buttonLabel: 'Receive events',
+          'The first window waited 3 s for delayed events, and then closed with a count of 5. Was that enough?',
+        buttonLabel: 'Receive the rest',
       },
       next: { buttonLabel: 'Wait 8 s', scenario: 'maxwait-patient', from: 6 },
     },

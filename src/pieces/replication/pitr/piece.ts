@@ -40,10 +40,10 @@ export default definePiece({
       title: 'Stop before the DELETE',
       config: { target: 3, isInclusive: true },
       opening: {
-        from: 'inserted',
+        from: 7,
         prompt:
-          'The table has rows a, b and c; the backup has only a. Can you undo an accidental DELETE?',
-        buttonLabel: 'Delete, then recover',
+          'A DELETE removed three rows from both servers, and the backup has only one. Can you get all three back?',
+        buttonLabel: 'Recover the rows',
       },
     },
     'pitr-too-late': {

@@ -62,13 +62,13 @@ export default definePiece({
       phases: { quorums: 0, partition: 'cut', healed: 'healed' },
       expectedViolations: ['no-stale-read'],
       opening: {
-        from: 0,
+        from: 'sloppy',
         prompt:
-          'Writes and reads each wait for two of three replicas. When does a read see the latest write?',
-        buttonLabel: 'Write and read',
+          'During a network partition, only C and two fallback nodes have stored v2. When will a read see it?',
+        buttonLabel: 'Read, then heal',
       },
       nextPage: { buttonLabel: 'Play the game', path: '/play/pieces/miss-a-write/' },
-      poster: 'handoff',
+      poster: 'end',
     },
     'quorums-one': {
       title: 'W = 1, R = 1',

@@ -28,14 +28,14 @@ export default definePiece({
       },
       phases: { 'one after the other': 0, concurrent: 5, merge: 'merged' },
       opening: {
-        from: 0,
+        from: 'concurrent',
         prompt:
-          'Two replicas accept writes to the same cart. Which items survive when they exchange their versions?',
-        buttonLabel: 'Fill the cart',
+          'Replica A has added tea and jam, while B added rice. Which items survive when they exchange carts?',
+        buttonLabel: 'Exchange the carts',
       },
       nextPage: { buttonLabel: 'Play the game', path: '/play/pieces/lose-an-item/' },
       storyPause: 'siblings',
-      poster: 'siblings',
+      poster: 'end',
     },
     'version-vectors-slow-clock': {
       title: 'A slow clock',

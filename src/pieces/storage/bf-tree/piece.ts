@@ -47,10 +47,10 @@ export default definePiece({
       title: 'Scattered keys',
       config: { order: 'scattered', total: 72 },
       opening: {
-        from: 'full',
+        from: 'grown',
         prompt:
-          'Two records needed two whole pages, which fill the B-tree’s memory. How many page writes will 70 more cause?',
-        buttonLabel: 'Insert records',
+          'After 32 records, the B-tree has written 30 pages, and the Bf-Tree none. How many will each write for 72?',
+        buttonLabel: 'Insert the rest',
       },
       next: { buttonLabel: 'Try sorted keys', scenario: 'bf-tree-sorted', from: 0 },
     },

@@ -40,9 +40,10 @@ export default definePiece({
       poster: 'merged',
       isNarrated: true,
       opening: {
-        from: 'appended',
-        prompt: 'Bitcask only ever appends to its files. How can it overwrite or delete a key?',
-        buttonLabel: 'Overwrite and delete',
+        from: 0,
+        prompt:
+          'Bitcask only appends to its files. What happens to the records of overwritten and deleted keys?',
+        buttonLabel: 'Write some keys',
       },
       next: { buttonLabel: 'Remove the hint files', scenario: 'bitcask-no-hints', from: 7 },
     },

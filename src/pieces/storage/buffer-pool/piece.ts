@@ -102,10 +102,10 @@ export default definePiece({
       poster: 'evicted',
       isNarrated: true,
       opening: {
-        from: 0,
+        from: 'full',
         prompt:
-          'Queries read four hot pages five times, and then only cold pages. How long do the hot pages stay cached?',
-        buttonLabel: 'Read pages',
+          'The pool is full, and queries now read only new, cold pages. How long do the four hot pages stay?',
+        buttonLabel: 'Read cold pages',
       },
       next: { buttonLabel: 'Try a scan', scenario: 'buffer-pool-scan', from: 5 },
     },

@@ -45,10 +45,10 @@ export default definePiece({
       phases: { 'take S1': 0, 'take S2': 3, delete: 'first' },
       poster: 'second',
       opening: {
-        from: 'taken',
+        from: 0,
         prompt:
-          'Snapshot S1 shares all eight blocks with the volume. After some writes, how many will deleting S1 free?',
-        buttonLabel: 'Write, then delete',
+          'The volume uses eight blocks. If we take two snapshots and keep writing, when is the old data freed?',
+        buttonLabel: 'Take snapshots',
       },
     },
   },

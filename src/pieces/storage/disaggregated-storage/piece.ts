@@ -42,13 +42,14 @@ export default definePiece({
       },
       branchCourse,
       phases: { writes: 0, recovery: 'crashed' },
-      poster: 'answered',
+      poster: 'end',
       isNarrated: true,
       storyPause: 'answered',
       opening: {
-        from: 0,
-        prompt: 'The compute node never saves a page. Where is the data after it crashes?',
-        buttonLabel: 'Write and crash',
+        from: 7,
+        prompt:
+          'The write x = 40 has committed, but the page server lacks it. Does it survive a compute node crash?',
+        buttonLabel: 'Crash and recover',
       },
     },
   },

@@ -33,10 +33,10 @@ export default definePiece({
       isNarrated: true,
       storyPause: 'rebuilt',
       opening: {
-        from: 0,
+        from: 4,
         prompt:
-          'Four disks each store one number. Can we get lost numbers back without keeping copies?',
-        buttonLabel: 'Add parity',
+          'Disk B has failed. The parity on disk P has restored two of its bits. What are the other two?',
+        buttonLabel: 'Rebuild the data',
       },
       next: { buttonLabel: 'Fail three disks', scenario: 'erasure-coding-three-unknowns', from: 3 },
     },

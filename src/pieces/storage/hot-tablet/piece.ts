@@ -39,9 +39,9 @@ export default definePiece({
       config: { buckets: 1 },
       isNarrated: true,
       opening: {
-        from: 'split',
+        from: 'moved',
         prompt:
-          'The table has split, but all new IDs belong to tablet B. Will more splits spread the writes?',
+          'The table has split, but all six new rows went to server 2. Will more splits spread the writes?',
         buttonLabel: 'Insert more rows',
       },
       next: { buttonLabel: 'Salt the keys', scenario: 'hot-tablet-salted', from: 0 },

@@ -36,13 +36,13 @@ export default definePiece({
       script: { built: [BUILD, BUILD, BUILD], ...USE },
       branchCourse,
       phases: PHASES,
-      poster: 'end',
+      poster: 'copied',
       isNarrated: true,
       opening: {
-        from: 0,
+        from: 'found',
         prompt:
-          'This build downloads a 100 MB archive and then deletes it. How large is the image?',
-        buttonLabel: 'Build and run',
+          'Container 1 reads a 30 MB file from a read-only layer. What happens if it appends one byte?',
+        buttonLabel: 'Change the file',
       },
     },
     'overlayfs-same-layer': {

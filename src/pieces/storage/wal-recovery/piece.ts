@@ -47,10 +47,10 @@ export default definePiece({
       title: 'Redo and undo',
       isNarrated: true,
       opening: {
-        from: 0,
+        from: 'crashed',
         prompt:
-          'The database will crash during the second of two transfers. Will the balances still add up to 300?',
-        buttonLabel: 'Run and crash',
+          'After a crash, the balances on disk add up to 320 instead of 300. How does the log repair them?',
+        buttonLabel: 'Run the recovery',
       },
       next: { buttonLabel: 'Break the rule', scenario: 'wal-recovery-page-first', from: 7 },
     },

@@ -40,9 +40,10 @@ export default definePiece({
       config: { deduplicates: true, writesBefore: 1 },
       isNarrated: true,
       opening: {
+        from: 'marked',
         prompt:
-          'The application keeps writing while the connector copies four rows. Will the sink equal the source?',
-        buttonLabel: 'Copy the table',
+          'Rows 2 and 3 changed after the connector selected its chunk. Will the sink end up equal to the source?',
+        buttonLabel: 'Apply the log',
       },
       next: { buttonLabel: 'Keep the whole chunk', scenario: 'dblog-snapshot', from: 6 },
     },

@@ -41,12 +41,13 @@ export default definePiece({
         fixed: ({ state }: AtFrame) => state.fixedAfter !== null,
       },
       phases: { normal: 0, retries: 'failed', DLQ: 'aside', redrive: 'fixed' },
-      poster: 'flowing',
+      poster: 'end',
       isNarrated: true,
       storyPause: 'flowing',
       opening: {
-        from: 0,
-        prompt: 'The consumer cannot read message 3. Can the others get through without losing it?',
+        from: 5,
+        prompt:
+          'Message 3 has failed twice, and blocks six others. Can they get through without losing it?',
         buttonLabel: 'Run the queue',
       },
       next: { buttonLabel: 'Try no limit', scenario: 'dead-letter-queue-unlimited', from: 2 },

@@ -44,7 +44,7 @@ export default definePiece({
         from: 'recorded',
         prompt:
           'The customer has been charged. If process 1 crashes and the workflow restarts, does the customer pay twice?',
-        buttonLabel: 'Follow the order',
+        buttonLabel: 'Crash and replay',
       },
       next: { buttonLabel: 'Crash earlier', scenario: 'durable-execution-twice', from: 3 },
     },

@@ -34,10 +34,10 @@ export default definePiece({
       storyPause: 'ordered',
       isNarrated: true,
       opening: {
-        from: 0,
+        from: 7,
         prompt:
-          'Two consumers share three partitions. Are the messages with key b always processed in order?',
-        buttonLabel: 'Follow key b',
+          'Every message with key b has gone to partition P2, in order. Does that order survive adding a partition?',
+        buttonLabel: 'Add partition P3',
       },
       next: { buttonLabel: 'Drain P2 first', scenario: 'kafka-partitions-drained', from: 0 },
     },

@@ -31,9 +31,10 @@ export default definePiece({
       title: 'The consumer stops',
       config: { hasCap: false },
       opening: {
-        from: 0,
-        prompt: 'The consumer only reads the database’s log. Can it harm the database by stopping?',
-        buttonLabel: 'Follow the log',
+        from: 7,
+        prompt:
+          'The consumer has stopped, so PostgreSQL keeps every file from 7 on. What happens if clients keep writing?',
+        buttonLabel: 'Keep writing',
       },
       next: { buttonLabel: 'Set a cap', scenario: 'replication-slot-cap', from: 5 },
     },

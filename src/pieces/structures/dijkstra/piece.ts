@@ -32,7 +32,7 @@ export default definePiece({
         buttonLabel: 'Find the path',
       },
       next: { buttonLabel: 'Try a negative edge', scenario: 'dijkstra-negative', from: 0 },
-      poster: 'lowered',
+      poster: 'end',
     },
     'dijkstra-negative': {
       ...RUN,

@@ -31,9 +31,10 @@ export default definePiece({
         'With MurmurHash3, each input bit changes each output bit for about half of all inputs.',
       config: { hash: 'murmur', salt: 'c' },
       opening: {
+        from: 'higher-bit',
         prompt:
-          'Two tests hash each user ID with different salts. Does MurmurHash3 make their groups independent?',
-        buttonLabel: 'Test the hash',
+          'Flipping one input bit has changed many bits of the hash. Does every input bit have that effect?',
+        buttonLabel: 'Flip every bit',
       },
       next: { buttonLabel: 'Try FNV-1a', scenario: 'hash-avalanche', from: 0 },
     },

@@ -32,9 +32,9 @@ export default definePiece({
       title: '64 registers',
       config: { size: 64 },
       opening: {
-        from: 0,
+        from: 'hundred',
         prompt:
-          'Each visitor’s hash can raise one register. Can 64 small numbers count a billion visitors?',
+          'After 104 visitors, the registers give an estimate of 92. Can 64 small numbers count a billion visitors?',
         buttonLabel: 'Add visitors',
       },
     },

@@ -38,13 +38,13 @@ export default definePiece({
       title: 'Three runs',
       config: { values: THREE_RUNS, hasShortRuns: true, minGallop: 3 },
       opening: {
-        from: 0,
+        from: 8,
         prompt:
-          'Parts of these 24 numbers are already in order. How many comparisons does it take to sort them?',
-        buttonLabel: 'Sort',
+          'Timsort has found three runs, and is merging two of them. Will it need fewer comparisons than merge sort’s 66?',
+        buttonLabel: 'Finish the sort',
       },
       isNarrated: true,
-      poster: 'block',
+      poster: 'end',
     },
     'timsort-cpython': {
       ...RUN,

@@ -26,13 +26,13 @@ export default definePiece({
       phases: { count: 0, merge: 'merged', converge: 'twice' },
       isNarrated: true,
       opening: {
-        from: 0,
+        from: 7,
         prompt:
-          'Three replicas count likes independently. Can they agree on the total, even if a message arrives twice?',
-        buttonLabel: 'Count and merge',
+          'C has received two of A’s three likes through B. When A sends all three, will those two count twice?',
+        buttonLabel: 'Merge the counts',
       },
       next: { buttonLabel: 'Subtract a like', scenario: 'crdt-counters-pn', from: 0 },
-      poster: 'twice',
+      poster: 'repeated',
     },
     'crdt-counters-pn': {
       title: 'PN-Counter',

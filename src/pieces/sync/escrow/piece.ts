@@ -168,13 +168,13 @@ export default definePiece({
       },
       phases: { sell: 0, reject: 'empty', transfer: 'post' },
       opening: {
-        from: 'sold-out',
+        from: 0,
         prompt:
-          'Shop B has sold its share, but three seats are free. Can B sell to another customer?',
-        buttonLabel: 'Send a customer to B',
+          'Three shops share four seats, and cannot reach each other. Can they keep selling without overselling?',
+        buttonLabel: 'Sell tickets',
       },
       nextPage: { buttonLabel: 'Try to oversell', path: '/play/pieces/sell-it-twice/' },
-      poster: 'empty',
+      poster: 'saved',
     },
     'escrow-trust': {
       title: 'Overselling without escrow',

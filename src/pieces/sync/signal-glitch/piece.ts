@@ -39,6 +39,7 @@ export default definePiece({
       summary: 'Each stale value is evaluated once, after its inputs, so the total stays 4.',
       config: { rule: 'pull', series: 0 },
       opening: {
+        from: 0,
         prompt:
           'A booking changes both the booked and the free seats. Does their total on the screen stay 4?',
         buttonLabel: 'Follow a booking',

@@ -31,10 +31,10 @@ export default definePiece({
       config: { isOrdered: true },
       isNarrated: true,
       opening: {
-        from: 0,
+        from: 'first',
         prompt:
-          'Two replicas will run four transactions at different speeds. Will their balances be equal?',
-        buttonLabel: 'Run both',
+          'Replica 1 has run four transactions. On replica 2, T1 takes longer. Will the balances end up equal?',
+        buttonLabel: 'Run replica 2',
       },
       next: {
         buttonLabel: 'Let T3 overtake',

@@ -57,10 +57,10 @@ export default definePiece({
       },
       phases: { 'Ben reads': 0, changes: 'removed', 'Ben reads again': 'opened' },
       opening: {
-        from: 0,
+        from: 6,
         prompt:
-          'Ben’s team may view a document. If Ada removes him and then adds a secret, can he read it?',
-        buttonLabel: 'Follow the checks',
+          'Ada has removed Ben from the team, and then added a secret to its document. Can Ben read the secret?',
+        buttonLabel: 'Follow the check',
       },
       expectedViolations: ['no-leak'],
       next: { buttonLabel: 'Use a token', scenario: 'new-enemy-token', from: 1 },

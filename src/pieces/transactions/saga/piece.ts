@@ -65,11 +65,16 @@ export default definePiece({
       ...SETTINGS,
       phases: { success: 0, compensation: 'again', 'semantic lock': 'locked' },
       expectedViolations: ['no-lost-sale'],
-      opening: { from: 0, prompt: listing.question, buttonLabel: 'Order the lamp' },
+      opening: {
+        from: 'failed',
+        prompt:
+          'Ann’s shipment has failed, but her reservation and payment have committed. How does the saga undo them?',
+        buttonLabel: 'Run compensations',
+      },
       isNarrated: true,
       storyPause: 'unsold',
       nextPage: { buttonLabel: 'Play the game', path: '/play/pieces/unsold-lamp/' },
-      poster: 'unsold',
+      poster: 'end',
     },
     'saga-timeout': {
       title: 'The charge times out',

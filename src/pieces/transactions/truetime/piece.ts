@@ -46,7 +46,12 @@ export default definePiece({
       },
       phases: { 'far apart': 0, close: 'reversed', 'commit wait': 'again' },
       expectedViolations: ['no-reversal'],
-      opening: { from: 0, prompt: listing.question, buttonLabel: 'Commit both' },
+      opening: {
+        from: 'apart',
+        prompt:
+          'Transaction T2 ran 10 ms after T1, and got a higher timestamp. Does that hold with a 3 ms gap?',
+        buttonLabel: 'Shorten the gap',
+      },
       storyPause: 'leaked',
       nextPage: { buttonLabel: 'Play the game', path: '/play/pieces/beat-commit-wait/' },
       poster: 'end',

@@ -45,9 +45,9 @@ export default definePiece({
       branchCourse,
       phases: { commit: 0, abort: 'second', crash: 'third' },
       opening: {
-        from: 0,
+        from: 2,
         prompt:
-          'Three databases must all commit or all abort. What if one votes no, or the coordinator crashes?',
+          'All three databases have voted yes, and can commit. What if one votes no, or the coordinator crashes?',
         buttonLabel: 'Run three transactions',
       },
       isNarrated: true,

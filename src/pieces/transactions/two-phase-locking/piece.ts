@@ -30,11 +30,16 @@ export default definePiece({
         end: ({ state }) => !state.statuses.includes('open'),
       },
       phases: { 'one waits': 0, deadlock: 'again', abort: 'aborted' },
-      opening: { from: 0, prompt: listing.question, buttonLabel: 'Run them' },
+      opening: {
+        from: 13,
+        prompt:
+          'T1, T3 and T4 are waiting for locks. Next, T2 needs row z, which T3 holds. Can all four commit?',
+        buttonLabel: 'Request the lock',
+      },
       isNarrated: true,
       storyPause: 'deadlock',
       next: { buttonLabel: 'Try wound-wait', scenario: 'two-phase-locking-wound-wait', from: 0 },
-      poster: 'deadlock',
+      poster: 'end',
     },
     'two-phase-locking-wound-wait': {
       title: 'Wound-wait',

@@ -47,9 +47,10 @@ export default definePiece({
       config: { retries: true },
       phases: { 'both read': 0, conflict: 'conflict', retry: 6 },
       opening: {
-        from: 0,
-        prompt: 'T1 and T2 will both read 10 likes, and each adds 1. Does the counter reach 12?',
-        buttonLabel: 'Run both',
+        from: 'conflict',
+        prompt:
+          'Two transactions each add 1 to 10 likes, but MongoDB has aborted T2. Can the counter still reach 12?',
+        buttonLabel: 'Retry T2',
       },
       next: {
         buttonLabel: 'Write later',
