@@ -15,6 +15,10 @@ const PAXOS_RUN = readFileSync(new URL('inputs/named.txt', import.meta.url), 'ut
 const LSM_LIST = `cat=3 dog=brown 17=x flush
 put(cat, "grey tabby"), delete dog, put émeu
 get cat; scan [17, dog)`;
+const SQL = `BEGIN;
+SELECT n FROM stock WHERE id = 1;
+UPDATE stock SET n = :n - 1 WHERE id = 1;
+COMMIT;`;
 const STUN_MESSAGE = '000100002112a442000102030405060708090a0b';
 
 async function typePaxosRun(figure: FigureView): Promise<void> {
@@ -29,6 +33,13 @@ async function typeLsmList(figure: FigureView): Promise<void> {
   await figure.root.getByLabel('List of operations').fill(LSM_LIST);
   await figure.press(/^Run (list|with memtable)/);
   await expect(figure.button('Back to the list')).toBeVisible();
+}
+
+async function typeSql(figure: FigureView): Promise<void> {
+  await figure.press('Edit the SQL');
+  for (const session of [1, 2]) await figure.root.getByLabel(`Session ${session}`).fill(SQL);
+  await figure.press('Use this SQL');
+  await expect(figure.picture).toContainText('FROM stock');
 }
 
 async function pasteStunMessage(figure: FigureView): Promise<void> {
@@ -66,6 +77,7 @@ export const NAMED_RUNS: Readonly<Record<string, OwnInput>> = {
 
 /** Runs whose links contain other input, from which most of them are computed again. */
 export const CUSTOM_RUNS: Readonly<Record<string, OwnInput>> = {
+  'typed SQL': inSimulator('isolation', [], typeSql),
   'a pasted STUN message': inEmbed('nat/answer', pasteStunMessage),
   'a larger memtable': inEmbed('lsm/cut-back', (figure) => figure.press('Use a memtable of 16 MB')),
   'a slower disk': inEmbed('lsm/waits', (figure) =>
