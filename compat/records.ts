@@ -50,7 +50,8 @@ export function keepDistinct<Element>(
 }
 
 /** Values that differ in every recording: a history entry's key, a slide's ID, a server's port. */
-const RANDOM_VALUES = /(?<="key":)0\.\d+|(?<=\\"id\\":\\")\d+-\d+|(?<=\/\/127\.0\.0\.1:)\d+/g;
+const RANDOM_VALUES =
+  /(?<="key":)0\.\d+|(?<=\\"(?:id|addsAfter)\\":\\")\d+-\d+|(?<=\/\/127\.0\.0\.1:)\d+/g;
 
 const identifyEntry = ([, ...item]: Entry): string =>
   JSON.stringify(item, sortKeys).replaceAll(RANDOM_VALUES, '');

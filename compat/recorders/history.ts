@@ -62,8 +62,12 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     figure: 'doors',
     use: (figure) => figure.showAllControls().then(() => deviate(figure)),
   },
+  // These runs start to play, so that their frame would depend on the machine's speed.
   ...Object.fromEntries(
-    Object.entries(NAMED_RUNS).map(([name, { topic, enter }]) => [name, inSimulator(topic, enter)]),
+    Object.entries(NAMED_RUNS).map(([name, { topic, enter }]) => [
+      name,
+      inSimulator(topic, (figure) => enter(figure).then(() => figure.root.press('End'))),
+    ]),
   ),
 };
 
