@@ -1,6 +1,6 @@
 import { findSignature } from '#paste/signatures.ts';
 import type { Diagnosis } from './diagnosis.ts';
-import { SIGNATURES } from './signatures.ts';
+import { EXPORT_FIRST, SIGNATURES } from './signatures.ts';
 import type { StoreEvidence } from './store.ts';
 
 /** Diagnoses background errors, a full disk first; `null` if there are none. */
@@ -33,7 +33,7 @@ export function diagnoseErrors({ errors, implementation }: StoreEvidence): Diagn
       isKnown || !mentionsCorruption
         ? []
         : [
-            'The cause of this message is not known here, and a store also reports intact files as corrupt if it cannot decode them. First open a copy with the build, the options and the version that last wrote to it. Do not run a repair on the original, because a repair drops every table that it cannot read.',
+            `The cause of this message is not known here, and a store also reports intact files as corrupt if it cannot decode them. ${EXPORT_FIRST} Then open a copy with the build, the options and the version that last wrote to it. Do not run a repair on the original, because a repair drops every table that it cannot read.`,
           ],
     facts: { cause: 'error' },
     missing: isKnown ? [] : ['Disk errors at that time: dmesg, or the system’s journal.'],

@@ -49,3 +49,28 @@ test('a restore or a repair has its condition in the same sentence', () => {
   expect(steps).not.toEqual([]);
   expect(steps.filter((sentence) => !/\bonly if\b/i.test(sentence))).toEqual([]);
 });
+
+// RocksDB 11.8 still iterates over all keys after these files are deleted or replaced. Once it is
+// closed, the directory, a copy of it and a checkpoint all lack the keys of a lost table.
+test.each([
+  'IO error: No such file or directory: while link file to cp.tmp/000013.sst: db/000013.sst: No such file or directory',
+  'Corruption: 1 missing files; e.g.: db/000013.ldb',
+  'Corruption: Sst file size mismatch between expected 8353 and file system 1000 sstable: db/000013.sst',
+  'Corruption: block checksum mismatch: stored = 2226157025, computed = 554100583 in db/000013.sst',
+  'Corruption: no log_file_number, next_file_number, last_sequence entry in MANIFEST  The file db/MANIFEST-000005 may be corrupted.',
+  'Corruption: no meta-nextfile entry in descriptor',
+  'Corruption: CURRENT points to a non-existent file',
+  'Corruption: corrupted compressed block contents',
+  'Corruption: unknown checksum type 4',
+  'Corruption: VersionEdit: unknown tag',
+  'RocksDB: IO error: While appending to file: db/000008.log: Input/output error',
+  'RocksDB: IO error: While appending to file: db/000008.log: Read-only file system',
+  '2026/02/03-09:14:07.220118 7f31 Compaction error: Corruption: an unlisted reason',
+])('the advice for %j exports the keys of a running store before any other step', async (text) => {
+  const { kind, answer } = (await readAnyText(text)).analysis!;
+  expect(kind).toBe('lsm');
+  const [beforeExport, afterExport] = answer.advice[0]!.split(/\bexport\b/i);
+  expect(beforeExport).toMatch(/do not stop/i);
+  expect(beforeExport).not.toMatch(/reopen|restart|restore|repair|copy the|open (?:a|the)\b/i);
+  expect(afterExport).toMatch(/iterator/);
+});

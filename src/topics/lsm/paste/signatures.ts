@@ -4,8 +4,14 @@ const POSIX = 'RocksDB, env/io_posix.cc, which passes on the system’s error';
 const OPEN = 'RocksDB, db/db_impl/db_impl_open.cc';
 const STATUS = 'RocksDB, util/status.cc';
 
-const USE_WRITING_VERSION =
-  'Open the database with the version that last wrote to it. Do not run a repair with this version, because a repair drops every table that it cannot read.';
+/**
+ * First step of every remedy for files that may be missing or damaged. A running store keeps its
+ * tables open, so it can still read one that was deleted or replaced, until it is closed.
+ */
+export const EXPORT_FIRST =
+  'If the database is still running, do not stop it: it may hold the only readable copy of some keys, which a checkpoint or a copy of the directory would lack. First export the keys through that process to another disk, with an iterator, and check its status at the end.';
+
+const USE_WRITING_VERSION = `${EXPORT_FIRST} Then open the database with the version that last wrote to it. Do not run a repair with this version, because a repair drops every table that it cannot read.`;
 
 /** Errors of RocksDB, LevelDB and Pebble. A full disk is diagnosed in `error-diagnosis.ts`. */
 export const SIGNATURES: readonly ErrorSignature[] = [
@@ -26,8 +32,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     verdict: 'The disk reported an I/O error.',
     cause:
       'The operating system could not read or write a file. After a failed write, the store rejects further writes.',
-    remedy:
-      'Check dmesg and the disk’s SMART data. If the disk is failing, copy the directory to a different disk before you reopen the database.',
+    remedy: `${EXPORT_FIRST} Then check dmesg and the disk’s SMART data. If the disk is failing, copy the directory to a different disk before you reopen the database.`,
     source: POSIX,
     isGeneric: true,
   },
@@ -36,8 +41,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     pattern: /Read-only file system/i,
     verdict: 'The file system is read-only.',
     cause: 'It was mounted that way, or the kernel remounted it after a disk error.',
-    remedy:
-      'Check the mount options and dmesg, and reopen the database once the file system is writable.',
+    remedy: `${EXPORT_FIRST} Then check the mount options and dmesg, and reopen the database once the file system is writable.`,
     source: POSIX,
     isGeneric: true,
   },
@@ -80,8 +84,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     verdict: 'This build may lack a compression library.',
     cause:
       'A block could not be decompressed. If this build lacks the library that compressed it, the files are probably intact. A damaged block gives the same error.',
-    remedy:
-      'Open the database with a build that has that library; RocksDB’s LOG lists them under “Compression algorithms supported”. Do not run a repair with this build, because a repair drops every table that it cannot read. Suspect the disk only if the build that wrote the files fails too.',
+    remedy: `${EXPORT_FIRST} Then open the database with a build that has that library; RocksDB’s LOG lists them under “Compression algorithms supported”. Do not run a repair with this build, because a repair drops every table that it cannot read. Suspect the disk only if the build that wrote the files fails too.`,
     source: 'RocksDB and LevelDB, table/format.cc; Pebble',
   },
   {
@@ -121,8 +124,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     verdict: 'Data corruption: a checksum does not match.',
     cause:
       'The bytes that were read differ from those that were written. The usual causes are faulty memory, a faulty disk or, in a WAL or MANIFEST, a write that a crash interrupted.',
-    remedy:
-      'Copy the directory, check dmesg, and read the copy on another machine. Only if the error recurs there, restore from a replica or from a backup, which lacks the later writes. A repair discards what it cannot read.',
+    remedy: `${EXPORT_FIRST} Then copy the directory, check dmesg, and read the copy on another machine. Only if the error recurs there, restore from a replica or from a backup, which lacks the later writes. A repair discards what it cannot read.`,
     source: 'RocksDB, table/block_based/reader_common.cc; LevelDB, table/format.cc',
     context: /Corruption|rocksdb|leveldb|\.sst\b|\.ldb\b/i,
   },
@@ -133,8 +135,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     verdict: 'A table file has unexpected contents.',
     cause:
       'Either a different store, table format or encryption key was used to write it, or it is damaged. Damage follows an incomplete copy, or a power failure on storage that ignores fsync.',
-    remedy:
-      'Open a complete copy of the directory with the program and the options that wrote it. Only if that fails too, restore from a replica or from a backup, which lacks the later writes. A repair loses the keys in this file.',
+    remedy: `${EXPORT_FIRST} Then open a complete copy of the directory with the program and the options that wrote it. Only if that fails too, restore from a replica or from a backup, which lacks the later writes. A repair loses the keys in this file.`,
     source: 'RocksDB and LevelDB, table/format.cc',
   },
   {
@@ -144,8 +145,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     verdict: 'Files of the database are missing.',
     cause:
       'The MANIFEST and the directory disagree. A read-only handle outlived a compaction, the directory was copied while in use, or files were deleted. The path of an external file to ingest can also be wrong.',
-    remedy:
-      'Copy the directory, reopen the database, and check for cleanup jobs and a second process. Only if it does not open and the file is lost, restore from a backup, which lacks the later writes. A repair cannot bring back the file’s keys.',
+    remedy: `${EXPORT_FIRST} Then copy the directory, reopen the database, and check for cleanup jobs and a second process. Only if it does not open and the file is lost, restore from a backup, which lacks the later writes. A repair cannot bring back the file’s keys.`,
     source: 'RocksDB, db/version_edit_handler.cc; LevelDB, db/db_impl.cc',
     section: 'scores-and-the-manifest',
   },
@@ -156,8 +156,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     verdict: 'The CURRENT file names no usable MANIFEST.',
     cause:
       'CURRENT holds only the name of the active MANIFEST. It is empty, incomplete or out of date, typically after a power failure, a full disk or a copy of an open database. The other files may be intact.',
-    remedy:
-      'If no process has the database open, copy the directory, write the name of the newest MANIFEST and a newline into the copy’s CURRENT, as in echo MANIFEST-000123 > CURRENT, and open that copy. Only if that fails, restore a backup or run RepairDB on a copy with the build and options that wrote it. A repair can bring back deleted or older values.',
+    remedy: `${EXPORT_FIRST} Once no process has the database open, copy the directory, write the name of the newest MANIFEST and a newline into the copy’s CURRENT, as in echo MANIFEST-000123 > CURRENT, and open that copy. Only if that fails, restore a backup or run RepairDB on a copy with the build and options that wrote it. A repair can bring back deleted or older values.`,
     source: 'RocksDB and LevelDB, db/version_set.cc',
     section: 'scores-and-the-manifest',
   },
@@ -167,8 +166,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     verdict: 'The database’s metadata is damaged.',
     cause:
       'The MANIFEST is incomplete, typically after a power failure or a full disk. The table files may be intact.',
-    remedy:
-      'If this directory is a copy, copy the original again while it is closed. Only if no complete MANIFEST exists, restore a backup or run RepairDB on a copy with the build and options that wrote it. A repair can bring back deleted or older values.',
+    remedy: `${EXPORT_FIRST} Then, if this directory is a copy, copy the original again while it is closed. Only if no complete MANIFEST exists, restore a backup or run RepairDB on a copy with the build and options that wrote it. A repair can bring back deleted or older values.`,
     source: 'LevelDB, db/version_set.cc',
     section: 'scores-and-the-manifest',
   },
