@@ -64,23 +64,14 @@ test('test:all has the steps of npm test, the slow unit tests and every browser 
   expect(listCommands('all')).toEqual(commands);
 });
 
-test.each([
-  { TOPICS: 'all' },
-  { TOPICS: 'recent' },
-  { GROUP: 'all' },
-  { GROUP: '2', TOPICS: 'nat' },
-  { THOROUGH: '1' },
-])(
-  'npm test with %o runs every browser test, as a superset of what it ran when released',
-  (env) => {
-    expect(findBrowserTests('quick', env)).toBe(ALL_BROWSER_TESTS);
-  },
-);
+test('npm test has the same steps with TOPICS and THOROUGH', () => {
+  expect(listCommands('quick', { TOPICS: 'nat', THOROUGH: '1' })).toEqual(listCommands('quick'));
+});
 
 test('TOPICS names topics and pieces, and an unknown one is refused', () => {
-  expect(findBrowserTests('quick', { TOPICS: 'nat,herd' })).toContain('@(?:herd|nat)');
+  expect(findBrowserTests('all', { TOPICS: 'nat,herd' })).toContain('@(?:herd|nat)');
   expect(findBrowserTests('all', { TOPICS: 'pieces' })).toMatch(/\|gossip\|/);
-  expect(() => listCommands('quick', { TOPICS: 'nat,nope' })).toThrow('“nope”');
+  expect(() => listCommands('all', { TOPICS: 'nat,nope' })).toThrow('“nope”');
 });
 
 test('test:changed counts uncommitted files, and commits since the fork from its base', () => {

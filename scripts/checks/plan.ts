@@ -57,8 +57,7 @@ function planSelection(selection: Selection, thorough?: ThoroughTests): Plan {
 
 /** Plans a run by `TOPICS`, which has IDs with commas; `pieces` stands for all pieces. */
 function planTopics(root: string, setting: string | undefined): Plan {
-  // Earlier releases accepted `recent`, for which all tests are a safe replacement.
-  if (!setting || setting === 'all' || setting === 'recent') return EVERYTHING;
+  if (!setting || setting === 'all') return EVERYTHING;
   const names = setting.split(',').map((name) => name.trim());
   const unknown = names.find((name) => name !== 'pieces' && !OWNERS.some(({ id }) => id === name));
   if (unknown !== undefined)
@@ -100,7 +99,7 @@ function planChanges(root: string, requestedBase: string | undefined): Plan {
 /** Plans `quick`, `all`, `changed` or `thorough`. Throws an `Error` for invalid input. */
 export function planRun(
   [command, ...args]: readonly string[],
-  { TOPICS, GROUP, THOROUGH }: Environment,
+  { TOPICS }: Environment,
   root: string,
 ): Plan {
   if (command === 'changed' && args.length <= 1) return planChanges(root, args[0]);
@@ -114,14 +113,12 @@ export function planRun(
       steps: [createUnitTests('unit tests', args)],
       description: `Only the unit tests of “${args.join(' ')}” are selected.`,
     };
-  if (command === 'quick' && !(TOPICS || GROUP || THOROUGH))
+  if (command === 'quick')
     return {
       steps: QUICK_STEPS,
       description:
         'Browser tests, slow unit tests, astro check, Prettier and Knip run in npm run test:changed and test:all.',
     };
-  // Earlier releases ran browser tests in `npm test`, and took `GROUP` to add topics to `TOPICS`.
-  if ((command === 'quick' || command === 'all') && args.length === 0)
-    return planTopics(root, GROUP ? 'all' : TOPICS);
+  if (command === 'all' && args.length === 0) return planTopics(root, TOPICS);
   throw new Error('Usage: npm test [-- PATH …], npm run test:changed [BASE], or npm run test:all');
 }
