@@ -2,8 +2,6 @@
  * Converts dist/_headers and dist/_redirects into the variables that deploy/nginx/lockstep.conf uses:
  *
  *     npm run build && npx node scripts/nginx-headers.ts --maps-only > lockstep-headers.conf
- *
- * Without `--maps-only`, the output also sends the headers, as the configuration of 0.4.0 requires.
  */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -24,10 +22,6 @@ const listNames = (rules: readonly HeaderRule[]): readonly string[] => [
 ];
 
 const toVariable = (name: string): string => `$lockstep_${name.toLowerCase().replaceAll('-', '_')}`;
-
-/** Lists the directives that send the headers. nginx omits a header whose value is empty. */
-const listAddHeaders = (rules: readonly HeaderRule[]): readonly string[] =>
-  listNames(rules).map((name) => `add_header ${name} ${toVariable(name)} always;`);
 
 /**
  * Defines one variable per header, whose value depends on the path. nginx has decoded and
@@ -56,21 +50,23 @@ function formatRedirectMap(rules: readonly RedirectRule[]): string {
   return `map $uri $lockstep_moved {\n${lines.join('\n')}\n}\n`;
 }
 
-const SHARED_HEADERS_WARNING =
-  'Warning: with this output, other sites on the same nginx get Lockstep’s headers too. ' +
-  'Install the current deploy/nginx/lockstep.conf, and pass --maps-only (docs/deploying.md#nginx).';
+const MISSING_FLAG =
+  'Error: pass --maps-only, and install the current deploy/nginx/lockstep.conf. ' +
+  'The output sends no headers without that file (see docs/deploying.md).';
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const { positionals, values } = parseArgs({
     allowPositionals: true,
     options: { 'maps-only': { type: 'boolean' } },
   });
+  if (!values['maps-only']) {
+    // nginx would accept an empty output file and send no headers, but it rejects this text.
+    if (!process.stdout.isTTY) console.log(MISSING_FLAG);
+    console.error(MISSING_FLAG);
+    process.exit(2);
+  }
   const path = positionals[0] ?? 'dist/_headers';
   const rules = parseHeaders(readFileSync(path, 'utf8'));
   const redirects = parseRedirects(readFileSync(join(dirname(path), '_redirects'), 'utf8'));
   process.stdout.write(`${formatHeaderMaps(rules)}\n${formatRedirectMap(redirects)}`);
-  if (!values['maps-only']) {
-    process.stdout.write(`\n${listAddHeaders(rules).join('\n')}\n`);
-    console.error(SHARED_HEADERS_WARNING);
-  }
 }

@@ -29,9 +29,10 @@ test('all headers are set inside the site’s own server, from variables that ar
   expect(stderr).toBe('');
 });
 
-test('the released command still sends every header, and names the flag that replaces it', () => {
+test('without its flag the command fails, and writes a file that nginx rejects', () => {
   const { stdout, stderr, status } = generate();
-  expect(status).toBe(0);
-  expect(listSent(stdout)).toEqual(names);
+  expect(status).toBe(2);
   expect(stderr).toContain('--maps-only');
+  // A directive must end with a semicolon or a block.
+  expect(stdout).toMatch(/^Error[^;{]+$/);
 });
