@@ -1,44 +1,51 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { join } from 'node:path';
 import { findProgram, run, toolCommand } from './programs.mjs';
 
-/** First the one without windows, which takes a quarter less time. */
-const NAMES = [
-  'chromium-headless-shell',
-  'chromium',
-  'chromium-browser',
-  'google-chrome',
-  'google-chrome-stable',
-];
+const NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
 const PATHS = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
   'C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe',
 ];
 
-/** The browser that Playwright brought, or `null`. */
-function findPlaywrightChromium() {
+/** Returns where Playwright installs its full Chromium; `null` if Playwright is missing. */
+function getPlaywrightPath() {
   try {
-    const { chromium } = createRequire(import.meta.url)('@playwright/test');
-    const path = chromium.executablePath();
-    return path && existsSync(path) ? path : null;
+    return createRequire(import.meta.url)('@playwright/test').chromium.executablePath() || null;
   } catch {
     return null;
   }
 }
 
-const findSystemChromium = () =>
-  NAMES.map(findProgram).find(Boolean) ?? PATHS.find((path) => existsSync(path)) ?? null;
+/**
+ * Returns Playwright's headless shell, or `null`. Playwright has no function for its path, but
+ * installs it into `chromium_headless_shell-N`, beside the folder `chromium-N` of the full browser.
+ */
+function findPlaywrightShell(fullPath) {
+  const [, root, revision] = /^(.*)chromium-(\d+)[\\/]/.exec(fullPath ?? '') ?? [];
+  const folder = `${root}chromium_headless_shell-${revision}`;
+  if (!root || !existsSync(folder)) return null;
+  const program = readdirSync(folder, { recursive: true, encoding: 'utf8' }).find((file) =>
+    /[\\/]chrome-headless-shell(?:\.exe)?$/.test(file),
+  );
+  return program ? join(folder, program) : null;
+}
 
 /**
- * Returns the path and source of a Chromium, or `null`. Prefers Playwright's own, the version that
- * Playwright was tested with.
+ * Returns the path and source of a Chromium, or `null`. Prefers a headless shell, which needs less
+ * processor time than a full browser, and then the version that Playwright was tested with.
  */
 export function findBrowser() {
-  const own = findPlaywrightChromium();
-  if (own) return { path: own, from: "Playwright's own" };
-  const system = findSystemChromium();
-  return system ? { path: system, from: 'the system' } : null;
+  const own = getPlaywrightPath();
+  const candidates = [
+    { path: findPlaywrightShell(own), from: "Playwright's own" },
+    { path: findProgram('chromium-headless-shell'), from: 'the system' },
+    { path: own, from: "Playwright's own" },
+    ...[...NAMES.map(findProgram), ...PATHS].map((path) => ({ path, from: 'the system' })),
+  ];
+  return candidates.find(({ path }) => path && existsSync(path)) ?? null;
 }
 
 /** Debian packages, by a program that each provides. */
