@@ -13,7 +13,7 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  # Reports most faults within minutes, long before the job below ends.
+  # Reports most faults within minutes, and shows that `npm test` needs neither root nor the container below.
   quick:
     name: npm test
     runs-on: ubuntu-latest
@@ -25,7 +25,13 @@ jobs:
           node-version: 24
       - run: npm test
 
+  # The first shard has the checks without a browser, and the others divide the browser tests.
   test:
+    name: test:all, shard ${{ matrix.shard }} of 4
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # As root on Debian, the set-up installs Chromium, Firefox and WebKit, so no browser is skipped.
@@ -34,7 +40,7 @@ jobs:
       options: --init --shm-size=2g
     steps:
       - uses: actions/checkout@v7
-      - run: .ci/run
+      - run: .ci/run --shard=${{ matrix.shard }}/4
         env:
           # Firefox refuses to run as root with another user's home directory.
           HOME: /root
@@ -42,7 +48,7 @@ jobs:
         # A test that passes on its retry leaves a trace in a green run.
         if: failure() || hashFiles('.cache/browser-tests/**/trace.zip') != ''
         with:
-          name: test-reports
+          name: test-reports-${{ matrix.shard }}
           path: |
             .cache/reports
             .cache/browser-tests

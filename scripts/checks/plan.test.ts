@@ -1,8 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { findProgram } from '../setup/programs.mjs';
 import { planRun } from './plan.ts';
 
@@ -62,6 +63,38 @@ test('test:all has the steps of npm test, the slow unit tests and every browser 
   expect(commands.join('\n')).toContain('--project=slow');
   commit();
   expect(listCommands('all')).toEqual(commands);
+});
+
+test('the shards of the workflow together have the steps of test:all, and share its browser tests', () => {
+  const { strategy, steps } = parse(readFileSync('.github/workflows/ci.yml', 'utf8')).jobs.test;
+  const { run } = steps.find((step: { run?: string }) => step.run);
+  const lines: string[] = strategy.matrix.shard.map((shard: number) =>
+    run.replace('.ci/run', 'all').replace(/\$\{\{ matrix\.shard \}\}/, shard),
+  );
+  const commands = lines.flatMap((line) => listCommands(line));
+  expect(commands.filter((command) => command.startsWith('playwright'))).toEqual(
+    ['1/3', '2/3', '3/3'].map((part) => `${ALL_BROWSER_TESTS} --shard=${part}`),
+  );
+  expect(new Set(commands.map((command) => command.replace(/ --shard=.*/, '')))).toEqual(
+    new Set(listCommands('all')),
+  );
+});
+
+test.each([1, 2, 3, 4])('shard %i has every step that its steps need or read', (shard) => {
+  const { steps } = planRun(['all', `--shard=${shard}/4`], {}, root);
+  expect(steps).toEqual(expect.arrayContaining(steps.flatMap(({ needs = [] }) => needs)));
+  const before = shard === 1 ? [/astro build$/] : [/--base/, /cards/, /setup\.mjs/];
+  const { needs = [], after = [] } = steps.at(-1)!;
+  const earlier = [...needs, ...after].map(({ command }) => command.join(' '));
+  expect(earlier).toEqual(
+    expect.arrayContaining(before.map((each) => expect.stringMatching(each))),
+  );
+});
+
+test('an invalid shard is refused, and so is a shard of some topics', () => {
+  for (const option of ['--shard=0/4', '--shard=5/4', '--shard=1/1', '--shard=2', 'nat'])
+    expect(() => listCommands(`all ${option}`)).toThrow(option);
+  expect(() => listCommands('all --shard=2/4', { TOPICS: 'nat' })).toThrow('Usage');
 });
 
 test('npm test has the same steps with TOPICS and THOROUGH', () => {

@@ -14,6 +14,7 @@ import {
   BROWSERLESS_STEPS,
   createUnitTests,
   listBrowserSteps,
+  listShardSteps,
   QUICK_STEPS,
   type ThoroughTests,
 } from './steps.ts';
@@ -72,6 +73,19 @@ function planTopics(root: string, setting: string | undefined): Plan {
   return project.sources.size > 0 ? planSelection(selectOwners(project, owners)) : EVERYTHING;
 }
 
+/** Plans a share of `test:all` by an option such as `--shard=2/4`. */
+function planShard(option: string): Plan {
+  const [, shard = 0, count = 0] = /^--shard=(\d+)\/(\d+)$/.exec(option)?.map(Number) ?? [];
+  if (count < 2 || shard < 1 || shard > count)
+    throw new Error(
+      `“${option}” is invalid. Use --shard=I/N, where N is at least 2 and I is from 1 to N.`,
+    );
+  return {
+    steps: listShardSteps(shard, count),
+    description: `Shard ${shard} of ${count} is selected. Only all shards together run every test.`,
+  };
+}
+
 /** Returns the tests that belong to some topics and pieces; `undefined` if none is given. */
 function findOwnTests(project: Project, owners: readonly Owner[]): ThoroughTests | undefined {
   const pattern = createPattern({ ...selectOwners(project, owners), untaggedSpecs: [] });
@@ -120,5 +134,8 @@ export function planRun(
         'Browser tests, slow unit tests, astro check, Prettier and Knip run in npm run test:changed and test:all.',
     };
   if (command === 'all' && args.length === 0) return planTopics(root, TOPICS);
-  throw new Error('Usage: npm test [-- PATH …], npm run test:changed [BASE], or npm run test:all');
+  if (command === 'all' && args.length === 1 && !TOPICS) return planShard(args[0]!);
+  throw new Error(
+    'Usage: npm test [-- PATH …], npm run test:changed [BASE], TOPICS=… npm run test:all, or npm run test:all [-- --shard=I/N]',
+  );
 }

@@ -118,6 +118,18 @@ export const BROWSERLESS_STEPS: readonly Step[] = [
   slowUnitTests,
 ];
 
+/**
+ * Returns the share of `test:all` for one of `count` machines, numbered from 1. The first has all
+ * steps without a browser. The others divide the browser tests, and each prepares all that they read.
+ */
+export function listShardSteps(shard: number, count: number): readonly Step[] {
+  if (shard === 1) return BROWSERLESS_STEPS;
+  return appendAlone(
+    [build, subpathBuild, browsers, cards],
+    createBrowserTests('browser tests', [`--shard=${shard - 1}/${count - 1}`]),
+  );
+}
+
 /** Tests of the changed topics and pieces, which run with all their cases. */
 export interface ThoroughTests {
   /** Folders of their unit tests. */
