@@ -5,7 +5,7 @@ import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 
 // `reach.spec.ts` scans the other pages, since it opens them anyway.
 test('axe finds nothing on a page of search results', async ({ page }) => {
-  await page.goto('/search/?q=tombstone');
+  await page.goto('/search/#q=tombstone');
   await page
     .getByRole('link', { name: /tombstones$/ })
     .first()

@@ -22,11 +22,12 @@ test('the catalogue’s filter matches search words, is kept in the URL, and lea
   await page.getByRole('searchbox').fill('causality');
   expect(await listShown(page)).toEqual(['/pieces/clocks/']);
   await expect(page.locator('main h2:visible')).toHaveCount(1);
+  await expect(page).toHaveURL('/articles/#q=causality');
   await page.reload();
   await expect.poll(() => listShown(page)).toEqual(['/pieces/clocks/']);
   await expect(page.locator('[data-shown-by-filter] a')).toHaveAttribute(
     'href',
-    /\/search\/\?q=causality$/,
+    /\/search\/#q=causality$/,
   );
   await page
     .getByRole('navigation', { name: 'Subjects' })
@@ -41,6 +42,9 @@ test('the glossary’s filter leaves the matching terms, and its letters lead to
 }) => {
   await page.goto('/glossary/?q=amplif');
   await expect(page.locator('dt:visible')).toHaveText([/^read/, /^retry/, /^space/, /^write/]);
+  await expect(page).toHaveURL('/glossary/#q=amplif');
+  await page.goto('/glossary/#q=memtable');
+  await expect(page.locator('dt:visible').first()).toContainText('memtable');
   await page.getByRole('searchbox').clear();
   await page.getByRole('link', { name: 'Q', exact: true }).click();
   await expect(page.getByRole('link', { name: 'quorum', exact: true })).toBeInViewport();

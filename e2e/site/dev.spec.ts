@@ -154,7 +154,7 @@ test('npm start serves every feature, and its source files to no other origin', 
   const hosts = await test.step('embed codes', () => checkCodes(figure));
   await test.step('following a talk', () => checkFollowing(page));
   await test.step('search', async () => {
-    await page.goto('/search/?q=Tailscale');
+    await page.goto('/search/#q=Tailscale');
     await expect(page.locator('.results a[href*="nat-traversal/#"]').first()).toBeVisible();
   });
   await test.step('other origins, and their sandboxed frames', async () => {

@@ -29,7 +29,7 @@ test('results are definitions, the exact title, other pages, and at most four fi
   await page.getByRole('textbox').fill('two-phase commit');
   release();
   await expect(output).not.toBeEmpty();
-  await expect(page).toHaveURL(/\?q=two-phase%20commit$/);
+  await expect(page).toHaveURL('/search/#q=two-phase%20commit');
   const pendingMessage = (await output.textContent())!;
   indexAllowed.resolve();
   await expect(page.getByRole('heading', { name: 'Figures' })).toBeVisible(FIRST_SEARCH_TIMEOUT);
@@ -47,21 +47,41 @@ test('results are definitions, the exact title, other pages, and at most four fi
   expect(kinds.join(' ')).toMatch(
     /^(term )+pieces (articles )*(pieces )*(articles )*embed( embed){0,3}$/,
   );
-  await page.goto('/search/?q=tombstone');
+  await page.goto('/search/#q=tombstone');
   await page.locator('.places a[href*="causal-trees"]', { hasText: /^Going further/ }).click();
   await expect(page).toHaveURL(/causal-trees-vs-fugue\/#/);
 });
 
-test('a misspelt, a partly matched and an unknown query are told apart', async ({ page }) => {
+test('misspelt, partly matched and unknown queries are told apart, and are in no request', async ({
+  page,
+}) => {
   await page.goto('/search/?q=split+brian');
   await expect(page.locator('.note b')).toHaveText('split brain', FIRST_SEARCH_TIMEOUT);
   await expect(page.getByRole('link', { name: 'Leader election', exact: true })).toBeVisible();
-  await page.getByRole('textbox').fill('our zebra was charged twice');
+  const sent: string[] = [];
+  const noteRequest = (request: Request) =>
+    sent.push(`${request.url()} ${request.headers().referer}`);
+  page.context().on('request', noteRequest);
+  const field = page.getByRole('textbox');
+  await field.fill('our zebra was charged twice');
   await expect(page.locator('.note')).toContainText('“zebra”');
   await expect(page.locator('.results a').first()).toBeVisible();
-  await page.getByRole('textbox').fill('xyzzyx');
+  await page.reload();
+  await expect(page.locator('.note')).toContainText('“zebra”', FIRST_SEARCH_TIMEOUT);
+  page.context().off('request', noteRequest);
+  expect(sent.join()).toContain('/search/');
+  expect(sent.filter((request) => /brian|zebra/.test(request))).toEqual([]);
+
+  await page.goto('/search/#q=xyzzyx');
   await expect(page.getByText('“xyzzyx”')).toBeVisible();
   await expect(page.locator('.results a')).toHaveCount(0);
+  await page.goBack();
+  await expect(field).toHaveValue(/zebra/);
+  await page.goForward();
+  await expect(field).toHaveValue('xyzzyx');
+  await page.getByRole('link', { name: /^Skip/ }).press('Enter');
+  await page.reload();
+  await expect(field).toHaveValue('xyzzyx');
 });
 
 isolatedTest('a sentence on /yours/ gets pages, and is in no request', async ({ page }) => {

@@ -80,7 +80,7 @@ for (const [path, id] of [
   });
 
 test('the search finds pages and figures, and a pasted error its explanation', async ({ page }) => {
-  await page.goto(`${site}/search/?q=two-phase+commit`);
+  await page.goto(`${site}/search/#q=two-phase+commit`);
   await expect(page.getByRole('heading', { name: 'Figures' })).toBeVisible({ timeout: 15_000 });
   await expectLinksInside(page);
   await page.locator('.results h2 a[href$="/pieces/two-phase-commit/"]').click();

@@ -44,7 +44,7 @@ test('an error outside the formats has its page, or else is quoted with a search
   expect(await read(file)).toMatchObject({
     verdict: null,
     missing: [expect.stringContaining('bent widget')],
-    unknownError: { line: 2, search: '/search/?q=bent%20widget' },
+    unknownError: { line: 2, search: '/search/#q=bent%20widget' },
   });
   rmSync(folder, { recursive: true });
 });

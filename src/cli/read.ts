@@ -30,7 +30,7 @@ const toOutputLine = ({ line, status, meaning }: LineAnnotation): object => ({
   means: meaning,
 });
 
-const getSearchPath = ({ query }: ErrorLine): string => `/search/?q=${encodeURIComponent(query)}`;
+const getSearchPath = ({ query }: ErrorLine): string => `/search/#q=${encodeURIComponent(query)}`;
 
 /** Says what a text that got no answer lacks. */
 async function listMissing(

@@ -31,6 +31,7 @@ test.each([
 
 test.each([
   '/search/?q=fsync()',
+  '/search/#q=fsync()',
   '/search/?q=a%3Db',
   '/embed/paxos/duel/?ask=1&question=Choose.&choices=Yes.|No.&solution=Why?%20See%20(2).',
   '/embed/crdt/blank/?together#room=a.b',

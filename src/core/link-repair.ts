@@ -5,7 +5,7 @@
  */
 export function repairAddress(address: string): string {
   const punctuation = /(?:[.,;:!)\]']|%(?:2[1279C]|3[ABE]|5D|E2%80%9[9D])){1,9}$/i;
-  const freeText = /^[?&](?:q|question|choices|solution)=/;
+  const freeText = /^[?&#](?:q|question|choices|solution)=/;
   return address
     .replace(/^([^?#]*\?)(\w+%3D[^=&#]*)=?/i, (whole, path, query) => {
       try {

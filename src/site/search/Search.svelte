@@ -6,6 +6,7 @@ import type { QueryAnswer } from './answer-query.ts';
 import Diagnosis from './Diagnosis.svelte';
 import { loadIndex } from './load-index.ts';
 import { isPastedText } from './phrase.ts';
+import { followQuery, readQuery, saveQuery } from './query-address.ts';
 import ResultList from './ResultList.svelte';
 import { countResults, isEmpty } from './results.ts';
 import UnknownError from './UnknownError.svelte';
@@ -33,14 +34,9 @@ let debounceTimer: ReturnType<typeof setTimeout> | undefined;
 
 async function update(): Promise<void> {
   const typed = query;
-  // A log can contain secrets, so it is kept in the history entry and not in the address.
-  const isInAddress = typed !== '' && !isPastedText(typed);
   try {
-    history.replaceState(
-      { query: typed },
-      '',
-      isInAddress ? `?q=${encodeURIComponent(typed)}` : location.pathname,
-    );
+    // A log can contain secrets, which the address would put into bookmarks and the browser's history.
+    saveQuery(typed, !isPastedText(typed));
     const [index, { answerQuery }] = await Promise.all([loadIndex(), import('./answer-query.ts')]);
     const answer = await answerQuery(index, typed);
     if (typed !== query) return;
@@ -66,10 +62,14 @@ function onkeydown(event: KeyboardEvent): void {
   retry();
 }
 
-onMount(() => {
-  query =
-    earlyQuery || (history.state?.query ?? new URLSearchParams(location.search).get('q') ?? '');
+function show(text: string): void {
+  query = text;
   update();
+}
+
+onMount(() => {
+  show(earlyQuery || (readQuery() ?? ''));
+  followQuery(() => query, show);
 });
 </script>
 
