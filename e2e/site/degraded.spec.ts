@@ -65,8 +65,20 @@ async function analyzeText(text: string | null): Promise<{ shown: string | null;
 const getAnswerKind = async (): Promise<string | undefined> =>
   document.querySelector<HTMLElement>('[data-shown]')?.dataset.shown;
 
+/** Checks that a press starts an embedded figure whose script has failed to load before. */
+async function checkEmbedRetry(browser: BrowserDriver, origin: string): Promise<void> {
+  const isShown = (selector: string): Promise<boolean> =>
+    browser.evaluate(async (each) => document.querySelector(each) !== null, selector);
+  failingPaths = /\.figure\./;
+  await browser.open(`${origin}/embed/nat/two-cones/?f=3`);
+  await expect.poll(() => isShown('#not-loaded')).toBe(true);
+  failingPaths = null;
+  await browser.evaluate(async () => document.body.click(), null);
+  await expect.poll(() => isShown('[data-ready=true]')).toBe(true);
+}
+
 for (const [name, start] of Object.entries(browserLaunchers)) {
-  test(`in ${name} an answer goes with its text, also where a script does not arrive`, async () => {
+  test(`in ${name} an answer goes with its text, and a script that did not arrive is loaded later`, async () => {
     test.skip(start === null, `${name} is not installed.`);
     test.setTimeout(120_000);
     const [lsm, raft] = TEXT_KINDS;
@@ -94,6 +106,7 @@ for (const [name, start] of Object.entries(browserLaunchers)) {
           timeout: 30_000,
         })
         .toBe('lsm');
+      if (name !== 'Firefox') await checkEmbedRetry(browser, `http://127.0.0.1:${port}`);
     } finally {
       await browser.close();
       site.close();

@@ -8,7 +8,7 @@ import { linkStyles, SHEET_FOLDER } from '#player/offline/linked-styles.ts';
 
 /**
  * Post-processes the built pages. Component styles move into the head, since each later one
- * restyles the whole page. The first figure's scripts are prefetched after loading, since the
+ * restyles the whole page. The first figure's scripts are requested after loading, since the
  * browser would otherwise discover them one round trip at a time. The pages of labelled frames
  * link their styles.
  */

@@ -1,4 +1,5 @@
 import { type FrameChange, onFrameChange, onRequest } from '#player/figure-events.ts';
+import { isEmbedPage } from '#player/page-url.ts';
 import { retryLoad } from '#player/retry-load.ts';
 import { figuresLaidOut } from './deferred-layout.ts';
 import type { Narrative } from './narrative/narrative.ts';
@@ -55,10 +56,17 @@ async function trimFirstLegend(): Promise<void> {
 /**
  * Activates the links that `optimize-html.ts` has listed. Together they would be one long task on a
  * slow phone, so each gets a task, unless a reader is already waiting for the figure.
+ *
+ * An embed page whose figure is starting would request each script twice, so it preloads modules
+ * instead. Other pages must not, because Firefox and WebKit never fetch a module again after its
+ * preload has failed. WebKit does repeat a failed import, and has no prefetch to replace.
  */
-async function prefetchFirstFigure(): Promise<void> {
+async function requestFirstFigure(isReaderPresent: boolean): Promise<void> {
+  const preloads =
+    isReaderPresent && isEmbedPage() && document.createElement('link').relList.supports('prefetch');
   const links = document.querySelector<HTMLTemplateElement>('template#later')?.content.children;
   for (const link of [...(links ?? [])]) {
+    if (preloads) link.setAttribute('rel', 'modulepreload');
     // In the body, a link would restyle the figure that follows it.
     document.head.append(link);
     await Promise.race([readerPresent, new Promise((resume) => setTimeout(resume))]);
@@ -88,4 +96,6 @@ document.addEventListener('click', onClick);
 onRequest(startForRequest);
 onFrameChange(markSentences);
 // The requests would compete with the layout for the processor.
-Promise.race([readerPresent, figuresLaidOut]).then(prefetchFirstFigure);
+Promise.race([readerPresent.then(() => true), figuresLaidOut.then(() => false)]).then(
+  requestFirstFigure,
+);
