@@ -27,7 +27,7 @@ interface LemmaTable {
 export const BLANK = '–';
 
 /** Events that lead from C to each of the engine's corners. */
-const EVENTS = ['none (C)', 'e₁', 'e₁, e₂', 'e₂', 'e₂, e₁'] as const;
+const EVENTS = ['none', 'e₁', 'e₁, e₂', 'e₂', 'e₂, e₁'] as const;
 
 function listCells({ state }: Corner): readonly string[] {
   const processes = listProcesses({ state, events: [] });
@@ -48,7 +48,7 @@ function tabulateOrders(corners: readonly Corner[], step: number): LemmaTable {
         ...listCells(corner).map((cell) => (i <= step ? cell : BLANK)),
       ]),
     ],
-    note: `e₁ = ${corners[1]!.via!.name} and e₂ = ${corners[3]!.via!.name}. Both schedules start in C.`,
+    note: `e₁ = ${corners[1]!.via!.name} and e₂ = ${corners[3]!.via!.name}. The first row is C.`,
   };
 }
 
