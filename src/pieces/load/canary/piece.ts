@@ -58,7 +58,6 @@ export default definePiece({
         buttonLabel: 'Raise the share',
       },
       next: { buttonLabel: 'Measure the service', scenario: 'canary-diluted', from: 0 },
-      poster: 'end',
     },
     'canary-diluted': {
       ...WITH_RESTORE,

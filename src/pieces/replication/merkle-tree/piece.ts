@@ -44,7 +44,6 @@ export default definePiece({
         buttonLabel: 'Find the stale key',
       },
       nextPage: { buttonLabel: 'Play the game', path: '/play/pieces/find-the-stale-key/' },
-      poster: 'repaired',
     },
     'merkle-tree-scattered': {
       ...createRun({ type: 'scatter' }),

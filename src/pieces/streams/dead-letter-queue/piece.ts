@@ -41,7 +41,7 @@ export default definePiece({
         fixed: ({ state }: AtFrame) => state.fixedAfter !== null,
       },
       phases: { normal: 0, retries: 'failed', DLQ: 'aside', redrive: 'fixed' },
-      poster: 'end',
+      poster: 'flowing',
       isNarrated: true,
       storyPause: 'flowing',
       opening: {

@@ -39,7 +39,7 @@ export default definePiece({
       isNarrated: true,
       storyPause: 'deadlock',
       next: { buttonLabel: 'Try wound-wait', scenario: 'two-phase-locking-wound-wait', from: 0 },
-      poster: 'end',
+      poster: 'deadlock',
     },
     'two-phase-locking-wound-wait': {
       title: 'Wound-wait',
