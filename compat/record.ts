@@ -59,6 +59,14 @@ function selectNames(requested: readonly string[], all: readonly string[]): read
   return requested.length > 0 ? requested : all;
 }
 
+function resolveCommit(revision: string): string {
+  try {
+    return runGit(ROOT, 'rev-parse', '--quiet', '--verify', `${revision}^{commit}`);
+  } catch {
+    return refuse(`This repository has no commit “${revision}”.`);
+  }
+}
+
 function cloneCommit(hash: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-'));
   runGit(folder, 'clone', '--quiet', ROOT, '.');
@@ -94,7 +102,7 @@ async function recordRelease(
   names: readonly string[],
   prepared: string | undefined,
 ): Promise<void> {
-  const hash = runGit(ROOT, 'rev-parse', '--verify', `${revision}^{commit}`);
+  const hash = resolveCommit(revision);
   if (prepared && runGit(prepared, 'rev-parse', 'HEAD') !== hash)
     refuse(`${prepared} is not a checkout of ${revision}.`);
   const checkout = prepared ? resolve(prepared) : cloneCommit(hash);
