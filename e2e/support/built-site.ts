@@ -100,8 +100,9 @@ function readPage(path: string): BuiltPage {
     shapeCounts: (figure?.querySelectorAll('.stage svg.picture') ?? []).map(
       (picture) =>
         picture.querySelectorAll('rect, path, circle, text').length +
-        // The Paxos board and the CRDT trees are HTML over their pictures.
-        picture.parentNode!.querySelectorAll('.paxos-board .square, .tree-panel').length,
+        // The Paxos board, the CRDT trees and FLP's tables are HTML over their pictures.
+        picture.parentNode!.querySelectorAll('.paxos-board .square, .tree-panel, .lemma-table td')
+          .length,
     ),
   };
 }
