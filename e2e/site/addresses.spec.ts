@@ -1,4 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { parse } from 'node-html-parser';
 import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
 import { THOROUGH } from '#core/testing/thorough.ts';
@@ -8,6 +9,7 @@ import type { FigureScenario } from '../../compat/recorders/figure-scenarios.ts'
 import { groupEntries, listEntries } from '../../compat/records.ts';
 import { parseRedirects, resolveRedirect } from '../../src/cli/server/redirects-file.ts';
 import { getBuiltFile } from '../support/built-site.ts';
+import { resolveLink } from '../support/released-link.ts';
 import { loadRun } from '../support/runs.ts';
 import { browserlessTest, expect, sharedPageTest as test } from '../support/site.ts';
 
@@ -66,12 +68,21 @@ browserlessTest('every released hash is an element of its page', () => {
   expect(gone).toEqual([]);
 });
 
-browserlessTest('every run that a released link could open has a page', () => {
-  const gone = pairs.filter(
-    ({ page, scenario }) => !existsSync(getBuiltFile(`/embed/${getTopic(page).id}/${scenario}/`)),
-  );
-  expect(gone).toEqual([]);
-});
+browserlessTest(
+  'every scenario that a released figure could show is found from its page',
+  async () => {
+    const faults: string[] = [];
+    for (const [page, own] of Map.groupBy(pairs, (pair) => pair.page)) {
+      const html = parse(textAt(page));
+      for (const { figure, scenario } of own) {
+        const link = `${page}?figure=${figure}&scenario=${scenario}&v=1&f=0`;
+        const found = await resolveLink(html, link);
+        if (found !== `${getTopic(page).id}/${scenario}`) faults.push(`${link}: ${found}`);
+      }
+    }
+    expect(faults).toEqual([]);
+  },
+);
 
 /** A figure that has a successor, two whose scenario only its own page can show, and one returned. */
 const KINDS = ['walls two-firewalls', 'typing shopping-lists', 'bytes answer', 'cube cube-commit'];
