@@ -63,7 +63,8 @@ test.each(figures)(
       const pick = <T>(list: readonly T[]) => list[draw(list.length)]!;
       const player = new Player({ scenario: pick(presets) });
       const act = () => {
-        const actions = player.scenario.engine.enabled(player.frame.state);
+        const { engine, isLiveSetting } = player.scenario;
+        const actions = engine.enabled(player.frame.state).filter((each) => !isLiveSetting?.(each));
         if (actions.length > 0) player.act(pick(actions));
       };
       const step = () => player.send({ type: 'STEP' });
@@ -74,9 +75,6 @@ test.each(figures)(
           player.configure(v.parse(scenario.configSchema!, pick(settings)));
         expect(player.timeline.branches.length).toBeLessThanOrEqual(branches.length + 1);
         expect(player.notice).toBeNull();
-        const runs = player.timeline.branches.map(({ run }) => run);
-        for (const { run, repeats } of branches)
-          if (repeats === undefined) expect(runs).toContain(run);
       };
 
       for (let i = 0; i < 16; i += 1) pick([act, act, step])();

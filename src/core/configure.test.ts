@@ -1,10 +1,18 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
+import { changeConfig } from './configure.ts';
 import type { AnyScenario } from './engine.ts';
+import { playAction } from './line-of-play.ts';
 import { createLinkParameters, encodeRun, openLink } from './link.ts';
 import { jugsScenario } from './testing/jugs.ts';
 import { selectConfig } from './testing/select-config.ts';
-import { createMainRun, forkBranch, getBranch, openTimeline } from './timeline.ts';
+import {
+  type BranchSelection,
+  createMainRun,
+  forkBranch,
+  getBranch,
+  openTimeline,
+} from './timeline.ts';
 
 const FILL = { do: 'fill', jug: 'large' };
 
@@ -84,5 +92,31 @@ describe('the run of another configuration', () => {
     test('a configuration that the scenario does not take is refused', async () => {
       expect((await open('34', 6)).notice).toContain('its configuration is not one of this figure');
     });
+  });
+});
+
+describe('a run whose actions a later run continues', () => {
+  const EMPTY = { do: 'empty', jug: 'large' };
+  const act = ({ timeline, branch }: BranchSelection, at: number, action: unknown) =>
+    playAction(timeline, branch, at, action);
+  const paint = ({ timeline, branch }: BranchSelection, colour: string, frame: number) =>
+    changeConfig(timeline, { branch, frame, config: { ...jugsScenario.config, colour } });
+  const start = { timeline: openTimeline(jugsScenario), branch: 0 };
+  const red = act(act(paint(start, 'red', 0), 0, FILL), 1, EMPTY);
+
+  /** Continues the red run in green, changes to blue, and returns whether the red run is open. */
+  function keepsRed({ timeline }: BranchSelection): boolean {
+    const green = act(paint({ timeline, branch: red.branch }, 'green', 2), 2, FILL);
+    return paint(green, 'blue', 3).timeline.branches.some(({ id }) => id === red.branch);
+  }
+
+  test('is closed at the next change of setting', () => {
+    expect(keepsRed(red)).toBe(false);
+  });
+  test('stays if another run was forked from it', () => {
+    expect(keepsRed(act(red, 1, { do: 'pour', jug: 'large' }))).toBe(true);
+  });
+  test('stays if another run repeats it', () => {
+    expect(keepsRed(paint(red, 'grey', 2))).toBe(true);
   });
 });

@@ -1,5 +1,5 @@
 import { type AnyScenario, withCustomConfig } from './engine.ts';
-import { addPresses, listOwnFrames } from './line-of-play.ts';
+import { addPresses, listOwnActions, listOwnFrames } from './line-of-play.ts';
 import { type ReplayInput, replay } from './replay.ts';
 import type { SlicedTask } from './slices.ts';
 import {
@@ -29,6 +29,16 @@ export function getConfiguredScenario(scenario: AnyScenario, config: unknown): A
 
 type SettingsDescriber = NonNullable<AnyScenario['describeSettings']>;
 
+/** Lists the names of the settings that `config` has, and `from` has not. */
+export function listChangedSettings(
+  config: unknown,
+  from: unknown,
+  describeSettings: SettingsDescriber | undefined,
+): readonly string[] {
+  const before = describeSettings?.(from) ?? [];
+  return describeSettings?.(config).filter((each) => !before.includes(each)) ?? [];
+}
+
 /** Describes the settings in which `config` differs from `from`; `undefined` if they have no names. */
 export function describeConfigChange(
   scenario: AnyScenario,
@@ -37,9 +47,8 @@ export function describeConfigChange(
   describeSettings: SettingsDescriber | undefined = scenario.describeSettings,
 ): string | undefined {
   if (isSameValue(config, from)) return 'Original settings';
-  const before = describeSettings?.(from) ?? [];
-  const changed = describeSettings?.(config).filter((each) => !before.includes(each));
-  return changed?.join('; ') || scenario.describeConfig?.(config)?.title;
+  const changed = listChangedSettings(config, from, describeSettings);
+  return changed.join('; ') || scenario.describeConfig?.(config)?.title;
 }
 
 export const UNNAMED_SETTINGS = 'Other settings';
@@ -79,6 +88,8 @@ export interface ConfigChange extends SettingOptions {
   /** ID of the branch and index of the frame that the reader sees. */
   readonly branch: number;
   readonly frame: number;
+  /** ID of a branch that the reader has not watched, whose place the new run may therefore take. */
+  readonly unwatched?: number | null;
 }
 
 export interface ConfiguredTimeline extends BranchSelection {
@@ -90,7 +101,7 @@ export interface ConfiguredTimeline extends BranchSelection {
 
 /**
  * Shows a run under another configuration, with the reader's actions. It gets a branch of its own,
- * which later changes reuse until the reader acts on it.
+ * which later changes reuse until the reader has watched it or acted on it.
  */
 export function changeConfig(timeline: Timeline, change: ConfigChange): ConfiguredTimeline {
   const { config, startsNewRun = false, isLiteral = false, describeSettings } = change;
@@ -107,7 +118,7 @@ export function changeConfig(timeline: Timeline, change: ConfigChange): Configur
   const input = { ...change, scenario, source, own, until };
   const { deviations, counterparts, repeated, refusal, ...start } = replay(input);
   const run: Run = { ...timeline.branches[0]!.run, ...(!isMain && { config }), deviations };
-  const { id, repeats } = choosePlace(timeline, change);
+  const { id, repeats, origin: placeOrigin } = choosePlace(timeline, change);
   // If the source is overwritten, the frame is counted from the last action of the run that it repeats.
   const whole = source.id === id ? getBranch(timeline, repeats) : source;
   const findLastOwn = (each: Branch): number => listOwnFrames(timeline.scenario, each).at(-1) ?? 0;
@@ -147,8 +158,7 @@ export function changeConfig(timeline: Timeline, change: ConfigChange): Configur
   const isAtEnd = counterparts[frame] !== 0 && frame === source.frames.length - 1;
   const goesToEnd = isCutShort || (isAtEnd && !(scenario.isSchedule && own.length > 0));
   const counterpart = goesToEnd ? last : Math.min(counterparts[frame] ?? frame, last);
-  const { parent, origin: earlierOrigin = parent ?? 0 } = getBranch(timeline, change.branch);
-  const origin = existing ? change.branch : repeats === id ? earlierOrigin : repeats;
+  const origin = existing ? change.branch : placeOrigin;
   const kept = branch.id === timeline.nextId ? dropSuperseded(timeline, change.branch) : timeline;
   const stored =
     existing?.id === change.branch ? timeline : storeBranch(kept, { ...branch, origin });
@@ -189,37 +199,42 @@ function findSource(timeline: Timeline, change: ConfigChange): Source {
   return { source: whole, frame: frame < at ? Math.min(frame, seen) : seen };
 }
 
-/** Returns the ID for a run under new settings, and the ID of the branch whose actions it has. */
-function choosePlace(
-  { branches, nextId }: Timeline,
-  { branch: shown, keepsBranch }: ConfigChange,
-): { readonly id: number; readonly repeats: number } {
-  if (keepsBranch && shown !== 0 && !branches.some(({ parent }) => parent === shown))
-    return { id: shown, repeats: shown };
-  // A branch can be overwritten if another one has its actions, and none depends on it.
-  const spare = branches
-    .filter(({ repeats }) => branches.some(({ id }) => id === repeats))
-    .filter(({ id }) => !branches.some(({ parent, repeats }) => parent === id || repeats === id));
-  const reused = spare.find(({ id, repeats }) => id === shown || repeats === shown);
-  return { id: reused?.id ?? nextId, repeats: reused?.repeats ?? shown };
+/** Tests whether another run was forked from a branch, or takes its actions from it. */
+const isNeeded = ({ branches }: Timeline, id: number): boolean =>
+  branches.some(
+    (each) => each.id !== id && [each.parent, each.repeats, each.stop?.source].includes(id),
+  );
+
+/** IDs of a run under new settings, of the branch whose actions it has, and of the one to compare. */
+type Place = Required<Pick<Branch, 'id' | 'repeats' | 'origin'>>;
+
+function choosePlace(timeline: Timeline, change: ConfigChange): Place {
+  const { branches, nextId } = timeline;
+  const shown = getBranch(timeline, change.branch);
+  const { id, parent, origin = parent ?? 0 } = shown;
+  if (change.keepsBranch && id !== 0 && !branches.some((each) => each.parent === id))
+    return { id, repeats: id, origin };
+  const findRepeated = (branch: Branch): number | undefined =>
+    branches.find((each) => each.id === branch.repeats && each !== branch)?.id;
+  const repeats = findRepeated(shown) ?? id;
+  // A branch can be overwritten only if another one has its actions.
+  const spare = branches.find((each) => each.id === change.unwatched);
+  if (!spare || findRepeated(spare) !== repeats || isNeeded(timeline, spare.id))
+    return { id: nextId, repeats, origin: id };
+  return { id: spare.id, repeats, origin: spare === shown ? origin : id };
 }
 
 /**
  * Removes the run from which a change of setting has led to the shown one, if the shown one has all
- * of its actions. Otherwise a reader who acts between changes would get a run for each of them.
+ * of its actions and more. Otherwise a reader who acts between changes would get a run for each.
  */
 function dropSuperseded(timeline: Timeline, id: number): Timeline {
   const { scenario, branches } = timeline;
   const shown = getBranch(timeline, id);
   const earlier = branches.find((each) => each.id === shown.origin);
-  if (!earlier || earlier.id === 0) return timeline;
-  const listActions = (branch: Branch): readonly unknown[] =>
-    listOwnFrames(scenario, branch).map((index) => branch.frames[index]!.action);
-  const actions = listActions(earlier);
-  const isNeeded = branches.some(({ parent, repeats, stop }) =>
-    [parent, repeats, stop?.source].includes(earlier.id),
-  );
-  if (isNeeded || !isSameValue(actions, listActions(shown).slice(0, actions.length)))
+  if (!earlier || earlier.id === 0 || isNeeded(timeline, earlier.id)) return timeline;
+  const [before, after] = [listOwnActions(scenario, earlier), listOwnActions(scenario, shown)];
+  if (after.length === before.length || !isSameValue(before, after.slice(0, before.length)))
     return timeline;
   return { ...timeline, branches: branches.filter((each) => each !== earlier) };
 }

@@ -49,21 +49,27 @@ export function listOwnFrames(
     .map(({ index }) => index);
 }
 
+export const listOwnActions = (scenario: AnyScenario, branch: Branch): readonly unknown[] =>
+  listOwnFrames(scenario, branch).map((index) => branch.frames[index]!.action);
+
 /**
  * Takes an action at frame `at` of branch `from`. After the reader's last action, it replaces the
- * branch's automatic continuation. Before one, and on the main line, it forks like `takeAction`.
- * Throws `IllegalAction`.
+ * branch's automatic continuation, unless `keepsRest` is set. Otherwise, and on the main line, it
+ * forks like `takeAction`. Throws `IllegalAction`.
  */
 export function playAction(
   timeline: Timeline,
   from: number,
   at: number,
   action: unknown,
+  { keepsRest = false } = {},
 ): BranchSelection {
   const { stop: _stop, repeats: _repeats, ...branch } = getBranch(timeline, from);
   if (from === 0 || listOwnFrames(timeline.scenario, branch).some((own) => own > at))
     return takeAction(timeline, from, at, action);
   const isNext = isSameValue(branch.frames[at + 1]?.action, action);
+  if (keepsRest && !isNext && at < branch.frames.length - 1)
+    return takeAction(timeline, from, at, action);
   const { run, frames } = isNext ? branch : forkBranch(timeline, from, at, action).branches.at(-1)!;
   const presses = getPressesUpTo(branch, isNext ? Infinity : at);
   const extended: Branch = { ...branch, run, frames, presses, forkAt: Math.min(branch.forkAt, at) };

@@ -44,6 +44,11 @@ export interface ScenarioSettings<Config, State, Action, Event> {
    */
   hasReached?(state: State, frame: Frame<State, Action, Event>): boolean | null;
   readonly settingActions?: SettingActions<Config, State, Action>;
+  /**
+   * Tests whether an action changes a setting while the run goes on. Like any other setting, it
+   * leaves the earlier run open for Compare.
+   */
+  isLiveSetting?(action: Action): boolean;
   /** Whether `config` is a reader's, so that links have to store it. */
   readonly hasCustomConfig?: boolean;
   /**

@@ -85,6 +85,12 @@ const settingsForm = $derived.by(() => {
 });
 const keyActions = { toggleHelp: () => figure.toggleDrawer('keys'), escape: figure.escape };
 
+/** Keys in a field or on a slider continue one change, as a drag does. */
+function noteGesture({ type, target }: Event): void {
+  if (type === 'keydown' && (target as Element).matches('input, textarea')) return;
+  player.watchedRuns.noteGesture(player.index);
+}
+
 /** State of the figure, for the page that has started it. */
 export const getState = (): FigureState => figure;
 
@@ -135,6 +141,8 @@ $effect(() => {
   data-frame={player.index}
   data-mode={player.mode}
   onkeydown={(event) => handleKey(event, player, keyActions)}
+  onkeydowncapture={noteGesture}
+  onpointerdowncapture={noteGesture}
   onfullscreenchange={fullScreen.onchange}
   ondragover={forwardDrop}
   ondragleave={forwardDrop}

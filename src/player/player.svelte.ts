@@ -1,24 +1,23 @@
 import { type Actor, createActor } from 'xstate';
 import { getLastDeviation, replaceLastAction } from '#core/branch-edits.ts';
-import {
-  changeConfig,
-  getBranchConfig,
-  getConfiguredScenario,
-  type SettingOptions,
-} from '#core/configure.ts';
+import { getBranchConfig, getConfiguredScenario, type SettingOptions } from '#core/configure.ts';
 import { type AnyScenario, IllegalAction } from '#core/engine.ts';
 import { capitalize } from '#core/format.ts';
 import { addPresses, getPressesUpTo, isTakenByHand, playAction } from '#core/line-of-play.ts';
+import { isWork } from '#core/lost-runs.ts';
 import { prepareAction } from '#core/pending.ts';
 import {
   type AnyFrame,
   type Branch,
+  forkBranch,
   getBranch,
   labelFrames,
   resolveFrame,
   type Timeline,
 } from '#core/timeline.ts';
+import { type ConfigureOptions, changeSetting } from './change-setting.ts';
 import { DisplayChoices } from './display-choices.svelte.ts';
+import { FrameSelection } from './frame-selection.svelte.ts';
 import {
   getPlaybackRate,
   type PlayerEvent,
@@ -28,14 +27,13 @@ import {
 } from './machine.ts';
 import { Narrator } from './narrator.svelte.ts';
 import { hasGivenActions, openStart, type PlayerOptions } from './open-start.ts';
-import { type ConfigureOptions, findActionFrame, keepClockRunning } from './presses.ts';
+import { findActionFrame, keepClockRunning } from './presses.ts';
 import type { Remarks } from './remarks.ts';
 import { type Position, ReplacedRuns } from './replaced-runs.svelte.ts';
-import { type Bounds, type Clip, getBounds, listStops } from './stops.ts';
+import { type Bounds, type Clip, createClip, getBounds, listStops } from './stops.ts';
 import type { Story } from './story.ts';
 import { describeViolation } from './violation.ts';
-
-const NEW_RUN_NOTE = 'This setting starts a new run. Your earlier run stays open.';
+import { isReadersMove, NOTHING_WATCHED, WatchedRuns } from './watched-runs.ts';
 
 /**
  * Reactive state of a figure: its timeline, the current branch, and the playback machine, which
@@ -44,10 +42,12 @@ const NEW_RUN_NOTE = 'This setting starts a new run. Your earlier run stays open
 export class Player {
   #actor: Actor<typeof playerMachine>;
   #snapshot: ReturnType<Actor<typeof playerMachine>['getSnapshot']>;
-  timeline: Timeline;
+  #timeline: Timeline;
   branchId: number;
   readonly display = new DisplayChoices();
   readonly replacedRuns: ReplacedRuns = new ReplacedRuns(this);
+  readonly watchedRuns = new WatchedRuns();
+  readonly selection: FrameSelection = new FrameSelection(() => this.frame);
   /** Index into the engine's `stepSizes`. */
   stepSize = $state(0);
   #clip = $state.raw<Clip | null>(null);
@@ -65,14 +65,13 @@ export class Player {
   #hasActed = $state(false);
   /** Whether the reader has acted since the run was opened or restored. */
   readonly hasActed = $derived(this.#hasActed);
-  #selection = $state.raw<{ readonly at: AnyFrame; readonly indices: Selection } | null>(null);
   readonly narrator: Narrator = new Narrator(this, () => this.#actor.send({ type: 'PAUSE' }));
   /** Latest frame of the press that is being handled. */
   #pressedFrame: AnyFrame | null = null;
 
   constructor(start: PlayerOptions) {
     const opened = openStart(start);
-    this.timeline = $state.raw(opened.timeline);
+    this.#timeline = $state.raw(opened.timeline);
     this.branchId = $state(opened.branch);
     this.#usedHint = hasGivenActions(opened);
     this.#remarks = { notice: opened.notice, isUntouched: true };
@@ -97,6 +96,10 @@ export class Player {
   readonly scenario: AnyScenario = $derived(
     getConfiguredScenario(this.#baseScenario, this.#config),
   );
+  /** Read-only, so that no change can discard a run without `replacedRuns` keeping it. */
+  get timeline(): Timeline {
+    return this.#timeline;
+  }
   get branch(): Branch {
     return getBranch(this.timeline, this.branchId);
   }
@@ -111,12 +114,12 @@ export class Player {
   }
   get position(): Position {
     const { timeline, branchId: branch, index: frame } = this;
-    return { timeline, branch, frame, display: this.display.values, usedHint: this.#usedHint };
+    const [display, watched] = [this.display.values, this.watchedRuns.state];
+    return { timeline, branch, frame, display, watched, usedHint: this.#usedHint };
   }
   /** Whether the timeline has an action, a setting or a text of the reader's. */
   get hasWork(): boolean {
-    const { branches, scenario } = this.timeline;
-    return branches.length > 1 || Boolean(scenario.hasCustomConfig || branches[0]!.presses);
+    return this.timeline.branches.some(isWork);
   }
   /** Whether the reader has chosen the run, by their work or with a preset or link. */
   get isOwnRun(): boolean {
@@ -142,16 +145,6 @@ export class Player {
   }
   get last(): number {
     return this.#bounds.last;
-  }
-  /** Selected index by category. A selection is valid for one frame. */
-  get selection(): Selection {
-    return this.#selection?.at === this.frame ? this.#selection.indices : {};
-  }
-  /** Selects an index in a category; `null` clears it. */
-  select(category: string, index: number | null): void {
-    const { [category]: _, ...others } = this.selection;
-    const now = index === null ? others : { ...others, [category]: index };
-    this.#selection = { at: this.frame, indices: now };
   }
   get speed(): number {
     return this.#snapshot.context.speed;
@@ -223,9 +216,20 @@ export class Player {
       this.#take(this.continuation);
       return;
     }
+    if (isReadersMove(event)) this.#noteLook();
+    this.sendForStage(event, remarks);
+  }
+
+  /** Like `send`, for a move that is part of a press, and so is no sign that the reader has looked. */
+  sendForStage(event: PlayerEvent, remarks: Remarks = {}): void {
     if (event.type !== 'SPEED') this.narrator.end();
     this.#remarks = remarks;
     this.#actor.send(event);
+  }
+
+  #noteLook(): void {
+    this.watchedRuns.noteReached(this.branchId, this.index);
+    this.watchedRuns.noteLook();
   }
 
   /** Shows a message until the next command; `null` removes it. */
@@ -247,11 +251,7 @@ export class Player {
 
   /** Restricts playback to a range of frames, by index or label. Throws if one does not exist. */
   clipTo(from: string | null, to: string | null): void {
-    const at = (indexOrLabel: string | null, other: number) =>
-      indexOrLabel === null ? other : resolveFrame(this.timeline, this.branchId, indexOrLabel);
-    const [first, last] = [at(from, 0), at(to, this.frames.length - 1)];
-    if (first > last) throw new Error(`frame ${first} comes after frame ${last}`);
-    this.#clip = { first, last, branch: this.branchId };
+    this.#clip = createClip(this.timeline, this.branchId, from, to);
     this.#load(this.branchId, this.index);
   }
 
@@ -261,7 +261,7 @@ export class Player {
    */
   act(action: unknown): void {
     const frame = findActionFrame(this, action);
-    if (frame !== this.index) this.send({ type: 'GOTO', frame });
+    if (frame !== this.index) this.sendForStage({ type: 'GOTO', frame });
     const { steps, refusal } = prepareAction(this.scenario, this.frame.state, action);
     if (refusal === null) this.actInTurn([...steps, action]);
     else this.#refuse(action, refusal);
@@ -273,7 +273,7 @@ export class Player {
       const first = this.index + 1;
       if (!actions.every((action) => this.#take(action)) || this.index <= first) return;
       const end = this.index;
-      this.send({ type: 'GOTO', frame: first });
+      this.sendForStage({ type: 'GOTO', frame: first });
       this.narrator.playConsequences(end, undefined, summary);
     });
   }
@@ -287,11 +287,11 @@ export class Player {
   #take(action: unknown): boolean {
     try {
       const { timeline, branch, index } = this;
-      const result = playAction(timeline, branch.id, index, action);
+      const keepsRest = this.watchedRuns.keepsRest(this.scenario, branch, index, action);
+      const result = playAction(timeline, branch.id, index, action, { keepsRest });
       const presses = { ...getPressesUpTo(branch, index), [index + 1]: true };
       if (this.frame === this.#pressedFrame) presses[index] = false;
-      this.timeline = addPresses(result, presses);
-      this.#load(result.branch, index + 1);
+      this.#edit(addPresses(result, presses), result.branch, index + 1);
       this.#hasActed = true;
       this.#pressedFrame = this.frame;
       queueMicrotask(() => (this.#pressedFrame = null));
@@ -310,23 +310,9 @@ export class Player {
   }
 
   /** Repeats the reader's run under another configuration, and shows the corresponding frame. */
-  configure(config: unknown, { note, play, ...options }: ConfigureOptions = {}): void {
-    const frame = (this.scenario.engine.isContinuous ? null : this.consequencesEnd) ?? this.index;
-    const result = changeConfig(this.timeline, {
-      ...options,
-      config,
-      branch: this.branchId,
-      frame,
-    });
+  configure(config: unknown, options: ConfigureOptions = {}): void {
     this.describeSettings = options.describeSettings;
-    this.replacedRuns.keepIfOverwritten(result.timeline);
-    keepClockRunning(this, () => this.show(result));
-    play?.();
-    // A literal replay shows its refusal when it gets there.
-    if (play && options.isLiteral) return;
-    const settingNote = result.hasLeftActions ? NEW_RUN_NOTE : this.branch.stop?.message;
-    const notes = [this.scenario.explainConfig?.(config), settingNote ?? note];
-    this.#remarks = { settingNote: notes.filter(Boolean).join(' ') || null };
+    this.#remarks = { settingNote: changeSetting(this, config, options) };
   }
 
   /** The reader's latest action on this branch; `null` at frames before it. */
@@ -334,23 +320,34 @@ export class Player {
     return getLastDeviation(this.timeline, this.branchId, this.index)?.action ?? null;
   }
 
-  /** Replaces `lastAction`. Throws `IllegalAction`. */
+  /** Replaces `lastAction`; on a new branch if its outcome was watched. Throws `IllegalAction`. */
   replaceLastAction(action: unknown): void {
-    const { at } = getLastDeviation(this.timeline, this.branchId, this.index)!;
-    this.timeline = replaceLastAction(this.timeline, this.branchId, action);
-    this.#load(this.branchId, at + 1);
+    const { timeline, branchId: id, index } = this;
+    const { at } = getLastDeviation(timeline, id, index)!;
+    if (this.watchedRuns.hasWatchedOutcome(this.branch, index))
+      this.#edit(forkBranch(timeline, id, at, action), timeline.nextId, at + 1);
+    else this.#edit(replaceLastAction(timeline, id, action), id, at + 1);
   }
 
-  /** Replaces the timeline. Goes to the last frame of branch `end`, or stays if it is `null`. */
-  setTimeline(timeline: Timeline, end: number | null): void {
-    this.timeline = timeline;
-    const branch = end ?? this.branchId;
-    this.#load(branch, end === null ? this.index : getBranch(timeline, end).frames.length - 1);
+  /** Shows a shared branch's new actions: the last frame of branch `end`, or if `null` this one. */
+  updateShared(timeline: Timeline, end: number | null): void {
+    const frame = end === null ? this.index : getBranch(timeline, end).frames.length - 1;
+    this.#timeline = timeline;
+    this.#load(end ?? this.branchId, frame);
+  }
+
+  /** Shows a timeline in which one run is new, longer, or has another last action. */
+  #edit(timeline: Timeline, branch: number, frame: number): void {
+    this.watchedRuns.noteReached(this.branchId, this.index);
+    this.watchedRuns.noteChange(this.timeline, { timeline, branch });
+    this.#timeline = timeline;
+    this.#load(branch, frame);
   }
 
   /** Stays at the frame index, or from frame 0 goes to the branch's latest action. */
   showBranch(branch: number): void {
     const latest = getBranch(this.timeline, branch).run.deviations.at(-1);
+    this.#noteLook();
     this.#load(branch, this.index === 0 && latest ? latest.at + 1 : this.index);
   }
 
@@ -363,12 +360,16 @@ export class Player {
   open(start: PlayerOptions): void {
     const opened = openStart(start);
     this.#clip = null;
-    this.replacedRuns.replaceWith({ ...opened, usedHint: hasGivenActions(opened) });
+    const usedHint = hasGivenActions(opened);
+    this.replacedRuns.replaceWith({ ...opened, usedHint, watched: NOTHING_WATCHED });
     this.#remarks = { notice: opened.notice };
   }
 
-  /** Shows a position, without keeping the current one. */
-  show({ timeline, branch, frame, display, usedHint = this.#usedHint }: Position): void {
+  /** Shows a position. The current one is kept if it has a run that the new one lacks. */
+  show({ timeline, branch, frame, display, watched, usedHint = this.#usedHint }: Position): void {
+    this.replacedRuns.protect(timeline);
+    this.watchedRuns.noteReached(this.branchId, this.index);
+    if (watched) this.watchedRuns.state = watched;
     this.#usedHint = usedHint;
     this.#hasActed = false;
     const { engine, id } = timeline.scenario;
@@ -376,7 +377,7 @@ export class Player {
     if (engine !== this.scenario.engine) this.stepSize = engine.initialStepSize ?? this.stepSize;
     this.stepSize = Math.min(this.stepSize, engine.stepSizes.length - 1);
     this.branchId = 0;
-    this.timeline = timeline;
+    this.#timeline = timeline;
     this.#load(branch, frame);
   }
 
@@ -389,12 +390,10 @@ export class Player {
   #loadStops(frame: number): void {
     const bounds = this.#bounds;
     const stops = listStops(this.scenario, this.frames, this.stepSize, bounds);
-    this.send({ type: 'LOAD', frame, ...bounds, stops });
+    this.sendForStage({ type: 'LOAD', frame, ...bounds, stops });
   }
 
   destroy(): void {
     this.#actor.stop();
   }
 }
-
-type Selection = Readonly<Record<string, number>>;

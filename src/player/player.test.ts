@@ -8,24 +8,24 @@ import { TIME_LAPSE_CAPTION } from './story.ts';
 
 test('a selection ends with the next move, and belongs to one player', () => {
   const [one, other] = [new Player({ scenario }), new Player({ scenario })];
-  one.select('jug', 1);
-  expect(one.selection).toEqual({ jug: 1 });
-  expect(other.selection).toEqual({});
+  one.selection.select('jug', 1);
+  expect(one.selection.indices).toEqual({ jug: 1 });
+  expect(other.selection.indices).toEqual({});
   one.send({ type: 'STEP' });
-  expect(one.selection).toEqual({});
-  one.select('jug', 0);
-  one.select('jug', null);
-  expect(one.selection).toEqual({});
+  expect(one.selection.indices).toEqual({});
+  one.selection.select('jug', 0);
+  one.selection.select('jug', null);
+  expect(one.selection.indices).toEqual({});
 });
 
 test('a refused move keeps the selection, and a legal one clears it', () => {
   const player = new Player({ scenario });
-  player.select('jug', 1);
+  player.selection.select('jug', 1);
   player.act({ do: 'empty', jug: 'huge' });
   expect(player.refusedAction?.reason).toBe('There is no huge jug.');
-  expect(player.selection).toEqual({ jug: 1 });
+  expect(player.selection.indices).toEqual({ jug: 1 });
   listChoices(player)[0]!.take();
-  expect(player.selection).toEqual({});
+  expect(player.selection.indices).toEqual({});
 });
 
 test('at the last frame Step takes the continuation, on one branch, but not in a clip', () => {

@@ -1,17 +1,9 @@
-import type { SettingOptions } from '#core/configure.ts';
 import { listOwnFrames } from '#core/line-of-play.ts';
 import { prepareAction } from '#core/pending.ts';
 import { isSettingAction } from '#core/setting-actions.ts';
 import type { Player } from './player.svelte.ts';
 
 /** When a press takes effect, and what it does to the playback. */
-
-export interface ConfigureOptions extends SettingOptions {
-  /** Explains the change, unless its effect on the reader's actions needs a note. */
-  readonly note?: string | null;
-  /** Starts to play the new run. */
-  readonly play?: (() => void) | undefined;
-}
 
 /**
  * Returns the index of the frame at which to take an action: the one that the reader sees. While an
@@ -34,7 +26,7 @@ export function keepClockRunning(player: Player, change: () => void): void {
   const { isContinuous, hasClock } = scenario.engine;
   change();
   if (playEnd === null || player.refusedAction || player.index === player.last) return;
-  if (playback === 'play' && (isContinuous || hasClock)) player.send({ type: 'PLAY' });
+  if (playback === 'play' && (isContinuous || hasClock)) player.sendForStage({ type: 'PLAY' });
   else if (isContinuous) player.narrator.playConsequences(playEnd);
 }
 

@@ -1,6 +1,8 @@
-import type { BranchSelection, Timeline } from '#core/timeline.ts';
+import { hasActionsOf, listLostRuns } from '#core/lost-runs.ts';
+import type { Branch, BranchSelection, Timeline } from '#core/timeline.ts';
 import type { DisplayValues } from './display-choices.svelte.ts';
 import type { Player } from './player.svelte.ts';
+import type { Watched } from './watched-runs.ts';
 
 /** Everything that a player shows: all its branches, the selected one, and a frame index. */
 export interface Position extends BranchSelection {
@@ -9,21 +11,23 @@ export interface Position extends BranchSelection {
   readonly display?: DisplayValues;
   /** Whether the run has used a hint, a solution or the actions of a link. Default: unchanged. */
   readonly usedHint?: boolean;
+  /** Default: unchanged. */
+  readonly watched?: Watched;
 }
 
 /** Number of runs that are kept, since each holds all its frames. */
 export const MAX_KEPT_RUNS = 20;
 
-/** Keeps the reader's runs when Reset, a preset or closing a branch replaces them. */
+/** Keeps the reader's runs when anything replaces them. */
 export class ReplacedRuns {
   readonly #player: Player;
-  /** The latest is last. */
+  /** The one that is restored first is last. */
   #kept = $state.raw<readonly Position[]>([]);
   /** Timeline that has taken the place of the latest kept run. */
   #replacement = $state.raw<Timeline>();
   /** Latest run that a setting has overwritten. Earlier ones are dropped, as a slider makes dozens. */
   #overwritten: Position | undefined;
-  /** Called while the player still shows a run that is about to be kept. */
+  /** Called while the player still shows a run that is about to be kept, with Undo. */
   onkeep: (() => void) | undefined;
 
   constructor(player: Player) {
@@ -55,32 +59,51 @@ export class ReplacedRuns {
       this.#kept = [...this.#kept, this.#player.position].slice(-MAX_KEPT_RUNS);
   }
 
-  /** Keeps the current position if the timeline of a new setting lacks one of its runs. */
-  keepIfOverwritten({ branches }: Timeline): void {
-    const runs = branches.map(({ run }) => run);
-    if (this.#player.timeline.branches.every(({ run }) => runs.includes(run))) return;
-    this.#kept = this.#kept.filter((each) => each !== this.#overwritten);
-    this.keep();
-    this.#overwritten = this.#kept.at(-1);
+  /**
+   * Keeps the current position if the next timeline lacks one of the reader's runs, and offers Undo
+   * if it lacks one of their actions. The player calls this before it shows another timeline.
+   */
+  protect(next: Timeline): void {
+    const { timeline, position } = this.#player;
+    if (this.#kept.some((each) => each.timeline === timeline)) return;
+    const lost = listLostRuns(timeline, next);
+    if (lost.length === 0) return;
+    const hasOtherSettings = ({ id, run }: Branch): boolean =>
+      next.branches.some((each) => each.id === id && each.run.config !== run.config);
+    // A branch that repeats another one has no actions of its own.
+    if (!lost.every((branch) => branch.repeats !== undefined || hasActionsOf(next, branch)))
+      this.#keepWithUndo(next);
+    else if (lost.every(hasOtherSettings)) {
+      this.#kept = this.#kept.filter((each) => each !== this.#overwritten);
+      this.#overwritten = position;
+      this.#keepBehind(position);
+    } else this.keep();
   }
 
-  /** Shows another position, and keeps the current one if it has the reader's work. */
+  #keepBehind(position: Position): void {
+    this.#kept = [position, ...this.#kept.slice(1 - MAX_KEPT_RUNS)];
+  }
+
+  #keepWithUndo(next: Timeline): void {
+    this.#replacement = next;
+    this.onkeep?.();
+    this.keep();
+  }
+
+  /** Shows another position, and offers Undo if the current one has the reader's work. */
   replaceWith(next: Position): void {
-    const { hasWork } = this.#player;
-    if (hasWork || this.canUndo) this.#replacement = next.timeline;
-    if (hasWork) {
-      this.onkeep?.();
-      this.keep();
-    }
+    if (this.#player.hasWork) this.#keepWithUndo(next.timeline);
+    else if (this.canUndo) this.#replacement = next.timeline;
     this.#player.show(next);
   }
 
   /** Shows a kept run, by default the latest. New work is kept in turn, behind the other runs. */
   restore(position: Position = this.#kept.at(-1)!): void {
-    const others = this.#kept.filter(({ timeline }) => timeline !== position.timeline);
-    this.#kept =
-      this.#player.hasWork && !this.canUndo ? [this.#player.position, ...others] : others;
+    const player = this.#player;
+    this.#kept = this.#kept.filter(({ timeline }) => timeline !== position.timeline);
+    const hasOtherRuns = listLostRuns(player.timeline, position.timeline).length > 0;
+    if (hasOtherRuns) this.#keepBehind(player.position);
     this.#replacement = undefined;
-    this.#player.show(position);
+    player.show(position);
   }
 }

@@ -58,6 +58,6 @@ export class SharedBranch {
     const deviations = actions.map((action, i): Deviation => ({ at: this.#forkAt + i, action }));
     timeline = replaceDeviations(timeline, branch, [...this.#baseDeviations, ...deviations]);
     this.#branch = timeline.branches.find(({ id }) => id === branch)!;
-    this.#player.setTimeline(timeline, shouldFollow ? branch : null);
+    this.#player.updateShared(timeline, shouldFollow ? branch : null);
   }
 }

@@ -10,7 +10,7 @@ export function createStageController(player: Player, open: OpenScenario): AnySt
     if (player.refusedAction !== null || player.index === end) return;
     if (pace === 'story') player.narrator.narrate(end, { delayFirstStep: true });
     else if (pace === 'through') player.narrator.playTimeLapse(end);
-    else player.send({ type: 'LAST' });
+    else player.sendForStage({ type: 'LAST' });
   }
 
   return {
@@ -18,7 +18,7 @@ export function createStageController(player: Player, open: OpenScenario): AnySt
     actInTurn: (...turn) => player.actInTurn(...turn),
     configure(config, { pace, stopsAt, ...options } = {}) {
       const play = (): void => {
-        player.send({ type: 'FIRST' });
+        player.sendForStage({ type: 'FIRST' });
         playToEnd(pace!, stopsAt && player.branch.frames.find(stopsAt)?.index);
       };
       player.configure(config, { ...options, play: pace && play });
@@ -40,9 +40,9 @@ export function createStageController(player: Player, open: OpenScenario): AnySt
     hadHelp: (moves) => player.hadHelp(moves),
     noteHelp: () => player.noteHelp(),
     get selection() {
-      return player.selection;
+      return player.selection.indices;
     },
-    select: (category, index) => player.select(category, index),
+    select: (category, index) => player.selection.select(category, index),
     open,
     createSharedBranch: async () => new (await import('./shared-branch.ts')).SharedBranch(player),
     playToEnd,
@@ -53,6 +53,6 @@ export function createStageController(player: Player, open: OpenScenario): AnySt
     get isRunning() {
       return player.playback === 'play';
     },
-    goToFrame: (frame) => player.send({ type: 'GOTO', frame }),
+    goToFrame: (frame) => player.sendForStage({ type: 'GOTO', frame }),
   };
 }

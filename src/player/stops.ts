@@ -1,5 +1,13 @@
 import type { AnyScenario } from '#core/engine.ts';
-import { type AnyFrame, type Branch, continuesGroup, labelFrames } from '#core/timeline.ts';
+import {
+  type AnyFrame,
+  type Branch,
+  continuesGroup,
+  getBranch,
+  labelFrames,
+  resolveFrame,
+  type Timeline,
+} from '#core/timeline.ts';
 
 /** Range of frame indices, with both ends. */
 export interface Bounds {
@@ -37,4 +45,20 @@ export function listStops(
     .slice(first, last + 1)
     .filter((f) => f.index === first || f.index === last || isStop(f))
     .map((f) => f.index);
+}
+
+/** Creates a clip from indices or labels; `null` is an end of the run. Throws if one does not exist. */
+export function createClip(
+  timeline: Timeline,
+  branch: number,
+  from: string | null,
+  to: string | null,
+): Clip {
+  const first = from === null ? 0 : resolveFrame(timeline, branch, from);
+  const last =
+    to === null
+      ? getBranch(timeline, branch).frames.length - 1
+      : resolveFrame(timeline, branch, to);
+  if (first > last) throw new Error(`frame ${first} comes after frame ${last}`);
+  return { first, last, branch };
 }

@@ -119,6 +119,11 @@ export class TextFollower {
   /** Leaves the reader's own run for the frame that the text has last asked for. */
   readonly followText = (): Promise<void> => this.handle({ ...this.#request, cause: 'press' });
 
+  /** Offers the way back to a run that the figure left for the text before a reload. */
+  offerReturn(position: Position): void {
+    this.#ownRun = position;
+  }
+
   readonly returnToOwnRun = (): void => {
     this.#switchScenario(() => this.#player.replacedRuns.restore(this.#ownRun));
   };

@@ -26,8 +26,13 @@ describeScreens([PHONE, LAPTOP], (viewport) => {
     });
     await deliver(figure, '10 02 12');
     await expect(figure.caption).toContainText(/lost.*p2/);
-    await figure.root.locator('footer').getByRole('button', { name: 'Undo' }).click();
+    await figure.root.locator('footer').getByRole('button', { name: 'Back to the tie' }).click();
     await figure.expectFrame(3);
+    await test.step('the lost run is still there', async () => {
+      await figure.root.press('ArrowRight');
+      await expect(figure.caption).toContainText(/lost.*p2/);
+      await figure.root.press('ArrowLeft');
+    });
     await deliver(figure, '32 20 31 13 23');
     // The four late votes arrive by themselves.
     await expectShown(figure, { index: 9, state: { steps: 4 + 12 } });

@@ -1,4 +1,4 @@
-import { describeConfigChange, getBranchConfig } from '#core/configure.ts';
+import { describeConfigChange, getBranchConfig, listChangedSettings } from '#core/configure.ts';
 import type { AnyScenario } from '#core/engine.ts';
 import { formatCount } from '#core/format.ts';
 import { listOwnFrames } from '#core/line-of-play.ts';
@@ -81,21 +81,45 @@ export function nameBranches(timeline: Timeline): ReadonlyMap<number, BranchName
 export const getBranchName = (timeline: Timeline, { id, title }: Branch): string =>
   nameBranches(timeline).get(id)?.parts.join(', ') ?? title;
 
-/** Returns the title of a branch beside another: the settings, or else the first action, that differ. */
+/**
+ * Describes the reader's first action after two runs have parted, preferably one that the other run
+ * does not take later; `undefined` if the branch goes on by itself.
+ */
+function findOwnDifference(timeline: Timeline, branch: Branch, other: Branch): string | undefined {
+  const start = findDivergence(branch, other);
+  const [own, others] = [branch, other].map((each) =>
+    listOwnFrames(timeline.scenario, each)
+      .filter((index) => index >= start)
+      .map((index) => ({ index, label: describeAction(timeline, each, index) })),
+  );
+  const otherLabels = new Set(others!.map(({ label }) => label));
+  const first = own!.find(({ label }) => !otherLabels.has(label)) ?? own![0];
+  return first && `“${first.label}” in step ${first.index}`;
+}
+
+const describeAbsence = ({ id, title }: Branch, what: string): string =>
+  id === 0 ? `${title}, without ${what}` : `Without ${what}`;
+
+/** Returns the title of a branch beside another: the settings, or else the action, that differ. */
 export function describeDifference(
   timeline: Timeline,
   branch: Branch,
   other: Branch,
-  describeSettings?: AnyScenario['describeSettings'],
+  describeSettings: AnyScenario['describeSettings'] = timeline.scenario.describeSettings,
 ): string {
   const { scenario } = timeline;
   const name = getBranchName(timeline, branch);
   if (branch.run.scenario !== other.run.scenario) return branch.id === 0 ? scenario.title : name;
   const [config, otherConfig] = [branch, other].map((each) => getBranchConfig(timeline, each));
-  if (!isSameValue(config, otherConfig))
+  if (!isSameValue(config, otherConfig)) {
+    // Many settings have a name only when they are on.
+    const missing = listChangedSettings(otherConfig, config, describeSettings).join('; ');
+    if (missing && listChangedSettings(config, otherConfig, describeSettings).length === 0)
+      return describeAbsence(branch, `“${missing}”`);
     return describeConfigChange(scenario, config, otherConfig, describeSettings) ?? name;
-  const index = findDivergence(branch, other);
-  if (index === branch.frames.length) return name;
-  const difference = `“${describeAction(timeline, branch, index)}” in step ${index}`;
-  return branch.id === 0 ? `${name}: ${difference}` : difference;
+  }
+  const action = findOwnDifference(timeline, branch, other);
+  if (action) return action;
+  const missing = findOwnDifference(timeline, other, branch);
+  return missing ? describeAbsence(branch, missing) : name;
 }

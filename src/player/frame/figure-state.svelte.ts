@@ -211,6 +211,7 @@ export class FigureState {
     return this.comparableBranches.find(({ id }) => id === compared.id) ?? null;
   }
   readonly compareWith = (id: number): void => {
+    this.player.watchedRuns.noteLook();
     this.#compared = { id, beside: this.player.branchId };
   };
   readonly toggleComparison = (): void => {

@@ -2,9 +2,9 @@ import { retryLoad } from '../retry-load.ts';
 import type { FigureState } from './figure-state.svelte.ts';
 import type { PageHistory } from './page-history.ts';
 
-/** Tests whether a figure has a fixed place in a simulator's page, an article or a piece. */
+/** Tests whether a figure belongs to a simulator's page, an article or a piece. */
 const ownsHistory = ({ options }: FigureState): boolean =>
-  !options.onleave && Boolean(options.simulator ?? options.text);
+  Boolean(options.simulator ?? options.text);
 
 async function loadHistory(figure: FigureState): Promise<PageHistory> {
   const module = await import('./page-history.ts');
@@ -17,7 +17,7 @@ export function followRunInHistory(figure: FigureState): void {
   const { player, views } = figure;
   // The code is fetched at once, since the network may be gone later. Each change tries again.
   $effect(() => {
-    void [player.position, views.selected, figure.isReady];
+    void [player.position, views.selected, figure.comparedBranch, figure.isReady];
     loadHistory(figure).then(
       (pageHistory) => figure.isReady && pageHistory.noteChange(),
       (error) => {

@@ -7,6 +7,8 @@ export interface SavedFigure {
   /** All branches; `null` if the page and its address determine what is shown. */
   readonly position: string | null;
   readonly stepSize?: number;
+  /** ID of the branch that Compare shows; absent if it is closed. */
+  readonly compared?: number | undefined;
   /** Whether the run is not the reader's own, so that the text may move the figure. */
   readonly followsText: boolean;
   /** Latest run that was replaced; `null` if none was. */
@@ -15,9 +17,11 @@ export interface SavedFigure {
 }
 
 /** Tests whether a figure shows anything that its page would not show by itself. */
-export const isChanged = ({ player, options }: FigureState): boolean =>
+export const isChanged = ({ player, options, comparedBranch }: FigureState): boolean =>
   player.isOwnRun ||
-  Boolean(player.display.parameter || (options.simulator && !player.isUntouched));
+  Boolean(
+    player.display.parameter || (options.simulator && (!player.isUntouched || comparedBranch)),
+  );
 
 export function saveFigure(figure: FigureState): SavedFigure {
   const { player, follower } = figure;
@@ -25,6 +29,7 @@ export function saveFigure(figure: FigureState): SavedFigure {
   return {
     position: isChanged(figure) ? savePosition(player.position) : null,
     stepSize: player.stepSize,
+    compared: figure.comparedBranch?.id,
     followsText: !player.isOwnRun,
     replaced: latest ? savePosition(latest) : null,
     canUndo: canUndo || follower.canReturn,
@@ -47,5 +52,8 @@ export async function restoreFigure(figure: FigureState, saved: SavedFigure): Pr
     player.setStepSize(stepSize);
   if (saved.followsText) player.yieldToText();
   if (replaced) player.replacedRuns.adopt(replaced, saved.canUndo);
+  if (replaced && saved.canUndo && saved.followsText) figure.follower.offerReturn(replaced);
+  if (position && saved.compared !== undefined && !figure.isTeaching)
+    figure.compareWith(saved.compared);
   return position !== null;
 }

@@ -18,9 +18,9 @@ export function createGameController(player: GamePlayer, guide: GameGuide): AnyS
       return player.hintedAction;
     },
     get selection() {
-      return player.selection;
+      return player.selection.indices;
     },
-    select: (category, index) => player.select(category, index),
+    select: (category, index) => player.selection.select(category, index),
     playToEnd: () => {},
     goToFrame: () => {},
   };

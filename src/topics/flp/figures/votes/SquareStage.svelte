@@ -59,15 +59,14 @@ function act(action: FlpAction): void {
   } else if (deliverLateVotes(after)) controller!.playTo?.(index + 1, { [index]: BEAT_MS });
 }
 
-/** Takes back the last press, or in a lost game all presses since the tie could still be kept. */
-function undo(): void {
-  const before = frames.slice(0, frame.index);
-  const index = before.findLastIndex(
-    (each) => getCountedValency(each.state) === 'bivalent' && !deliverLateVotes(each.state),
-  );
-  if (stage.controller!.lastAction) controller!.undo!(index);
-  else controller!.goToFrame(index);
-}
+/** Index of the frame before the last press that kept the tie; -1 if there is none. */
+const undoIndex = $derived(
+  frames
+    .slice(0, frame.index)
+    .findLastIndex(
+      ({ state }) => getCountedValency(state) === 'bivalent' && !deliverLateVotes(state),
+    ),
+);
 
 describePicture(() => describeSquare(state));
 </script>
@@ -76,7 +75,14 @@ describePicture(() => describeSquare(state));
   {#if isRepeating}
     <Button onclick={() => controller!.goToFrame(frame.index)}>Pause</Button>
   {:else}
-    <Button isMain={isLost} disabled={frame.index === 0} onclick={undo}>Undo</Button>
+    <!-- The later frames stay, so that the reader can step forward again. -->
+    <Button
+      isMain={isLost}
+      disabled={undoIndex < 0}
+      onclick={() => controller!.goToFrame(undoIndex)}
+    >
+      {isLost ? 'Back to the tie' : 'Undo'}
+    </Button>
   {/if}
 {/snippet}
 
@@ -94,7 +100,7 @@ describePicture(() => describeSquare(state));
   height={SQUARE_HEIGHT_PX + sparePx}
   narrowHeight={428}
   onaction={act}
-  action={isOwnRun && controller?.undo && state.config.isTieGame ? action : undefined}
+  action={controller?.isOwnRun && state.config.isTieGame ? action : undefined}
 >
   {#snippet symbol(data: SymbolData)}<VoteSymbol {data} />{/snippet}
 </SketchStage>

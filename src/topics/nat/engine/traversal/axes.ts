@@ -1,4 +1,5 @@
 import { getDeviceKind } from '../kinds.ts';
+import type { DeviceBehavior } from '../net/types.ts';
 import { getDeviceBehavior, type PairConfig, type PeerId, withBehavior } from '../pair.ts';
 
 /** The axes that a reader can set, each free of the others. RFC 4787 §4, §5. */
@@ -36,6 +37,10 @@ export function describeOverrides(config: PairConfig, side: PeerId): readonly st
   const changed = listEditableAxes(config, side).filter((axis) => own[axis] !== kind[axis]);
   return changed.map((axis) => describeAxisValue(axis, own[axis]));
 }
+
+/** Describes each axis that a set of rules has, like `describeOverrides`. */
+export const describeAxes = (rules: Partial<DeviceBehavior>): readonly string[] =>
+  AXIS_IDS.flatMap((axis) => (rules[axis] ? describeAxisValue(axis, rules[axis]) : []));
 
 function describeAxisValue(axis: BehaviorAxis, value: string): string {
   switch (axis) {

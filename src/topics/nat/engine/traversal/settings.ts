@@ -1,3 +1,4 @@
+import { capitalize } from '#core/format.ts';
 import { type DeviceKindId, formatDeviceKind, getDeviceKind } from '../kinds.ts';
 import {
   getDeviceBehavior,
@@ -7,7 +8,7 @@ import {
   type PeerId,
 } from '../pair.ts';
 import { describeLead, getLeadMs } from './action-rules.ts';
-import { describeOverrides, withAxis } from './axes.ts';
+import { describeAxes, describeOverrides, withAxis } from './axes.ts';
 import type { TraversalConfig } from './types.ts';
 
 /** Switches hairpinning on the shared device on or off. */
@@ -57,14 +58,26 @@ export const listAlternatives = (config: TraversalConfig): readonly TraversalCon
   ...(config.carriers.shared && !config.offersHost ? [CONFIG_CHANGES['own-address'](config)] : []),
 ];
 
+const describeRefresh = (refreshes: boolean | undefined, owner: string): readonly string[] =>
+  refreshes === undefined
+    ? []
+    : [`Inbound packets ${refreshes ? 'refresh' : 'do not refresh'} ${owner}’s entries`];
+
+/** Describes the edited rules of the devices above the peers' own. */
+const describeCarriers = ({ carriers }: TraversalConfig): readonly string[] =>
+  Object.entries(carriers).flatMap(([place, device]) => {
+    const { name = 'carrier’s NAT', rules = {} } = device ?? {};
+    const owner = place === 'shared' ? `the ${name}` : `the ${name} of ${place.toUpperCase()}`;
+    const axes = describeAxes(rules).map((rule) => capitalize(`${owner} ${rule}`));
+    return [...axes, ...describeRefresh(rules.refreshInbound, owner)];
+  });
+
 export function describeSettings(config: TraversalConfig): readonly string[] {
   const ofSides = PEER_IDS.flatMap((side) => {
     const name = side.toUpperCase();
     const rules = describeOverrides(config, side).map((rule) => `${name}’s device ${rule}`);
     const asks = config.portMapping.includes(side) ? [`${name} requests a port mapping`] : [];
-    const refreshes = config.rules?.[side]?.refreshInbound;
-    if (refreshes !== undefined)
-      rules.push(`Inbound packets ${refreshes ? 'refresh' : 'do not refresh'} ${name}’s entries`);
+    rules.push(...describeRefresh(config.rules?.[side]?.refreshInbound, name));
     return [`${name} behind: ${formatDeviceKind(getDeviceKind(config[side]))}`, ...rules, ...asks];
   });
   const carrier = config.carriers.shared?.name ?? 'carrier’s NAT';
@@ -74,6 +87,7 @@ export function describeSettings(config: TraversalConfig): readonly string[] {
       ? [config.turn.createsPermission ? 'Through TURN' : 'Without a permission']
       : []),
     ...ofSides,
+    ...describeCarriers(config),
     describeLead(getLeadMs(config)),
     ...(hairpin
       ? [`${hairpin === 'none' ? 'Disable' : 'Enable'} hairpinning on the ${carrier}`]
