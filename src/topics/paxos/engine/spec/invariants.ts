@@ -18,8 +18,13 @@ export function checkAgreement(state: SpecState, names: Naming = BOARD_NAMING): 
   const chosen = listChosen(state);
   const other = chosen.find(({ value }) => value !== chosen[0]!.value);
   if (!other) return null;
-  const describeChoice = ({ ballot, value, quorum }: typeof other) =>
-    `${names.value(value)} is chosen in ballot ${names.ballot(ballot)} by ${nameQuorum(quorum, names)}`;
+  const describeChoice = ({ ballot, value, quorum }: typeof other): string => {
+    const choice = `${names.value(value)} is chosen in ballot ${names.ballot(ballot)}`;
+    const votes = listVotes(state.messages, ballot).filter((vote) => vote.value === value);
+    // With further votes, the state does not tell which quorum was complete first.
+    const isOnlyQuorum = votes.length === listMembers(quorum).length;
+    return isOnlyQuorum ? `${choice} by ${nameQuorum(quorum, names)}` : choice;
+  };
   return startWithValue(
     `${describeChoice(chosen[0]!)}, and ${describeChoice(other)}.`,
     chosen[0]!.value,

@@ -150,6 +150,17 @@ describe('shortest agreement violation', () => {
       );
     });
 
+  test('has a message that names no quorum other than the one that chose', () => {
+    const board = createModelConfig({ ...SMALL, broken: 'skip-phase-1' });
+    const vote = (ballot: number, acceptor: number) =>
+      ({ type: '2b', ballot, acceptor, value: ballot }) as const;
+    // R0 accepts the second value only after R1 and R2 have chosen it.
+    const messages = [vote(0, 1), vote(0, 2), vote(1, 1), vote(1, 2), vote(1, 0)];
+    const message = checkAgreement({ ...createInitialState(board), messages });
+    expect(message).toContain('R1 and R2');
+    expect(message).not.toContain('R0');
+  });
+
   test('has a message that names both chosen values', () => {
     const { violation } = searchAgreement({ broken: 'skip-phase-1' });
     expect(violation?.message).toBe(
