@@ -36,8 +36,14 @@ const scan = $derived(findScan(frame));
 /** Message about a wrong field, until the next input or frame; `null` if there is none. */
 let error = $derived<string | null>(frame && null);
 
-const RANDOM_WRITES_SUMMARY =
-  'The client writes random keys, and the store flushes and compacts as needed…';
+const deletedCount = $derived(
+  frame.state.acknowledged?.filter((entry) => entry?.type === 'delete').length ?? 0,
+);
+const randomWritesSummary = $derived(
+  deletedCount > 0 && deletedCount < config.keys
+    ? 'The client writes random keys, except those that it has deleted…'
+    : 'The client writes random keys, and the store flushes and compacts as needed…',
+);
 /** Number of characters that fit the key field while it shares a row with its buttons. */
 const SHORT_FIELD_LENGTH = 3;
 
@@ -48,6 +54,11 @@ async function runText(kind: 'put' | 'get' | 'delete', text: string): Promise<vo
   const message = runField(stage, text, kind);
   error = message;
   if (message === null && passesAnswer(stage, firstAnswer)) onlist(text, firstAnswer);
+}
+
+async function writeRandomly(): Promise<void> {
+  if (config.keyNames) (await import('./list/run.ts')).addPresetKeys(stage);
+  run('random-writes');
 }
 
 function run(kind: ButtonKind): void {
@@ -63,11 +74,7 @@ function run(kind: ButtonKind): void {
   controller.act(createAction(frame.state, command));
   if (controller.refusedAction || kind === 'get') return;
   const { to, durationsMs } = planPlayback(frames, frame.index);
-  controller.playTo?.(
-    to,
-    durationsMs,
-    kind === 'random-writes' ? RANDOM_WRITES_SUMMARY : undefined,
-  );
+  controller.playTo?.(to, durationsMs, kind === 'random-writes' ? randomWritesSummary : undefined);
 }
 
 function submit(event: SubmitEvent): void {
@@ -120,7 +127,9 @@ function paste(event: ClipboardEvent): void {
       {#if isCrashed}
         <Button isMain onclick={() => controller?.act({ type: 'recover' })}>Recover</Button>
       {:else}
-        {@render button('random-writes', `${RANDOM_WRITE_COUNT} random writes`)}
+        <Button class="random-writes" onclick={writeRandomly}>
+          {RANDOM_WRITE_COUNT} random writes
+        </Button>
       {/if}
       <Button class="list" onclick={() => onlist()}>List…</Button>
       <Button isPressed={hasMore} onclick={() => (hasMore = !hasMore)}>More…</Button>
@@ -150,8 +159,8 @@ function paste(event: ClipboardEvent): void {
     <p class="result">
       Result: {scan.result.map((entry) => nameEntry(config, entry)).join(', ') || 'no keys'}
     </p>
-  {:else if hasSnapshot && !hasMore}
-    <p>To end the snapshot: More…, then Release.</p>
+  {:else if hasSnapshot}
+    <p>To read the snapshot: What if…, then Get.</p>
   {:else if config.keyNames && !hasMore}
     <p>Numbers sort by value, then words by bytes.</p>
   {:else if hasTombstoneOnDisk && !hasMore}

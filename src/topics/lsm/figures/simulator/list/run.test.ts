@@ -12,7 +12,15 @@ import { getCosts } from '../costs.ts';
 import { Typist } from '../testing/typist.ts';
 import { listAnswers } from './answers.ts';
 import { rebuildList } from './rebuild.ts';
-import { checkList, countAnswers, findFault, passesAnswer, runField, runScan } from './run.ts';
+import {
+  addPresetKeys,
+  checkList,
+  countAnswers,
+  findFault,
+  passesAnswer,
+  runField,
+  runScan,
+} from './run.ts';
 import { findOffsets } from './select-place.ts';
 
 const formatResult = (typist: Typist): string =>
@@ -231,6 +239,19 @@ describe('a new name', () => {
       expect(await typist.followLink()).toEqual(typist.state);
     },
   );
+
+  test('does not receive all random writes', () => {
+    const typist = new Typist();
+    typist.type('cat=3');
+    addPresetKeys(typist.stage);
+    const { player } = typist;
+    player.act({ type: 'manual', command: { kind: 'random-writes', usesAllKeys: true } });
+    player.send({ type: 'LAST' });
+    const written = typist.state.acknowledged!.filter(Boolean);
+    expect(written.length).toBeGreaterThanOrEqual(20);
+    expect(typist.state.config.keyNames).toContain('cat');
+    expect(player.timeline.branches).toHaveLength(2);
+  });
 
   test('appears in the details of its branch and in the Algorithm view', () => {
     const typist = new Typist();

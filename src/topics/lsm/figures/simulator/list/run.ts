@@ -2,7 +2,7 @@ import { sum } from 'd3-array';
 import { isSameValue } from '#core/timeline.ts';
 import type { StageContext } from '#player/stage.ts';
 import type { simEngine } from '../../../engine/sim/engine.ts';
-import { listKeyNames } from '../../../engine/sim/names.ts';
+import { compareNames, listKeyNames } from '../../../engine/sim/names.ts';
 import { applySettings, readSettings } from '../../../engine/sim/settings.ts';
 import { findLatestCommand, getDisplayMs, hasPendingFrame } from '../commands.ts';
 import { listAnswers } from './answers.ts';
@@ -115,6 +115,25 @@ export const runList = (
     play(stage, start.index + actions.length, entries.length > 1);
     return null;
   });
+
+/**
+ * Adds the preset's keys to a store that has only a few names of the reader's, until it has as many
+ * keys as the preset. Random writes would otherwise all go to those few.
+ */
+export function addPresetKeys(stage: Stage): void {
+  const { controller, scenario, frame } = stage;
+  const settings = readSettings(frame.state.config);
+  const preset = listKeyNames(scenario.config);
+  if (!settings.keyNames || settings.keyNames.length >= preset.length) return;
+  const names = [...new Set([...settings.keyNames, ...preset])].slice(0, preset.length);
+  const keyNames = names.sort(compareNames);
+  const { index } = findPlace(stage);
+  controller!.goToFrame(index);
+  controller!.configure!(applySettings(scenario.config, { ...settings, keyNames }), {
+    keepsBranch: true,
+  });
+  controller!.goToFrame(index);
+}
 
 /** Makes the entries of the key field fit the button that was pressed. Returns a message if they cannot. */
 function applyButton(
