@@ -34,6 +34,13 @@ test('a long replacement gives the same documents in parts as at once, also afte
   expect(listDocs(step(split, undo), 0)).toEqual(listDocs(step(whole, undo), 0));
 });
 
+test('each part of a long text starts at a word', () => {
+  const state = start('edits');
+  const parts = splitEdit(type(state, 0, 0, 0, 'kettle '.repeat(500)));
+  expect(parts.length).toBeGreaterThan(1);
+  for (const part of parts) expect(part(state).text).toMatch(/^kettle /);
+});
+
 test('a long undo and redo in parts each revert one whole edit, and no earlier one', () => {
   const [first, inserted] = ['abc '.repeat(400), 'xyz'.repeat(300)];
   const before = step(start('edits'), type(start('edits'), 0, 0, 0, first));

@@ -27,6 +27,18 @@ function slice<Item>(items: readonly Item[]): readonly (readonly Item[])[] {
   );
 }
 
+/** Like `slice`, but a part starts at a word if it can, because its caption quotes that start. */
+function sliceText(characters: readonly string[]): readonly (readonly string[])[] {
+  const parts: (readonly string[])[] = [];
+  for (let start = 0; start < characters.length; start += parts.at(-1)!.length) {
+    const part = characters.slice(start, start + PART_SIZE);
+    const end = part.findLastIndex((character) => /\s/.test(character)) + 1;
+    const isLast = start + PART_SIZE >= characters.length;
+    parts.push(isLast || end < PART_SIZE / 2 ? part : part.slice(0, end));
+  }
+  return parts;
+}
+
 /** Splits an edit into parts with the same operations, which together are one step of undo. */
 export function splitEdit(edit: EditAction): readonly Part<EditAction>[] {
   const [removed, characters] = [expandSpans(edit.remove), splitGraphemes(edit.text)];
@@ -35,7 +47,7 @@ export function splitEdit(edit: EditAction): readonly Part<EditAction>[] {
     (refs): Part<EditAction> =>
       () => ({ ...edit, remove: toSpans(refs), text: '' }),
   );
-  const insertions = slice(characters).map(
+  const insertions = sliceText(characters).map(
     (part, i): Part<EditAction> =>
       ({ undoStack }) => {
         const of = undoStack.findLast(({ author }) => author === edit.author)?.inserted.at(-1);
