@@ -310,7 +310,7 @@ lecture:
           title: R0 crashes, and its successor’s quorum reports values for slots 4 and 5, but not for 3.
           marks: { at: "R3 slot 5, R1 slot 4, R2 slot 4", note: reported values }
         - at: multi-paxos/gap-closed
-          marks: { at: "slot 3, slot 4", note: "a no-op, and x=4 again" }
+          marks: { at: "slot 3, slot 4" }
           title: R1 proposes the reported x=4 again, and fills the gap with a no-op.
           text: No node may apply the commands after a gap. A **no-op** is a command that does nothing.
           notes: Slot 5 follows in the same way. Only R0 had accepted z=3 for slot 3, so it was not chosen. Chubby uses Multi-Paxos. Raft says term for ballot, and index for slot.

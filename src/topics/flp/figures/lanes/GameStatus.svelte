@@ -17,6 +17,11 @@ interface Props {
   children?: Snippet | undefined;
 }
 const { isPlayer, children, ...game }: Props = $props();
+const stage = getStage();
+/** A reader who has only stepped through a preset has neither won nor lost. */
+const hasPlayed = $derived(
+  isPlayer && (stage.controller?.lastAction !== null || stage.controller.hasActed),
+);
 const getHeldGame = hold(() => ({ run: game.run, outcome: game.outcome }));
 const { run, outcome } = $derived(getHeldGame());
 
@@ -34,7 +39,7 @@ const goal: Sentences = $derived(
 );
 function describeGame({ run, outcome }: Pick<Props, 'run' | 'outcome'>): Sentences {
   if (outcome === 'playing') return goal;
-  const subject = isPlayer ? 'You' : 'The adversary';
+  const subject = hasPlayed ? 'You' : 'The adversary';
   if (outcome === 'won')
     return [`${subject} won: the configuration repeats.`, 'No process will ever decide.'];
   const value = getValency(run[findLastBivalent(run) + 1]!.state) === 'one' ? 1 : 0;
@@ -48,7 +53,6 @@ function describeGame({ run, outcome }: Pick<Props, 'run' | 'outcome'>): Sentenc
 }
 const [heading, detail] = $derived(describeGame({ run, outcome }));
 const id = $props.id();
-const stage = getStage();
 /** The result takes the focus before the motion ends, so that it does not interrupt the caption. */
 const isResult = $derived(game.outcome !== 'playing' && Boolean(stage.controller?.hasActed));
 const result = $derived(isResult ? describeGame(game) : undefined);

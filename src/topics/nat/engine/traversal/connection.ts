@@ -50,6 +50,5 @@ export function getConnection(state: TraversalState): Connection {
 }
 
 export function formatConnection(connection: Connection, { turn }: PairConfig): string {
-  if (connection === 'none') return 'none yet';
   return connection === 'relayed' && turn ? 'through TURN' : connection;
 }
