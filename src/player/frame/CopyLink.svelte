@@ -28,11 +28,7 @@ async function copy(): Promise<void> {
   });
   if (await copyText(link).catch(() => false)) {
     copied = { frame: figure.player.frame, view: figure.views.selected };
-    if (figure.comparedBranch) {
-      const { getBranchName } = await import('./branch-title.ts');
-      const name = getBranchName(figure.player.timeline, figure.player.branch);
-      figure.player.showNotice(`The link opens one run, without the comparison: ${name}.`);
-    }
+    if (figure.comparedBranch) figure.player.showNotice('The link opens only this run.');
     return;
   }
   // The panel names the reason, or has the link in a field.

@@ -85,7 +85,7 @@ select {
   min-height: var(--tab-height, 36px);
   font-size: 13px;
   font-weight: 500;
-  line-height: 14px;
+  line-height: 13px;
   background: var(--band);
   border: 1px solid transparent;
   border-radius: 0 0 8px 8px;
@@ -108,7 +108,7 @@ select {
 /* A long name is cut, and the tab's title has all of it. */
 .line {
   display: block;
-  overflow: hidden;
+  overflow-x: clip;
   text-overflow: ellipsis;
   white-space: nowrap;
 }

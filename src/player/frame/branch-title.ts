@@ -12,15 +12,13 @@ export interface BranchName {
   readonly details: string;
 }
 
-/** Lists a run's changed settings, first those that no earlier run has. A fork has its parent's. */
+/** Lists a run's changed settings, first those that the fewest runs have. A fork has its parent's. */
 function listSettings(timeline: Timeline, branch: Branch): readonly string[] {
   if (branch.parent !== null) return listSettings(timeline, getBranch(timeline, branch.parent));
   if (isSameValue(getBranchConfig(timeline, branch), timeline.scenario.config)) return [];
-  const earlier = timeline.branches.filter(({ id }) => id < branch.id);
-  const known = earlier.flatMap(({ title }) => title.split('; '));
-  return branch.title
-    .split('; ')
-    .sort((a, b) => Number(known.includes(a)) - Number(known.includes(b)));
+  const all = timeline.branches.flatMap(({ title }) => title.split('; '));
+  const countRuns = (setting: string): number => all.filter((each) => each === setting).length;
+  return branch.title.split('; ').sort((a, b) => countRuns(a) - countRuns(b));
 }
 
 function describeAction({ scenario }: Timeline, { frames }: Branch, index: number): string {
@@ -36,7 +34,7 @@ function findDivergence({ frames }: Branch, other: Branch): number {
 }
 
 /**
- * Names a run after its newest setting, and after its first action that no other run shares. Without
+ * Names a run after its rarest setting, and after its first action that no other run shares. Without
  * a setting, there is room for its latest action too.
  */
 function listNameParts(timeline: Timeline, branch: Branch): readonly string[] {
