@@ -44,7 +44,8 @@ export default defineConfig({
     // A component brings its own styles, so a page has those of what stands on it.
     svelte({ emitCss: false, preprocess: [removeStyleComments, breakpointsInComponents] }),
     mdx(),
-    sitemap({ filter: (page) => !/\/(embed|present)\//.test(page) }),
+    // These pages ask search engines not to list them, or repeat another page's figure.
+    sitemap({ filter: (page) => !/\/(embed|present)\/|\/(follow|pieces|search)\/$/.test(page) }),
     optimizeHtml(),
     headers(),
     searchIndex(),

@@ -46,6 +46,7 @@ sharedPageTest(
     const map = await read(index.links[0]!);
     expect(map).toMatchObject({ malformed: null, root: 'urlset' });
     for (const path of sitePages) expect(map.links).toContain(path);
+    for (const path of ['/follow/', '/pieces/', '/search/']) expect(map.links).not.toContain(path);
     expect(map.links.some((path) => path.startsWith('/embed/') || path.includes('404'))).toBe(
       false,
     );
