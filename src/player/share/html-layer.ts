@@ -1,4 +1,5 @@
 import { createSvgElement } from '../create-svg-element.ts';
+import { isTextField, withFieldStandIn, withPseudoStandIn } from './stand-ins.ts';
 
 /**
  * Converts the HTML over and beside a picture to SVG rectangles and lines of text. Exports need it,
@@ -79,14 +80,28 @@ function convertBorders(box: Clip, rx: number, style: CSSStyleDeclaration): read
   });
 }
 
-/** Converts a shadow that is only an offset, such as the side of a raised card. */
-function convertShadow(box: Clip, rx: number, { boxShadow }: CSSStyleDeclaration): SVGElement[] {
-  const [, fill, x, y] = /^(\w+\([^)]*\)) (\S+)px (\S+)px 0px 0px$/.exec(boxShadow) ?? [];
-  if (!fill) return [];
-  const size = { width: box.right - box.left, height: box.bottom - box.top };
-  return [
-    createSvgElement('rect', { x: box.left + px(x!), y: box.top + px(y!), ...size, rx, fill }),
-  ];
+/** A computed shadow without blur: its colour, offsets and spread, and whether it is inside. */
+const SHARP_SHADOW = /(\w+\([^)]*\)) (\S+)px (\S+)px 0px (\S+)px( inset)?/g;
+
+/** Converts the shadows that draw a ring, a bar within a box, or the side of a raised card. */
+function convertShadows(box: Clip, rx: number, style: CSSStyleDeclaration) {
+  const [below, above]: [SVGElement[], SVGElement[]] = [[], []];
+  const [width, height] = [box.right - box.left, box.bottom - box.top];
+  for (const [, fill, dx, dy, size, inset] of style.boxShadow.matchAll(SHARP_SHADOW)) {
+    const [x, y, spread] = [px(dx!), px(dy!), px(size!)];
+    if (spread > 0) {
+      const outset = (inset ? -spread : spread) / 2;
+      above.push(createOutline(box, Math.max(0, rx + outset), outset, fill!, spread));
+    } else if (inset) {
+      const place = { x: x < 0 ? box.right + x : box.left, y: y < 0 ? box.bottom + y : box.top };
+      const bar = { width: Math.abs(x) || width, height: Math.abs(y) || height };
+      above.push(createSvgElement('rect', { ...place, ...bar, fill }));
+    } else {
+      const place = { x: box.left + x, y: box.top + y };
+      below.push(createSvgElement('rect', { ...place, width, height, rx, fill }));
+    }
+  }
+  return { below, above };
 }
 
 /** Converts the background, borders and outline of the visible part of a box. */
@@ -95,11 +110,12 @@ function convertBox(whole: Clip, style: CSSStyleDeclaration, clip: Clip): readon
   const [width, height] = [box.right - box.left, box.bottom - box.top];
   if (width <= 0 || height <= 0) return [];
   const rx = px(style.borderTopLeftRadius) || 0;
-  const result = [...convertBorders(box, rx, style)];
+  const shadows = convertShadows(box, rx, style);
+  const result = [...shadows.above, ...convertBorders(box, rx, style)];
   const { backgroundColor: fill, outlineStyle, outlineColor } = style;
   if (!isTransparent(fill)) {
     const area = createSvgElement('rect', { x: box.left, y: box.top, width, height, rx, fill });
-    result.unshift(...convertShadow(box, rx, style), area);
+    result.unshift(...shadows.below, area);
   }
   if (outlineStyle !== 'none' && !isTransparent(outlineColor)) {
     const thickness = px(style.outlineWidth);
@@ -108,57 +124,78 @@ function convertBox(whole: Clip, style: CSSStyleDeclaration, clip: Clip): readon
   return result;
 }
 
-/** Splits a text node into its rendered lines. */
-function splitLines(text: Text): readonly { readonly content: string; readonly box: DOMRect }[] {
+/** Rendered line of a text. */
+interface Line {
+  content: string;
+  left: number;
+  readonly middle: number;
+}
+
+const letters = new Intl.Segmenter();
+
+/** Splits a text node into its rendered lines, without the letters that are mostly clipped. */
+function splitLines(text: Text, clip: Clip): readonly Line[] {
   const range = document.createRange();
-  const lines: { content: string; box: DOMRect }[] = [];
-  let at = 0;
-  for (const letter of text.data) {
-    range.setStart(text, at);
-    at += letter.length;
-    range.setEnd(text, at);
-    const box = range.getBoundingClientRect();
+  const lines: Line[] = [];
+  for (const { segment, index } of letters.segment(text.data)) {
+    range.setStart(text, index);
+    range.setEnd(text, index + segment.length);
+    const { left, top, width, height } = range.getBoundingClientRect();
+    const [centre, middle] = [left + width / 2, top + height / 2];
+    if (width === 0 || centre < clip.left || centre > clip.right) continue;
+    if (middle < clip.top || middle > clip.bottom) continue;
     const last = lines.at(-1);
-    if (box.width === 0) continue;
-    if (last && Math.abs(last.box.top - box.top) < 2) last.content += letter;
-    else if (letter.trim() !== '') lines.push({ content: letter, box });
+    if (last && Math.abs(last.middle - middle) < height / 2) {
+      last.content += segment;
+      // Text may run from right to left.
+      last.left = Math.min(last.left, left);
+    } else if (segment.trim() !== '') lines.push({ content: segment, left, middle });
   }
   return lines;
 }
 
 const measure = new OffscreenCanvas(1, 1).getContext('2d')!;
 
+const TEXT_PROPERTIES = [
+  'font-family',
+  'font-size',
+  'font-style',
+  'font-weight',
+  'font-variant-numeric',
+  'letter-spacing',
+  'text-decoration-line',
+  'text-transform',
+] as const;
+
 function convertText(text: Text, style: CSSStyleDeclaration, clip: Clip): readonly SVGElement[] {
   if (isTransparent(style.color) || text.data.trim() === '') return [];
-  measure.font = style.font;
+  measure.font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`;
   const { fontBoundingBoxAscent: ascent, fontBoundingBoxDescent: descent } =
     measure.measureText('x');
-  return splitLines(text).flatMap(({ content, box }) => {
-    const middle = (box.top + box.bottom) / 2;
-    if (middle < clip.top || middle > clip.bottom || box.left >= clip.right) return [];
+  return splitLines(text, clip).map(({ content, left, middle }) => {
     const y = middle + (ascent - descent) / 2;
-    const result = createSvgElement('text', { x: box.left, y, 'xml:space': 'preserve' });
-    const { color, fontFamily, fontSize, fontWeight, letterSpacing } = style;
-    Object.assign(result.style, { fill: color, fontFamily, fontSize, fontWeight, letterSpacing });
-    if (style.textDecorationLine === 'line-through') result.style.textDecoration = 'line-through';
+    const result = createSvgElement('text', { x: left, y, 'xml:space': 'preserve' });
+    result.style.fill = style.color;
+    for (const name of TEXT_PROPERTIES)
+      result.style.setProperty(name, style.getPropertyValue(name));
     result.textContent = content;
-    return [result];
+    return result;
   });
 }
 
-/** Creates a temporary element that mirrors a text area, whose own text has no measurable nodes. */
-function mirrorTextArea(field: HTMLTextAreaElement): HTMLElement {
-  const copy = document.createElement('div');
-  const { x, y, width, height } = field.getBoundingClientRect();
-  const { font, color, padding, letterSpacing, overflowWrap } = getComputedStyle(field);
-  const textStyle = { font, color, padding, letterSpacing, overflowWrap, whiteSpace: 'pre-wrap' };
-  const position = { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` };
-  const box = { position: 'fixed', boxSizing: 'border-box', overflow: 'hidden' };
-  Object.assign(copy.style, textStyle, position, box);
-  copy.textContent = field.value;
-  document.body.append(copy);
-  copy.scrollTop = field.scrollTop;
-  return copy;
+/** Converts a stand-in upright, and gives the result its rotation, as a tick mark needs. */
+function convertRotated(
+  standIn: HTMLElement,
+  convert: (element: Element) => readonly SVGElement[],
+): readonly SVGElement[] {
+  const angle = px(standIn.style.rotate);
+  if (!angle) return convert(standIn);
+  standIn.style.rotate = 'none';
+  const { x, y, width, height } = standIn.getBoundingClientRect();
+  const transform = `rotate(${angle} ${x + width / 2} ${y + height / 2})`;
+  const rotated = createSvgElement('g', { transform });
+  rotated.append(...convert(standIn));
+  return [rotated];
 }
 
 /** Converts an SVG inside the HTML, so that it is painted in the order of the document. */
@@ -184,24 +221,20 @@ function convertElement(
     ? []
     : // An inline element that wraps has a box on each line.
       [...element.getClientRects()].flatMap((each) => convertBox(each, style, clip));
-  for (const pseudo of ['::before', '::after']) {
-    const pseudoStyle = getComputedStyle(element, pseudo);
-    if (pseudoStyle.content === 'none' || pseudoStyle.position !== 'absolute') continue;
-    const [left, top] = [box.left + px(pseudoStyle.left), box.top + px(pseudoStyle.top)];
-    const [right, bottom] = [left + px(pseudoStyle.width), top + px(pseudoStyle.height)];
-    result.push(...convertBox({ left, top, right, bottom }, pseudoStyle, clip));
-  }
   const inner = style.overflowX === 'visible' ? clip : intersect(clip, box);
-  if (element instanceof HTMLTextAreaElement) {
-    const copy = mirrorTextArea(element);
-    result.push(...convertElement(copy, inner, convertDrawing));
-    copy.remove();
-    return result;
-  }
-  for (const child of element.childNodes) {
+  const convertChild = (child: Element): readonly SVGElement[] => {
+    // A box clips a positioned child only if it is positioned itself.
+    const escapes = style.position === 'static' && getComputedStyle(child).position === 'absolute';
+    return convertElement(child, escapes ? clip : inner, convertDrawing);
+  };
+  if (isTextField(element)) return [...result, ...withFieldStandIn(element, convertChild)];
+  const convertPseudo = (standIn: HTMLElement) => convertRotated(standIn, convertChild);
+  result.push(...(withPseudoStandIn(element, 'before', convertPseudo) ?? []));
+  for (const child of [...element.childNodes]) {
     if (child instanceof Text) result.push(...convertText(child, style, inner));
-    else if (child instanceof Element) result.push(...convertElement(child, inner, convertDrawing));
+    else if (child instanceof Element) result.push(...convertChild(child));
   }
+  result.push(...(withPseudoStandIn(element, 'after', convertPseudo) ?? []));
   if (!element.dataset.recedes) return result;
   const receded = createSvgElement('g', { opacity: style.opacity });
   receded.append(...result);
