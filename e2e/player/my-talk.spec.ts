@@ -57,12 +57,12 @@ test('a talk from two topics runs from one file, and markup in it stays text', a
   await tickStops(own);
   await own.root.getByLabel('Your action').check();
   await own.root.getByLabel('Title').fill(MARKUP);
-  await own.press('Add to my talk');
+  await own.button('Add to my talk').dblclick();
   const { figure, first, last } = await selectStops(page);
   await addToTalk(figure);
 
   await page.goto('/figures/sync/');
-  await page.getByRole('button', { name: 'Add to my talk' }).first().click();
+  await page.getByRole('button', { name: 'Add to my talk' }).first().dblclick();
 
   await test.step('the list is edited', async () => {
     await page.getByRole('link', { name: 'Open my talk' }).click();
@@ -152,12 +152,22 @@ test('a talk from two topics runs from one file, and markup in it stays text', a
     expect(pages[3]!.replaceAll(/\s+/g, ' ')).toContain(ownCaption);
   });
   expect(problems).toEqual([]);
+
+  await test.step('no file shows an address on localhost', async () => {
+    await openSample(page, { ...SAMPLE_TALK, slides: SAMPLE_TALK.slides.toSpliced(1, 2) });
+    await press(page, 'Replace my talk');
+    const zip = await JSZip.loadAsync(readFileSync(await download(page, 'Download PowerPoint')));
+    await laptop.goto(`${pathToFileURL(await download(page, 'Download HTML'))}#2`);
+    await expect(laptop.getByText('always works')).toBeVisible();
+    await expect(laptop.getByText('localhost')).toHaveCount(0);
+    expect(await zip.file('ppt/slides/slide2.xml')!.async('text')).not.toContain('localhost');
+  });
   await laptop.close();
 });
 
 /** Opens the sample as a file that also has a script, which would fail the test if it ran. */
-async function openSample(page: Page): Promise<void> {
-  const html = `<script>throw new Error()</script><img src="/absent.png"><script type="application/json" id="talk-data">${JSON.stringify(SAMPLE_TALK).replaceAll('<', '\\u003c')}</script>`;
+async function openSample(page: Page, talk = SAMPLE_TALK): Promise<void> {
+  const html = `<script>throw new Error()</script><img src="/absent.png"><script type="application/json" id="talk-data">${JSON.stringify(talk).replaceAll('<', '\\u003c')}</script>`;
   const file = { name: 'week-3.html', mimeType: 'text/html', buffer: Buffer.from(html) };
   await page.locator('[type=file]').setInputFiles(file);
 }
@@ -182,9 +192,12 @@ function expectSamplePages(texts: readonly string[]): void {
 
 test('a lecture is copied and shortened, and an opened talk is printed with every field', async ({
   page,
+  baseURL,
 }) => {
   test.slow();
-  const { slides } = parseLecture(await (await page.goto('/present/nat-traversal/'))!.text());
+  // The browser resolves this name to the same server, whose address the files then show.
+  const lecture = `${baseURL!.replace('//', '//lockstep.')}/present/nat-traversal/`;
+  const { slides } = parseLecture(await (await page.goto(lecture))!.text());
   await page.getByRole('link', { name: 'Edit a copy' }).click();
   const count = page.locator('[data-my-talk] .state b');
   await expect(count).toHaveText(`${slides.length} slides`, LOAD_TIMEOUT);

@@ -18,7 +18,8 @@ const plan = $derived(
 let result = $state<AddResult & { readonly stops: string }>();
 const stops = $derived(`${run.selection.isAsking} ${run.stops}`);
 
-function add(): void {
+function add({ detail: clickCount }: MouseEvent): void {
+  if (clickCount > 1) return;
   result = { stops, ...addToMyTalk(createTalkItems(run)) };
 }
 </script>

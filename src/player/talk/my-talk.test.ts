@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import {
   type Edit,
+  EMPTY_TALK,
   editMyTalk,
   fromTalk,
   isEmpty,
@@ -72,6 +73,18 @@ test('figures without a section do not each become one when their file is opened
   text = VERSION_1;
   addToMyTalk([{ ...FIGURE, title: 'Another' }]);
   const opened = fromTalk(toTalk(loadMyTalk()));
+  expect(opened.sections).toMatchObject([{ title: '', items: [{}, {}] }]);
+});
+
+test.each([
+  ['a figure', { figure: SAMPLE_TALK.slides.find(({ figure }) => figure)!.figure! }],
+  ['more text', {}],
+])('a section without a title stays whole if it begins with text before %s', (_, fields) => {
+  const items = [
+    { id: 'a', title: 'Agenda' },
+    { id: 'b', title: 'Next', ...fields },
+  ];
+  const opened = fromTalk(toTalk({ ...EMPTY_TALK, sections: [{ id: 's', title: '', items }] }));
   expect(opened.sections).toMatchObject([{ title: '', items: [{}, {}] }]);
 });
 

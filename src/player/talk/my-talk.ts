@@ -150,6 +150,18 @@ export function toTalk({ cover, sections, speaker, home }: MyTalk): Talk {
   return { name, title, speaker: speaker.trim() || undefined, home, slides };
 }
 
+/**
+ * Tests whether a run of slides comes from a section without a title, whose slides `toTalk` names
+ * after themselves. A lecture has such text slides too, as sections of their own.
+ */
+function isUntitled(runs: readonly (readonly Slide[])[], index: number, home: string): boolean {
+  const isNamed = runs.map((run) => run.some(({ title, section }) => title !== section));
+  if (isNamed[index]) return false;
+  const [start, end] = [isNamed.lastIndexOf(true, index) + 1, isNamed.indexOf(true, index)];
+  const slides = runs.slice(start, end < 0 ? undefined : end).flat();
+  return slides.some(({ figure }) => figure) || (home === EDITOR_PATH && slides.length > 1);
+}
+
 /** Converts a lecture or a downloaded talk into a list that can be edited. */
 export function fromTalk({ slides, speaker = '', home }: Talk): MyTalk {
   const toItem = ({ section: _, ...slide }: Slide): TalkItem => ({ ...slide, id: createId() });
@@ -159,12 +171,8 @@ export function fromTalk({ slides, speaker = '', home }: Talk): MyTalk {
     runs.at(-1)!.push(slide);
   }
   const sections: { id: string; title: string; items: TalkItem[] }[] = [];
-  for (const run of runs) {
-    // A lone text slide is a section of a lecture, unless it follows slides that have none.
-    const isUntitled =
-      run.every(({ title, section }) => title === section) &&
-      (run[0]!.figure !== undefined || sections.at(-1)?.title === '');
-    const title = isUntitled ? '' : run[0]!.section;
+  for (const [i, run] of runs.entries()) {
+    const title = isUntitled(runs, i, home) ? '' : run[0]!.section;
     if (sections.at(-1)?.title !== title) sections.push({ id: createId(), title, items: [] });
     sections.at(-1)!.items.push(...run.map(toItem));
   }

@@ -1,12 +1,11 @@
 import type { Component } from 'svelte';
 import { resolveFrame } from '#core/timeline.ts';
 import { parseQuestion } from '../ask/question.ts';
-import { getSiteUrl } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
-import { isLoopback } from '../room.ts';
 import type { RenderedSlide } from '../share/slide-rendering.ts';
 import { renderStill } from '../share/stills.ts';
 import { describeViolation } from '../violation.ts';
+import { getPublicAddress } from './public-address.ts';
 import { describeFlaw, getFigureAddress, getMarks, type Slide } from './talk.ts';
 import { markTerms } from './terms.ts';
 
@@ -68,14 +67,12 @@ export async function renderStop(
     marks: getMarks(figure!, stop),
   } as const;
   const { svg } = await renderStill({ player, stage, ...look, index, caption: words.caption });
-  const url = getSiteUrl(getFigureAddress(figure!, { f: frame }));
   return {
     ...words,
     title,
     flaw: flaw && describeFlaw(flaw),
     picture: svg,
     run: getFigureAddress(figure!, {}),
-    // On another laptop, a link to localhost leads nowhere.
-    link: isLoopback(url) ? null : url.href,
+    link: getPublicAddress(getFigureAddress(figure!, { f: frame })) ?? null,
   };
 }

@@ -1,8 +1,9 @@
 <!-- @component A slide without a figure. Sizes are relative to the font size of its parent. -->
 <script lang="ts">
-import { getSiteUrl } from '#player/page-url.ts';
+import { getSiteUrl, isOfflinePage } from '#player/page-url.ts';
 import { getDirection } from '#player/talk/direction.ts';
 import Isolated from '#player/talk/Isolated.svelte';
+import { getPublicAddress } from '#player/talk/public-address.ts';
 import Terms from '#player/talk/Terms.svelte';
 import type { Slide } from '#player/talk/talk.ts';
 import { joinRuns, markTerms } from '#player/talk/terms.ts';
@@ -15,7 +16,10 @@ interface Props {
 const { slide, isCover, speaker }: Props = $props();
 const points = $derived(markTerms(slide.points ?? [], slide.terms));
 const [headings, ...rows] = $derived(slide.table ?? []);
-const address = $derived(slide.link && getSiteUrl(slide.link).href.replace(/^https?:\/\//, ''));
+const url = $derived(
+  slide.link && (isOfflinePage() ? getPublicAddress(slide.link) : getSiteUrl(slide.link).href),
+);
+const address = $derived(url?.replace(/^https?:\/\//, ''));
 
 /** Smallest size of the text, as a share of the usual one. Longer text scrolls. */
 const MIN_SCALE = 0.5;

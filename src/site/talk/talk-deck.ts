@@ -1,5 +1,5 @@
-import { getSiteUrl } from '#player/page-url.ts';
 import type { ExportedSlide, TextSlide } from '#player/share/slide-rendering.ts';
+import { getPublicAddress } from '#player/talk/public-address.ts';
 import type { Progress, Slide, Talk } from '#player/talk/talk.ts';
 import { markTerms } from '#player/talk/terms.ts';
 import { openRun, type RunRenderer } from './open-run.ts';
@@ -16,7 +16,7 @@ const convertText = ({ title, points = [], terms, table, link }: Slide): TextSli
   title,
   points: markTerms(points, terms),
   table,
-  address: link && getSiteUrl(link).href,
+  address: link && getPublicAddress(link),
 });
 
 async function renderTalk(
