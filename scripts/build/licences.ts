@@ -23,7 +23,6 @@ const PREBUNDLED: Readonly<Record<string, readonly string[]>> = {
   'd3-array': ['internmap'],
   jszip: ['pako', 'lie', 'setimmediate'],
   lie: ['immediate'],
-  'modern-gif': ['modern-palette'],
 };
 
 interface Manifest {

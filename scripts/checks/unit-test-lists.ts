@@ -18,6 +18,7 @@ export const VITE_TESTS: readonly string[] = [
   'src/embed/**/*.test.ts',
   'src/pieces/storage/b-tree/play-operation.test.ts',
   'src/player/player.test.ts',
+  'src/player/share/gif-writer.test.ts',
   'src/site/article/check-parts.test.ts',
   'src/site/talk/editor/editor.test.ts',
   'src/site/talk/presentation.test.ts',

@@ -6,12 +6,14 @@ import {
   Output,
   QUALITY_HIGH,
 } from 'mediabunny';
-import { Encoder } from 'modern-gif';
+import { GifWriter } from './gif-writer.ts';
 
 /** Encoder of successive canvas contents into a video file. */
 interface FrameEncoder {
   /** Images per second during motion. */
   readonly rate: number;
+  /** What the reader has to know about the file. */
+  readonly note?: string | undefined;
   /** Appends the canvas's content for a duration. */
   add(seconds: number): Promise<void>;
   end(): Promise<Blob>;
@@ -31,6 +33,10 @@ async function createMp4Encoder(canvas: HTMLCanvasElement): Promise<FrameEncoder
   let frameCount = 0;
   return {
     rate,
+    note:
+      codec === 'avc'
+        ? undefined
+        : `This browser cannot write H.264, so the film is ${codec.toUpperCase()}, which QuickTime and Keynote may not play.`,
     async add(seconds) {
       // Still images are repeated, since video editors rely on a constant frame rate.
       const end = frameCount + Math.round(seconds * rate);
@@ -50,15 +56,14 @@ async function createGifEncoder(canvas: HTMLCanvasElement): Promise<FrameEncoder
   const [width, height] = [canvas.width / 2, canvas.height / 2];
   const small = Object.assign(document.createElement('canvas'), { width, height });
   const context = small.getContext('2d', { willReadFrequently: true })!;
-  const encoder = new Encoder({ width, height, looped: true });
+  const writer = new GifWriter();
   return {
     rate: 10,
     async add(seconds) {
       context.drawImage(canvas, 0, 0, width, height);
-      const { data } = context.getImageData(0, 0, width, height);
-      await encoder.encode({ data, delay: 1000 * seconds });
+      writer.add(context.getImageData(0, 0, width, height), seconds);
     },
-    end: () => encoder.flush('blob'),
+    end: async () => writer.end(),
   };
 }
 
