@@ -1,6 +1,7 @@
 // PptxGenJS brings JSZip. The ZIP functions of fflate would join the chunk that all pages load.
 import JSZip from 'jszip';
 import { setDirections } from './powerpoint-direction.ts';
+import { removeForbiddenCharacters } from './xml-text.ts';
 
 /**
  * Corrections of the package that PptxGenJS 4.0.1 writes. PowerPoint offers to repair a file for
@@ -66,9 +67,6 @@ function numberShapes(xml: string): string {
   return xml.replaceAll(/(?<=<p:cNvPr id=")\d+/g, () => String(++count));
 }
 
-/** Characters that XML 1.0 forbids. Text that is pasted from PowerPoint has vertical tabs. */
-const FORBIDDEN_CHARACTER = /[^\t\n\r -\ufffd\u{10000}-\u{10ffff}]/gu;
-
 /** Corrects a PPTX file, and sets the language (BCP 47) of its properties and of all its text. */
 export async function correctPackage(file: Uint8Array, language: string): Promise<Blob> {
   const parts: Parts = new Map();
@@ -81,7 +79,7 @@ export async function correctPackage(file: Uint8Array, language: string): Promis
   );
   for (const path of parts.keys()) {
     if (!path.endsWith('.xml')) continue;
-    editPart(parts, path, (xml) => xml.replaceAll(FORBIDDEN_CHARACTER, ' '));
+    editPart(parts, path, removeForbiddenCharacters);
     if (path.startsWith('ppt/slides/')) editPart(parts, path, numberShapes);
     if (!path.startsWith('ppt/')) continue;
     editPart(parts, path, (xml) =>

@@ -33,6 +33,8 @@ const LANGUAGE = 'en-GB';
 const MAX_STRIP_HEIGHT = 1.2;
 /** Space beside their text, in points. */
 const STRIP_MARGIN = 4;
+/** PowerPoint offers to repair a file with a longer link (scanny/python-pptx issue 766). */
+const MAX_LINK_LENGTH = 2000;
 
 /** Scales an image to the largest size that a box holds, and centres it there. */
 function fitImage({ width, height }: ImageBitmap, box: Box): Box {
@@ -95,7 +97,7 @@ async function fillFigureSlide(
     ...toParagraph(getTextBelow(content), { fontSize }),
   ];
   if (paragraphs.length > 0) slide.addText(paragraphs, { placeholder: 'body' });
-  if (!link) return;
+  if (!link || link.length > MAX_LINK_LENGTH) return;
   const options = { hyperlink: { url: link }, color: resolveColour('--accent', theme) };
   const style = { objectName: 'Link', align: 'right', margin: 0 } as const;
   slide.addText([{ text: 'Run it', options }], { ...layout.link, ...style });
