@@ -191,6 +191,15 @@ test('two slide files play without the site, take a what-if, and print every sto
     checkPrintOrder(page, second, paxosStops.map(paxos.captionAt)));
   expect(requests).toEqual([]);
 
+  await test.step('a printed figure has its upright picture in a column, and else its wide one', async () => {
+    const column = `<section><div style="width: 50%">${second.lines}</div></section>`;
+    await page.goto(`${saveDeck([], [column, toSlide(second)])}?print-pdf`);
+    const pictures = page.locator('.pdf-page img').filter({ visible: true });
+    const listShapes = (all: HTMLImageElement[]) =>
+      all.map(({ naturalWidth, naturalHeight }) => naturalHeight > naturalWidth);
+    await expect.poll(() => pictures.evaluateAll(listShapes)).toEqual([true, true, false, false]);
+  });
+
   await test.step('the figure fits ordinary layouts, also at 4:3 and on a phone', () =>
     checkLayouts(page, saveDeck([], formatLayoutSlides(second.lines))));
 });

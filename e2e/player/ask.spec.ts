@@ -189,3 +189,26 @@ test('a sheet has three questions with codes that open them, and a page of answe
   await expect(page.getByText('is open now')).toBeVisible();
   await expect(locateVerdict(page)).toHaveText('Right.');
 });
+
+test('two tabs keep each other’s questions, and a faulty one survives with its warning', async ({
+  page,
+  context,
+}) => {
+  const other = await context.newPage();
+  await FigureView.open(page, '/embed/paxos/duel/?share=ask&f=7');
+  await FigureView.open(other, '/embed/paxos/duel/?share=ask&f=18');
+  const locateEditor = (tab: Page, frame: number) =>
+    tab.getByRole('group', { name: new RegExp(`at frame ${frame}$`) });
+  await locateEditor(page, 7).getByLabel('Your question').fill('First?');
+  await locateEditor(other, 18).getByLabel('Your question').fill('Second?');
+  await locateEditor(other, 18)
+    .getByLabel(/^Choices/)
+    .fill('x'.repeat(101));
+  await other.close();
+  for (const isReloaded of [false, true]) {
+    if (isReloaded) await page.reload();
+    await expect(locateEditor(page, 7).getByLabel('Your question')).toHaveValue('First?');
+    await expect(locateEditor(page, 18).getByLabel('Your question')).toHaveValue('Second?');
+    await expect(locateEditor(page, 18).getByRole('alert')).toContainText('100');
+  }
+});

@@ -61,6 +61,32 @@ test('each of the reader’s actions is offered as a stop', async ({ page }) => 
   expect(await readStops(figure)).toEqual(expect.arrayContaining(frames));
 });
 
+test('a title and ticks survive a further action and a reload', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/raft/new-cluster/?f=0');
+  const act = async (action: string): Promise<number> => {
+    await figure.press(action);
+    await figure.skipConsequences();
+    return figure.getFrame();
+  };
+  const ticked = await act('Time out');
+  await figure.press('Embed');
+  await chooseDestination(figure, 'A file');
+  await figure.root.getByLabel('Title', { exact: true }).fill('Mine');
+  await tickStops(figure);
+  await figure.root.getByLabel('Your action').check();
+  await figure.press('Close the panel');
+  const added = await act('Crash');
+  for (const isReloaded of [false, true]) {
+    if (isReloaded) await page.reload();
+    await figure.waitUntilReady();
+    await figure.press('Embed');
+    await chooseDestination(figure, 'My slides');
+    expect((await readStops(figure)).slice(0, 2)).toEqual([ticked, added]);
+    await chooseDestination(figure, 'A file');
+    await expect(figure.root.getByLabel('Title', { exact: true })).toHaveValue('Mine');
+  }
+});
+
 test('“Every frame” covers the whole run, or the part between two ticks', async ({ page }) => {
   const { figure, run, first, last } = await selectStops(page);
   await tickEveryFrame(figure);
@@ -118,7 +144,7 @@ async function recordDrawnTexts(page: Page): Promise<() => Promise<readonly stri
       fillText.call(this, text, ...place);
     };
     prototype.drawImage = function (image: CanvasImageSource, ...place: number[]) {
-      if (image instanceof HTMLImageElement && this.canvas.height === 1080) {
+      if (image instanceof HTMLImageElement && this.canvas.width === 1920) {
         const source = decodeURIComponent(image.src.slice(image.src.indexOf(',') + 1));
         const svg = new DOMParser().parseFromString(source, 'image/svg+xml');
         for (const text of svg.querySelectorAll('text')) texts.add(text.textContent.trim());
@@ -130,9 +156,12 @@ async function recordDrawnTexts(page: Page): Promise<() => Promise<readonly stri
   return () => texts.evaluate((all) => [...all]);
 }
 
-test('a GIF has the title, and a legend of what its frames draw', async ({ page }) => {
-  const figure = await FigureView.open(page, '/embed/nat/two-cones/?f=2&share=1');
-  await tickStops(figure, 'start', '2');
+test('a GIF ends at its only stop, with the title and a legend of what it draws', async ({
+  page,
+}) => {
+  const run = await loadRunAt('/embed/nat/two-cones/');
+  const figure = await FigureView.open(page, `${run.path}?f=2&share=1`);
+  await tickStops(figure, '2');
   const listTexts = await recordDrawnTexts(page);
   const gif = await sharp(await downloadFile(figure, 'GIF'), { animated: true }).metadata();
   expect(gif.width).toBe(960);
@@ -141,4 +170,23 @@ test('a GIF has the title, and a legend of what its frames draw', async ({ page 
   expect(texts.filter((text) => text.startsWith('NAT traversal: '))).toHaveLength(1);
   expect(texts).toContain('mapping');
   expect(texts).not.toContain('dropped');
+  expect(texts.join(' ')).toContain(run.captionAt(2));
+  expect(texts.join(' ')).not.toContain(run.captionAt(3));
+});
+
+test('PNG and SVG have the title, the caption and the words that CSS generates', async ({
+  page,
+}) => {
+  const run = await loadRunAt('/embed/plug/stranger/');
+  const figure = await FigureView.open(page, `${run.path}?f=synced&share=1`);
+  await chooseDestination(figure, 'A file');
+  await figure.root.getByLabel('Title', { exact: true }).fill('My title');
+  const listTexts = await recordDrawnTexts(page);
+  await downloadFile(figure, 'PNG');
+  await figure.press('More');
+  const svg = readFileSync(await (await figure.download('Export SVG')).path(), 'utf8');
+  const inSvg = Array.from(svg.matchAll(/<text[^>]*>([^<]*)/g), ([, text]) => text);
+  for (const texts of [await listTexts(), inSvg])
+    for (const words of ['My title', run.captionAt(run.labels.synced!), 'on disk now'])
+      expect(texts.join(' ')).toContain(words);
 });

@@ -66,9 +66,9 @@ class SlideFigure extends HTMLElement {
   /** `step` fixes the stop for a page of a PDF. */
   static observedAttributes: readonly string[] = ['step', 'stops'];
   /** Printing does not wait for a picture that is first requested in `beforeprint`. */
-  static pictures: readonly HTMLImageElement[] = Object.values(stills).map(({ source }) =>
-    Object.assign(new Image(), { src: source }),
-  );
+  static pictures: readonly HTMLImageElement[] = Object.values(stills)
+    .flatMap(({ source, upright }) => [source, upright])
+    .map((src) => Object.assign(new Image(), { src }));
 
   readonly #root = this.attachShadow({ mode: 'open' });
   #iframe?: HTMLIFrameElement;
@@ -170,8 +170,10 @@ class SlideFigure extends HTMLElement {
     this.#root.querySelector('figure')!.classList.toggle('unknown', frame === undefined);
     this.#root.querySelector('button')!.hidden = frame === undefined || (hasQuestion && step === 0);
     const still = stills[frame ?? -1];
-    const image = Object.assign(this.#root.querySelector('img')!, { alt: title, hidden: !still });
-    if (still) image.src = still.source;
+    for (const image of this.#root.querySelectorAll('img')) {
+      Object.assign(image, { alt: title, hidden: !still });
+      if (still) image.src = image.matches('.upright') ? still.upright : still.source;
+    }
     this.#root.querySelector('figcaption')!.textContent =
       still?.caption ?? explainMissingStill(stop);
     // Only a press forwards plays. Every other change jumps.

@@ -1,3 +1,10 @@
+export interface SlideStill {
+  /** Data URLs of the wide picture, and of the one for a column. */
+  readonly source: string;
+  readonly upright: string;
+  readonly caption: string;
+}
+
 /** Contents of a slide file, which the Embed panel writes and `slide-figure.ts` reads. */
 export interface SlideFile {
   /** Name of the element. Each file has its own, so that a script only ever drives its own Page. */
@@ -10,8 +17,8 @@ export interface SlideFile {
   readonly hasQuestion: boolean;
   /** Frame numbers, for an element without the attribute `stops`. */
   readonly stops: readonly number[];
-  /** Data URLs of pictures with their captions, by frame number. */
-  readonly stills: Readonly<Record<string, { readonly source: string; readonly caption: string }>>;
+  /** Pictures with their captions, by frame number. */
+  readonly stills: Readonly<Record<string, SlideStill>>;
   /** Frame numbers by label, so that `stops` can have labels too. */
   readonly labels: Readonly<Record<string, number>>;
   readonly colours: Readonly<Record<'sheet' | 'band' | 'caption', string>>;

@@ -3,6 +3,8 @@ import { MAX_SHARE } from './slide-fit.ts';
 
 /** Share of the window's width that a what-if takes. */
 export const WHAT_IF_SHARE = 0.94;
+/** Aspect ratio below which the live figure is upright, as in `player/layout/breakpoints.ts`. */
+const MAX_COLUMN_ASPECT = 1.3;
 
 /**
  * Formats the shadow DOM of a slide file's element. Only the two struts are in the flow. The first
@@ -18,6 +20,8 @@ export const formatShadow = ({ sheet, band, caption }: SlideFile['colours']): st
   figure { display: grid; grid: minmax(0, 1fr) auto / minmax(0, 3fr) minmax(0, 1fr); container-type: size; background: ${sheet}; print-color-adjust: exact }
   img { grid-area: 1 / 1 / 2 / 3; width: 100%; height: 100%; object-fit: contain }
   figcaption { grid-area: 2 / 1 / 3 / 3; display: grid; align-items: center; box-sizing: content-box; min-height: 2.5em; padding: .25em .9em; font: max(14px, min(2.2cqw, 5cqh)) / 1.25 sans-serif; text-align: left; background: ${band}; color: ${caption} }
+  @container (aspect-ratio < ${MAX_COLUMN_ASPECT}) { .wide { display: none } }
+  @container (aspect-ratio >= ${MAX_COLUMN_ASPECT}) { .upright { display: none } }
   @container (aspect-ratio > 2.6) { img { grid-area: 1 / 1 / 3 / 2 } figcaption { grid-area: 1 / 2 / 3 / 3; font-size: min(1.8cqw, 7cqh) } }
   iframe:not(.ready), .unknown ~ iframe { opacity: 0; pointer-events: none }
   button { z-index: 1; background: none; cursor: pointer }
@@ -27,4 +31,4 @@ export const formatShadow = ({ sheet, band, caption }: SlideFile['colours']): st
   @media screen { figure:not(.unknown):has(~ .ready) { visibility: hidden } }
   @media print { iframe, button, .what-if { display: none } }
 </style><div class="width"></div><div class="height"></div>
-<figure><img><figcaption></figcaption></figure><button title="Try something else in this figure"></button>`;
+<figure><img class="wide"><img class="upright"><figcaption></figcaption></figure><button title="Try something else in this figure"></button>`;

@@ -104,11 +104,11 @@ function createOpeningQuestion(player: Player): PosedQuestion {
   return { ...createDefaultQuestion(player, from), reveal: to };
 }
 
-/** Reads the question of a URL with `ask=1`. Throws an `Error` worded for its author. */
-export function parseQuestion(
+/** Reads the question of a URL with `ask=1`, even one with a fault. Throws for an unknown frame. */
+export function readQuestion(
   player: Player,
   parameters: URLSearchParams,
-  at = player.index,
+  at: number,
 ): PosedQuestion {
   const base = parameters.has('f')
     ? createDefaultQuestion(player, at)
@@ -118,7 +118,7 @@ export function parseQuestion(
   );
   // The scenario's choices and answer hold for its own text and frames alone.
   const isCustom = [text, choices, answer, reveal].some((value) => value !== undefined);
-  const question: PosedQuestion = {
+  return {
     text: text ?? base.text,
     at: base.at,
     reveal: reveal ? resolveFrame(player.timeline, player.branchId, reveal) : base.reveal,
@@ -127,6 +127,15 @@ export function parseQuestion(
     answer: answer ? Number(answer) - 1 : isCustom ? null : base.answer,
     solution: parameters.get('solution') ?? '',
   };
+}
+
+/** Reads a question that can be asked. Throws an `Error` worded for its author. */
+export function parseQuestion(
+  player: Player,
+  parameters: URLSearchParams,
+  at = player.index,
+): PosedQuestion {
+  const question = readQuestion(player, parameters, at);
   const fault = findQuestionFault(question);
   if (fault) throw new Error(fault);
   return question;

@@ -26,15 +26,6 @@ function cycleSpeed() {
   player.send({ type: 'SPEED', speed: SPEEDS[(at + 1) % SPEEDS.length]! });
 }
 
-/** Exports the picture as the figure shows it, or a copy of the open view. */
-async function renderSvg(): Promise<string> {
-  const { index, caption } = player;
-  const stage = figure.views.current?.stage;
-  if (!stage) return (await import('../share/export.ts')).exportSvg(figure.root, caption);
-  const { renderStill } = await import('../share/stills.ts');
-  return (await renderStill({ player, stage, index, caption, layout: 'page', theme: 'auto' })).svg;
-}
-
 async function exportAs(kind: 'svg' | 'png' | 'json') {
   const name = `${figure.id}-${player.scenario.id}-${player.index}.${kind}`;
   try {
@@ -42,7 +33,7 @@ async function exportAs(kind: 'svg' | 'png' | 'json') {
     const { exportPng, exportRun, downloadFile } = await import('../share/export.ts');
     if (kind === 'json') downloadFile(name, exportRun(player, figure.views.selected));
     else {
-      const svg = await renderSvg();
+      const svg = await (await import('../share/shown-picture.ts')).exportShownPicture(figure);
       downloadFile(
         name,
         kind === 'svg' ? new Blob([svg], { type: 'image/svg+xml' }) : await exportPng(svg),

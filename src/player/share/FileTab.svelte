@@ -27,10 +27,16 @@ const { player } = $derived(run);
 const save = (suffix: string, create: (run: SharedRun) => Promise<Blob>): Promise<boolean> =>
   saveFile(player.scenario.id + suffix, () => create(run), onstatus);
 
-const saveVideo = (format: 'mp4' | 'gif'): Promise<boolean> =>
-  save(`.${format}`, () =>
-    createVideo(run, format, (share) => onstatus(`Creating the film: ${Math.round(100 * share)}%`)),
-  );
+async function saveVideo(format: 'mp4' | 'gif'): Promise<void> {
+  const report = (share: number) => onstatus(`Creating the film: ${Math.round(100 * share)}%`);
+  let note: string | undefined;
+  const isSaved = await save(`.${format}`, async () => {
+    const video = await createVideo(run, format, report);
+    note = video.note;
+    return video.file;
+  });
+  if (isSaved && note) onstatus(`Saved to your downloads. ${note}`);
+}
 
 async function print(): Promise<void> {
   onstatus('Rendering the pages …');
@@ -56,10 +62,13 @@ async function print(): Promise<void> {
   </dt>
   <dd>One slide for each stop</dd>
   <dt>
-    {@render button('Film', () => saveVideo('mp4'))}
+    {#if isSecureContext}{@render button('Film', () => saveVideo('mp4'))}{/if}
     {@render button('GIF', () => saveVideo('gif'))}
   </dt>
-  <dd>Plays from stop to stop</dd>
+  <dd>
+    {run.stops.length > 1 ? 'Plays from stop to stop' : `Plays up to frame ${run.stops[0]}`}
+    {#if !isSecureContext}<br />For a film, open the site by HTTPS or on localhost{/if}
+  </dd>
   {#if !run.isLocal}
     <dt>
       {@render button('Page', () => save('.html', createPage))}

@@ -22,11 +22,16 @@ async function print() {
 }
 </script>
 
-{#each stops as at, i (at)}<QuestionEditor {run} {at} number={i + 1} />{/each}
+{#key selection.foreignEdits}
+  {#each stops as at, i (at)}<QuestionEditor {run} {at} number={i + 1} />{/each}
+{/key}
 {#if stops.length > 0}
   <label>
     Introduction for the sheet: the parties, and what the picture shows
-    <textarea rows="2" bind:value={selection.introduction}></textarea>
+    <textarea
+      rows="2"
+      bind:value={() => run.introduction, (introduction) => run.choose({ introduction })}
+    ></textarea>
   </label>
   <div class="print">
     <button type="button" class="button main" onclick={print}>Print the sheet</button>

@@ -64,6 +64,8 @@ function choose(destination: Destination): void {
 }
 </script>
 
+<svelte:window onstorage={(event) => run.followStorage(event)} />
+
 <div
   class="panel share"
   role="region"

@@ -18,7 +18,7 @@ const questions = $derived(run.stops.map((at) => run.getQuestion(at)));
 <div class="worksheet">
   <!-- The scenario's title often gives an answer away, so it stands with the answers. -->
   <header><b>Guess first, then scan the code to see it happen.</b> Name <i></i></header>
-  <p class="introduction">{run.selection.introduction}</p>
+  <p class="introduction">{run.introduction}</p>
   {#each questions as { at, text, choices }, i (at)}
     <section>
       <h2>{i + 1}. {text}</h2>

@@ -31,10 +31,15 @@ const questionFrames = $derived(listScenarioQuestions(player).map(({ at }) => at
   {#if !selection.isAsking && run.last > 0}
     <div>
       <label class="tick">
-        <input type="checkbox" bind:checked={selection.isEveryFrame} />
+        <input
+          type="checkbox"
+          bind:checked={
+            () => selection.isEveryFrame, (isEveryFrame) => run.choose({ isEveryFrame })
+          }
+        />
         <span><b>Every frame</b> from the first tick to the last</span>
       </label>
-      <button type="button" class="button as-text" onclick={() => (selection.stops = [])}>
+      <button type="button" class="button as-text" onclick={() => run.choose({ stops: [] })}>
         Untick all
       </button>
     </div>

@@ -9,7 +9,11 @@ const { selection } = $derived(run);
 {#if !selection.isAsking}
   <label class="title">
     Title
-    <input bind:value={selection.title} {placeholder} maxlength="120" />
+    <input
+      bind:value={() => selection.title, (title) => run.choose({ title })}
+      {placeholder}
+      maxlength="120"
+    />
   </label>
 {/if}
 

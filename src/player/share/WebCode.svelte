@@ -1,7 +1,7 @@
 <script lang="ts">
 import { getPageUrl } from '../page-url.ts';
 import { isLoopback } from '../room.ts';
-import { createPage, createPicture } from './files.ts';
+import { createBarePicture, createPage } from './files.ts';
 import Steps from './Steps.svelte';
 import type { SharedRun } from './shared-run.svelte.ts';
 import { FORMS, type FormId, formatPageIframe } from './snippets.ts';
@@ -43,7 +43,7 @@ const file = $derived.by(() => {
   return {
     name: figure.pictureFile!,
     hint: 'A PNG, for PDF and Word.',
-    create: () => createPicture(run, run.openingFrame),
+    create: () => createBarePicture(run, run.openingFrame),
   };
 });
 const labelledFrames = $derived(

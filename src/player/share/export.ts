@@ -4,6 +4,8 @@ import type { Player } from '../player.svelte.ts';
 import type { ViewName } from '../views/view.ts';
 import { collectFontFaces } from './fonts.ts';
 import { convertHtmlToSvg } from './html-layer.ts';
+import { drawWords } from './picture-words.ts';
+import { removeForbiddenCharacters } from './xml-text.ts';
 
 /** Properties that a picture takes from the page's style sheets. */
 const INLINED_PROPERTIES = [
@@ -20,10 +22,12 @@ const INLINED_PROPERTIES = [
   'opacity',
   'font-family',
   'font-size',
+  'font-style',
   'font-weight',
   'letter-spacing',
   'text-decoration',
   'text-rendering',
+  'white-space',
   'text-anchor',
   'dominant-baseline',
   'visibility',
@@ -52,6 +56,10 @@ const getStage = (picture: Element): Element => picture.closest('.stage')!;
 const getSize = (picture: SVGSVGElement): DOMRectReadOnly =>
   picture.hasAttribute('viewBox') ? picture.viewBox.baseVal : picture.getBoundingClientRect();
 
+/** Returns the length of a CSS pixel in the picture's units. */
+const getUnit = (picture: SVGSVGElement): number =>
+  getSize(picture).width / picture.getBoundingClientRect().width;
+
 /**
  * Measures the bounds of an export in the picture's units: all that the stage shows and a margin,
  * cut at the figure's left and right edges.
@@ -59,7 +67,7 @@ const getSize = (picture: SVGSVGElement): DOMRectReadOnly =>
 export function measureExport(root: HTMLElement): DOMRect {
   const picture = getVisiblePicture(root);
   const [figure, pictureBox] = [root.getBoundingClientRect(), picture.getBoundingClientRect()];
-  const unit = getSize(picture).width / pictureBox.width;
+  const unit = getUnit(picture);
   const toUnits = ({ x, y, width, height }: DOMRect) =>
     new DOMRect((x - pictureBox.x) * unit, (y - pictureBox.y) * unit, width * unit, height * unit);
   const parts = [
@@ -102,24 +110,32 @@ function cloneWithStyles(drawing: SVGSVGElement, moving: ReadonlySet<Element>): 
   return copy;
 }
 
-/** Exports the current frame as self-contained SVG source. A video passes fixed `bounds`. */
+interface ExportOptions {
+  /** Part of the stage to export, in the picture's units. */
+  readonly bounds?: DOMRect;
+  /** If there is a title, it is drawn above the picture, and the caption below. */
+  readonly title?: string | undefined;
+}
+
+/** Exports the current frame as self-contained SVG source, whose accessible name is `caption`. */
 export async function exportSvg(
   root: HTMLElement,
   caption: string,
-  bounds = measureExport(root),
+  { bounds = measureExport(root), title }: ExportOptions = {},
 ): Promise<string> {
   const picture = getVisiblePicture(root);
   const animations = root.getAnimations({ subtree: true });
   const moving = new Set(animations.map(({ effect }) => (effect as KeyframeEffect).target!));
-  const { x, y, width, height } = bounds;
-  const title = createSvgElement('title', {});
-  title.textContent = caption;
+  const words = title ? drawWords(root, { title, caption }, bounds, getUnit(picture)) : undefined;
+  const { x, y, width, height } = words?.bounds ?? bounds;
+  const name = createSvgElement('title', {});
+  name.textContent = caption;
   const fontStyles = createSvgElement('style', {});
   const fill = getComputedStyle(root).backgroundColor;
   const node = createSvgElement('svg', { viewBox: `${x} ${y} ${width} ${height}`, width, height });
   const board = createSvgElement('rect', { x, y, width, height, fill });
   // Nesting the SVG keeps percentages relative to the picture's width.
-  node.append(title, fontStyles, board, cloneWithStyles(picture, moving));
+  node.append(name, fontStyles, board, cloneWithStyles(picture, moving));
   const stage = getStage(picture);
   // Further pictures, drawings within HTML, and the exit layer.
   const convertDrawing = (drawing: SVGSVGElement): readonly SVGElement[] => {
@@ -133,16 +149,16 @@ export async function exportSvg(
     return [placed];
   };
   node.append(createOverlay(picture, convertHtmlToSvg(stage, convertDrawing)));
+  node.append(...(words?.bands ?? []));
   // Fonts are awaited last, since the page may change meanwhile.
   fontStyles.textContent = await collectFontFaces(stage.querySelectorAll('*'));
-  return new XMLSerializer().serializeToString(node);
+  return removeForbiddenCharacters(new XMLSerializer().serializeToString(node));
 }
 
 /** Wraps elements that are positioned in the viewport's CSS pixels into the picture's units. */
 function createOverlay(picture: SVGSVGElement, all: readonly SVGElement[]): SVGElement {
   const at = picture.getBoundingClientRect();
-  const unit = getSize(picture).width / at.width;
-  const transform = `scale(${unit}) translate(${-at.x} ${-at.y})`;
+  const transform = `scale(${getUnit(picture)}) translate(${-at.x} ${-at.y})`;
   const layer = createSvgElement('g', { transform });
   layer.append(...all);
   return layer;

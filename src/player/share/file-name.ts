@@ -1,5 +1,5 @@
 /** Five characters of the 32-bit FNV-1a hash of a text. */
-function hashText(text: string): string {
+export function hashText(text: string): string {
   let hash = 0x811c9dc5;
   for (const byte of new TextEncoder().encode(text)) hash = Math.imul(hash ^ byte, 0x01000193);
   return (hash >>> 0).toString(36).padStart(5, '0').slice(-5);

@@ -1,10 +1,11 @@
 import { exportPng } from './export.ts';
 import type { SharedRun } from './shared-run.svelte.ts';
 import type { RenderedSlide } from './slide-rendering.ts';
+import type { Video } from './video.ts';
 
 /** The files that the Embed panel makes of a run. Each format's writer loads on first use. */
 
-/** Length of a video with a single stop. */
+/** Number of steps that lead up to a video's only stop. */
 const DEFAULT_VIDEO_STEPS = 8;
 /** Most frames in a file of pictures, each of which takes time and memory to render. */
 const MAX_FRAMES = 200;
@@ -41,7 +42,12 @@ export function createSlideShow(run: SharedRun): Promise<Blob> {
   return packWithStills(run, url, selection.isEveryFrame ? stops.slice(0, 1) : stops);
 }
 
+/** Creates a PNG of a frame, with the title above it and its text below. */
 export const createPicture = async (run: SharedRun, frame: number): Promise<Blob> =>
+  exportPng((await run.getStill(frame, 'page', run.getText(frame), run.publicTitle)).svg);
+
+/** Creates a PNG of the picture alone, for a document that sets the caption itself. */
+export const createBarePicture = async (run: SharedRun, frame: number): Promise<Blob> =>
   exportPng((await run.getStill(frame)).svg);
 
 /** Renders a slide for each stop, or for each question and then its answer. */
@@ -86,17 +92,18 @@ export async function printRun(run: SharedRun, figure: Element): Promise<void> {
   await printSlides(await renderSlides(run), run.title, { backgroundColor, color });
 }
 
-/** Records from the first stop to the last, or `DEFAULT_VIDEO_STEPS` from a single one. */
+/** Records from the first stop to the last, or the steps that lead up to a single one. */
 export async function createVideo(
   run: SharedRun,
   format: 'mp4' | 'gif',
   onprogress: (share: number) => void,
-): Promise<Blob> {
+): Promise<Video> {
   const { recordVideo } = await import('./video.ts');
-  const { player, stage, title, selection } = run;
+  const { player, stage, publicTitle: title, selection } = run;
   const frames = listFileStops(run);
   const [first = 0] = frames;
-  const stops =
-    frames.length > 1 ? frames : [first, Math.min(player.last, first + DEFAULT_VIDEO_STEPS)];
-  return recordVideo({ player, stage, theme: selection.theme, format, title, stops }, onprogress);
+  const stops = frames.length > 1 ? frames : [Math.max(0, first - DEFAULT_VIDEO_STEPS), first];
+  const getText = (frame: number): string => run.getText(frame);
+  const request = { player, stage, theme: selection.theme, format, title, stops, getText };
+  return recordVideo(request, onprogress);
 }

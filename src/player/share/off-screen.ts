@@ -7,14 +7,14 @@ import { observeMinFont } from '../slide/min-font.ts';
 import { measureExport } from './export.ts';
 import { waitForLayout } from './slide-rendering.ts';
 
-/** Use of a still. A slide's is narrower, so that its words come out larger. */
-export type StillLayout = 'page' | 'slide';
+/** Use of a still. A slide's is narrower, so that its words come out larger, and a column's is upright. */
+export type StillLayout = 'page' | 'slide' | 'column';
 
 /** Colour theme of an export. `auto` follows the page that shows it, and for a still this page. */
 export type Theme = 'auto' | 'light' | 'dark';
 
-/** Layout widths: the narrowest at which all stages have their wide layout, and their slide layout. */
-const WIDTH_PX = { page: 960, slide: 780 } as const;
+/** Layout widths: the narrowest with the wide layout of all stages, with their slide layout, and a phone's. */
+const WIDTH_PX = { page: 960, slide: 780, column: 400 } as const;
 /** Font size that equals 18 pt where the picture is as wide as the slide. */
 const MIN_SLIDE_FONT_PX = 14.4;
 /** Part of an export's top and bottom margins that a slide does without. */
@@ -70,7 +70,7 @@ export async function withOffScreenFigure<T>(
   const root = target.firstElementChild as HTMLElement;
   if (isOnPaper) root.style.setProperty('--board', 'white');
   const minFont = isSlide ? observeMinFont(root.querySelector('.stage')!) : null;
-  const crop = isSlide ? SLIDE_CROP_PX : 0;
+  const crop = layout === 'page' ? 0 : SLIDE_CROP_PX;
   try {
     await waitForPicture(root);
     minFont?.set(MIN_SLIDE_FONT_PX);

@@ -1,35 +1,29 @@
 import { resolveFrame } from '#core/timeline.ts';
-import { type PosedQuestion, parseQuestion } from '../ask/question.ts';
+import { type PosedQuestion, readQuestion } from '../ask/question.ts';
 import type { Player } from '../player.svelte.ts';
+import { keepText, readKeptText } from './kept-text.ts';
 
 /**
  * A speaker's questions in the browser's storage, by run. Each is stored as the parameters of its
- * link, so the storage has no format of its own. Without storage nothing is kept.
+ * link, so the storage has no format of its own.
  */
 
+export const getQuestionsKey = (key: string): string => `questions:${key}`;
+
 export function saveQuestions(key: string, links: readonly URLSearchParams[]): void {
-  try {
-    localStorage.setItem(`questions:${key}`, links.join('\n'));
-  } catch {
-    // A sandboxed frame has no storage.
-  }
+  keepText('localStorage', getQuestionsKey(key), links.join('\n'));
 }
 
-/** Loads the questions of a run. One that no longer fits the run is omitted. */
+/** Loads the questions of a run, also faulty ones. One whose frames the run lacks is omitted. */
 export function loadQuestions(key: string, player: Player): readonly PosedQuestion[] {
-  const attempt = <T>(read: () => readonly T[]): readonly T[] => {
+  const links = readKeptText('localStorage', getQuestionsKey(key))?.split('\n') ?? [];
+  return links.filter(Boolean).flatMap((link) => {
     try {
-      return read();
+      const parameters = new URLSearchParams(link);
+      const at = resolveFrame(player.timeline, player.branchId, parameters.get('f')!);
+      return [readQuestion(player, parameters, at)];
     } catch {
       return [];
     }
-  };
-  const links = attempt(() => localStorage.getItem(`questions:${key}`)?.split('\n') ?? []);
-  return links.filter(Boolean).flatMap((link) =>
-    attempt(() => {
-      const parameters = new URLSearchParams(link);
-      const at = resolveFrame(player.timeline, player.branchId, parameters.get('f')!);
-      return [parseQuestion(player, parameters, at)];
-    }),
-  );
+  });
 }

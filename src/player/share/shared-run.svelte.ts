@@ -1,7 +1,7 @@
 import type { Component } from 'svelte';
 import { createLinkParameters } from '#core/link.ts';
 import { findLinkObstacle } from '#core/link-check.ts';
-import type { Branch } from '#core/timeline.ts';
+import type { Branch, Run } from '#core/timeline.ts';
 import { createDefaultQuestion, formatQuestion, type PosedQuestion } from '../ask/question.ts';
 import type { FigureState } from '../frame/figure-state.svelte.ts';
 import { getPageUrl, getSiteUrl } from '../page-url.ts';
@@ -10,7 +10,8 @@ import { fillStops, listSeriesEnds, selectStops } from '../talk/default-stops.ts
 import type { ViewName } from '../views/view.ts';
 import type { StillLayout, Theme } from './off-screen.ts';
 import { getRunTitle } from './run-title.ts';
-import { loadQuestions, saveQuestions } from './saved-questions.ts';
+import { type Choices, loadChoices, saveChoices } from './saved-choices.ts';
+import { getQuestionsKey, loadQuestions, saveQuestions } from './saved-questions.ts';
 import { createSlideTitle } from './slide-title.ts';
 import { renderStill, type Still } from './stills.ts';
 
@@ -18,30 +19,29 @@ import { renderStill, type Still } from './stills.ts';
 const SHORT_RUN_FRAMES = 6;
 
 /** Choices made in the Embed panel for one branch. */
-class Selection {
-  /** Indices of the ticked stops, ascending; `null` until the reader changes the default. */
+class Selection implements Choices {
   stops = $state.raw<readonly number[] | null>(null);
-  /** Indices of the frames with a question, ascending. */
   asked = $state.raw<readonly number[]>([]);
-  /** Whether slides and files also stop at the frames between the ticked ones. */
   isEveryFrame = $state(false);
   /** Whether the checklist of stops is unfolded. */
   isListOpen = $state(false);
-  /** Title that the reader has typed; empty for the default. */
   title = $state('');
   /** Whether links, codes and the offline page ask a question instead of showing the caption. */
   isAsking = $state(false);
   theme = $state<Theme>('auto');
-  /** Text above the questions of the sheet. */
-  introduction = $state('');
+  introduction = $state<string | null>(null);
+  /** Number of times that another tab has changed the questions. */
+  foreignEdits = $state(0);
   /** Names of the saved files that a pasted text refers to. */
   savedFiles = $state.raw<readonly string[]>([]);
-  /** Edited questions by frame index. */
   questions = $state.raw<Readonly<Record<number, PosedQuestion>>>({});
 }
 
-/** Selections outlive the panel, so that closing it does not discard typed questions. */
+/** Selections outlive the panel, so that it reopens as it was closed. */
 const selections = new WeakMap<Branch, Selection>();
+
+const unite = (a: readonly number[], b: readonly number[]): readonly number[] =>
+  [...new Set([...a, ...b])].sort((x, y) => x - y);
 
 /** The player's current branch with its selected stops, their addresses, questions and stills. */
 export class SharedRun {
@@ -59,8 +59,9 @@ export class SharedRun {
   readonly fitsInLink: boolean;
   /** Encoded deviations and configuration; `null` on the main line. */
   readonly encodedRun: string | null;
+  readonly #run: Run;
   readonly #parameters: URLSearchParams;
-  /** Stills by frame index, view, display choices, layout, theme and caption. */
+  /** Stills by frame index, view, display choices, layout, theme, caption and title. */
   readonly #stills = new Map<string, Promise<Still>>();
 
   constructor(figure: FigureState) {
@@ -69,6 +70,7 @@ export class SharedRun {
     const { branch, scenario } = player;
     this.player = player;
     this.#figure = figure;
+    this.#run = branch.run;
     this.topic = topic;
     this.subject = subject;
     this.#firstIndex = this.index;
@@ -81,13 +83,27 @@ export class SharedRun {
     this.#parameters = createLinkParameters(branch, 0, scenario.seed);
     this.encodedRun = this.#parameters.get('a');
     this.selection = selections.get(branch) ?? new Selection();
-    if (selections.has(branch)) return;
+    const saved = loadChoices({
+      run: branch.run,
+      last: this.last,
+      defaultStops: this.defaultStops,
+    });
+    // A question at which nothing has been typed yet is not saved.
+    const asked = unite(this.selection.asked, saved?.asked ?? []);
+    Object.assign(this.selection, saved, { asked });
+    const isNew = !selections.has(branch);
     selections.set(branch, this.selection);
-    // The summary, or a prompt about a later frame, could give an answer away.
-    const { opening } = scenario;
-    this.selection.introduction = !this.encodedRun && opening?.from === 0 ? opening.prompt : '';
-    if (getPageUrl().searchParams.get('share') !== 'ask' || !this.fitsInLink) return;
-    this.setAsking(true);
+    const opensEditor = isNew && getPageUrl().searchParams.get('share') === 'ask';
+    if (this.selection.isAsking) this.#loadQuestions();
+    if (opensEditor && this.fitsInLink) this.setAsking(true);
+  }
+
+  /** Stores a change of the reader's. */
+  choose(change: Partial<Choices>): void {
+    const { title, stops, isEveryFrame, introduction, asked, questions } = this.selection;
+    Object.assign(this.selection, change);
+    const choices = { title, stops, isEveryFrame, introduction, asked, questions, ...change };
+    saveChoices(this.#run, choices);
   }
 
   /** View that links open and exports draw; `null` for the picture. */
@@ -121,6 +137,13 @@ export class SharedRun {
   }
   get title(): string {
     return this.selection.title.trim() || this.defaultTitle;
+  }
+  /** Text above the questions of the sheet. */
+  get introduction(): string {
+    // The summary, or a prompt about a later frame, could give an answer away.
+    const { opening } = this.player.scenario;
+    const prompt = !this.encodedRun && opening?.from === 0 ? opening.prompt : '';
+    return this.selection.introduction ?? prompt;
   }
   /** Title for a reader who may have yet to answer a question. A scenario's can give that away. */
   get publicTitle(): string {
@@ -179,11 +202,11 @@ export class SharedRun {
   }
 
   toggleStop(frame: number): void {
-    const { ticked, selection } = this;
-    selection[selection.isAsking ? 'asked' : 'stops'] = ticked.includes(frame)
-      ? ticked.filter((stop) => stop !== frame)
-      : [...ticked, frame].toSorted((a, b) => a - b);
-    if (Object.keys(selection.questions).length > 0) this.#saveQuestions();
+    const isTicked = this.ticked.includes(frame);
+    const toggle = (frames: readonly number[]): readonly number[] =>
+      isTicked ? frames.filter((other) => other !== frame) : unite(frames, [frame]);
+    if (this.selection.isAsking) this.#editQuestions(({ asked }) => ({ asked: toggle(asked) }));
+    else this.choose({ stops: toggle(this.ticked) });
   }
 
   /** Switches questions on or off. They begin with those stored for this run, or at this frame. */
@@ -192,27 +215,50 @@ export class SharedRun {
     selection.isAsking = isAsking;
     if (!isAsking) return;
     selection.isListOpen = true;
-    const stored = loadQuestions(this.#storageKey, this.player);
-    const byFrame = Object.fromEntries(stored.map((question) => [question.at, question]));
-    selection.questions = { ...byFrame, ...selection.questions };
-    if (selection.asked.length === 0)
-      selection.asked = stored.length > 0 ? stored.map(({ at }) => at) : [this.index];
+    this.#loadQuestions();
+    // The questions may have been taken over from another run.
+    if (selection.asked.length > 0) this.#saveQuestions();
+    else selection.asked = [this.index];
   }
 
   getQuestion(frame: number): PosedQuestion {
     return this.selection.questions[frame] ?? createDefaultQuestion(this.player, frame);
   }
   setQuestion(question: PosedQuestion): void {
-    this.selection.questions = { ...this.selection.questions, [question.at]: question };
+    this.#editQuestions(({ questions }) => ({
+      questions: { ...questions, [question.at]: question },
+    }));
+  }
+
+  /** Shows the questions that another tab has just stored, so that none is replaced unseen. */
+  followStorage({ key }: StorageEvent): void {
+    if (key !== getQuestionsKey(this.#storageKey) || !this.selection.isAsking) return;
+    this.#loadQuestions();
+    this.selection.foreignEdits += 1;
+  }
+
+  #loadQuestions(): void {
+    const { selection } = this;
+    const stored = loadQuestions(this.#storageKey, this.player);
+    const byFrame = Object.fromEntries(stored.map((question) => [question.at, question]));
+    selection.questions = { ...selection.questions, ...byFrame };
+    selection.asked = unite(selection.asked, Object.keys(byFrame).map(Number));
+  }
+
+  /** Applies an edit to what is stored now, since another tab may have changed it. */
+  #editQuestions(edit: (choices: Choices) => Partial<Choices>): void {
+    this.#loadQuestions();
+    this.choose(edit(this.selection));
     this.#saveQuestions();
   }
+
   #saveQuestions(): void {
-    const { asked, isAsking } = this.selection;
-    if (isAsking)
-      saveQuestions(
-        this.#storageKey,
-        asked.map((frame) => this.getParameters(frame)),
-      );
+    const { asked, questions } = this.selection;
+    if (Object.keys(questions).length === 0) return;
+    saveQuestions(
+      this.#storageKey,
+      asked.map((frame) => this.getParameters(frame)),
+    );
   }
 
   /** Returns the link parameters of a frame, with its question if `isAsking`. */
@@ -241,27 +287,35 @@ export class SharedRun {
     return url;
   }
 
-  /** Returns a frame's still, by default with the text that the figure shows below it. */
+  /**
+   * Returns a frame's still, by default with the text that the figure shows below it. With a
+   * title, its SVG shows both.
+   */
   getStill(
     frame: number,
     layout: StillLayout = 'page',
     caption = this.player.describeFrame(frame),
+    title?: string,
   ): Promise<Still> {
     const { player, stage } = this;
     const theme = this.fixedTheme;
-    const key = `${frame} ${this.view} ${player.display.parameter} ${layout} ${theme} ${caption}`;
-    const still =
-      this.#stills.get(key) ?? renderStill({ player, stage, index: frame, caption, layout, theme });
+    const request = { index: frame, caption, title, layout, theme };
+    const key = JSON.stringify([request, this.view, player.display.parameter]);
+    const still = this.#stills.get(key) ?? renderStill({ player, stage, ...request });
     this.#stills.set(key, still);
     still.catch(() => this.#stills.delete(key));
     return still;
   }
 
-  /** Returns the text below a stop's still: the question at the frame that asks it, or the caption. */
+  /** Returns the text below a frame: the question that is asked there, or else the caption. */
+  getText(frame: number): string {
+    const isAsked = this.selection.isAsking && this.stops.includes(frame);
+    return isAsked ? this.getQuestionText(frame) : this.player.describeFrame(frame);
+  }
+
+  /** Returns the text below a still of a Page or a slide file, which asks only the first question. */
   getStopText(frame: number): string {
-    if (!this.selection.isAsking || frame !== this.stops[0])
-      return this.player.describeFrame(frame);
-    return this.getQuestionText(frame);
+    return frame === this.stops[0] ? this.getText(frame) : this.player.describeFrame(frame);
   }
 
   getQuestionText(frame: number): string {

@@ -1,4 +1,5 @@
 import { withBase } from '#core/base-path.ts';
+import type { SlideStill } from '../../embed/slide-file-data.ts';
 import { nameFile } from './file-name.ts';
 import { listFileStops } from './files.ts';
 import { readAsDataUrl } from './fonts.ts';
@@ -45,10 +46,11 @@ export async function createSlideFile(run: SharedRun): Promise<Blob> {
   const labels = Object.fromEntries(
     Object.entries(player.labels).filter(([, frame]) => frame <= run.last),
   );
-  const stills: Record<number, { source: string; caption: string }> = {};
+  const stills: Record<number, SlideStill> = {};
   for (const frame of new Set([...stops, ...(selection.isAsking ? [] : Object.values(labels))])) {
     const source = await encodeStill(await run.getStill(frame, 'slide'));
-    stills[frame] = { source, caption: run.getStopText(frame) };
+    const upright = await encodeStill(await run.getStill(frame, 'column'));
+    stills[frame] = { source, upright, caption: run.getStopText(frame) };
   }
   const { colours } = await run.getStill(stops[0]!, 'slide');
   const page = await compress(html);

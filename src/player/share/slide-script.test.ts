@@ -12,7 +12,7 @@ const data = {
   page: 'AAAA',
   hasQuestion: false,
   stops: [1],
-  stills: { 1: { source: 'data:,', caption: TEXT } },
+  stills: { 1: { source: 'data:,', upright: 'data:,', caption: TEXT } },
   labels: {},
   colours: { sheet: 'red', band: 'red', caption: 'red' },
 };

@@ -1,10 +1,10 @@
 import { listDrawnEntries, showEntries } from '../legend/drawn-entries.ts';
 import { exportSvg, rasterize } from './export.ts';
 import { readAsDataUrl } from './fonts.ts';
-import { type FrameRequest, withOffScreenFigure } from './off-screen.ts';
+import { type FrameRequest, type StillLayout, withOffScreenFigure } from './off-screen.ts';
 
-/** Width of the bitmap in a slide file. */
-const IMAGE_WIDTH_PX = 1400;
+/** Widths of the bitmaps in a slide file. */
+const IMAGE_WIDTH_PX = { wide: 1400, upright: 700 };
 
 /** CSS colours of the picture's background, the caption's background and the caption's text. */
 type StillColours = Readonly<Record<'sheet' | 'band' | 'caption', string>>;
@@ -16,14 +16,21 @@ export interface Still {
   /** Markup of picture and caption, which needs the style sheets of this page. */
   readonly html: string;
   readonly caption: string;
+  readonly layout: StillLayout;
   readonly colours: StillColours;
 }
 
+interface StillRequest extends FrameRequest {
+  readonly caption: string;
+  /** With a title, the SVG shows it and the caption. */
+  readonly title?: string | undefined;
+}
+
 /** Renders a frame with its caption. A slide's legend lists only what the frame draws. */
-export function renderStill(request: FrameRequest & { readonly caption: string }): Promise<Still> {
+export function renderStill({ title, ...request }: StillRequest): Promise<Still> {
   const { caption, layout } = request;
   return withOffScreenFigure(request, async ({ root, measure }) => {
-    if (layout === 'slide') showEntries(root, listDrawnEntries(root));
+    if (layout !== 'page') showEntries(root, listDrawnEntries(root));
     // The value of a text area is not part of its markup.
     for (const field of root.querySelectorAll('textarea')) field.textContent = field.value;
     const style = getComputedStyle(root);
@@ -33,11 +40,13 @@ export function renderStill(request: FrameRequest & { readonly caption: string }
       caption: style.getPropertyValue('--on-band'),
     };
     const html = root.outerHTML;
-    return { html, svg: await exportSvg(root, caption, measure()), caption, colours };
+    const svg = await exportSvg(root, caption, { bounds: measure(), title });
+    return { html, svg, caption, layout, colours };
   });
 }
 
 /** Encodes a still's picture as a data URL. A browser without a WebP encoder returns PNG. */
-export async function encodeStill({ svg }: Still): Promise<string> {
-  return readAsDataUrl(await rasterize(svg, IMAGE_WIDTH_PX, 'image/webp'));
+export async function encodeStill({ svg, layout }: Still): Promise<string> {
+  const width = IMAGE_WIDTH_PX[layout === 'column' ? 'upright' : 'wide'];
+  return readAsDataUrl(await rasterize(svg, width, 'image/webp'));
 }

@@ -38,7 +38,7 @@ export class VideoCanvas {
   }
 
   async draw(caption: string): Promise<void> {
-    const image = await decodeSvg(await exportSvg(this.#root, caption, this.#bounds));
+    const image = await decodeSvg(await exportSvg(this.#root, caption, { bounds: this.#bounds }));
     const style = getComputedStyle(this.#root);
     const context = this.#context;
     context.fillStyle = style.backgroundColor;

@@ -50,15 +50,23 @@ interface VideoRequest extends Pick<FrameRequest, 'player' | 'stage' | 'theme'> 
   readonly title: string;
   /** Frame indices at which the video pauses for the caption, ascending. */
   readonly stops: readonly number[];
+  /** Returns the text below a frame. */
+  readonly getText: (frame: number) => string;
+}
+
+export interface Video {
+  readonly file: Blob;
+  /** What the reader has to know about the file. */
+  readonly note: string | undefined;
 }
 
 /** Records a run from its first stop to its last. `onProgress` receives the fraction done. */
 export function recordVideo(
-  { format, title, stops, ...source }: VideoRequest,
+  { format, title, stops, getText, ...source }: VideoRequest,
   onProgress: (fraction: number) => void,
-): Promise<Blob> {
+): Promise<Video> {
   const frames = listFrames(stops);
-  const captions = frames.map((frame) => source.player.describeFrame(frame));
+  const captions = frames.map(getText);
   return withOffScreenFigure({ ...source, index: stops[0]!, layout: 'slide' }, async (figure) => {
     const bounds = await prepareFrames(figure, frames);
     const screen = new VideoCanvas(figure.root, bounds, title, captions);
@@ -78,7 +86,7 @@ export function recordVideo(
       );
       onProgress((i + 1) / frames.length);
     }
-    return encoder.end();
+    return { file: await encoder.end(), note: encoder.note };
   });
 }
 
