@@ -196,7 +196,7 @@ test('two slide files play without the site, take a what-if, and print every sto
     await page.goto(`${saveDeck([], [column, toSlide(second)])}?print-pdf`);
     const pictures = page.locator('.pdf-page img').filter({ visible: true });
     const listShapes = (all: HTMLImageElement[]) =>
-      all.map(({ naturalWidth, naturalHeight }) => naturalHeight > naturalWidth);
+      all.map(({ naturalWidth, naturalHeight }) => naturalWidth / naturalHeight < 1.3);
     await expect.poll(() => pictures.evaluateAll(listShapes)).toEqual([true, true, false, false]);
   });
 

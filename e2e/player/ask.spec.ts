@@ -199,6 +199,7 @@ test('two tabs keep each other’s questions, and a faulty one survives with its
   await FigureView.open(other, '/embed/paxos/duel/?share=ask&f=18');
   const locateEditor = (tab: Page, frame: number) =>
     tab.getByRole('group', { name: new RegExp(`at frame ${frame}$`) });
+  await expect(locateEditor(other, 18)).toBeVisible();
   await locateEditor(page, 7).getByLabel('Your question').fill('First?');
   await locateEditor(other, 18).getByLabel('Your question').fill('Second?');
   await locateEditor(other, 18)

@@ -158,7 +158,7 @@ test('a talk from two topics runs from one file, and markup in it stays text', a
     await press(page, 'Replace my talk');
     const zip = await JSZip.loadAsync(readFileSync(await download(page, 'Download PowerPoint')));
     await laptop.goto(`${pathToFileURL(await download(page, 'Download HTML'))}#2`);
-    await expect(laptop.getByText('always works')).toBeVisible();
+    await expect(laptop.getByRole('listitem').getByText('always works')).toBeVisible();
     await expect(laptop.getByText('localhost')).toHaveCount(0);
     expect(await zip.file('ppt/slides/slide2.xml')!.async('text')).not.toContain('localhost');
   });

@@ -62,26 +62,23 @@ test('each of the reader’s actions is offered as a stop', async ({ page }) => 
 });
 
 test('a title and ticks survive a further action and a reload', async ({ page }) => {
-  const figure = await FigureView.open(page, '/embed/raft/new-cluster/?f=0');
-  const act = async (action: string): Promise<number> => {
-    await figure.press(action);
-    await figure.skipConsequences();
-    return figure.getFrame();
-  };
-  const ticked = await act('Time out');
+  await page.goto('/simulators/lsm/');
+  const figure = new FigureView(page, (await page.locator('section.figure').getAttribute('id'))!);
+  await figure.waitUntilReady();
+  for (let i = 0; i < 2; i += 1) await figure.press('Put');
   await figure.press('Embed');
   await chooseDestination(figure, 'A file');
   await figure.root.getByLabel('Title', { exact: true }).fill('Mine');
-  await tickStops(figure);
-  await figure.root.getByLabel('Your action').check();
+  await tickStops(figure, '1');
   await figure.press('Close the panel');
-  const added = await act('Crash');
+  await figure.press('Put');
+  await expect(page).toHaveURL(/f=3/);
   for (const isReloaded of [false, true]) {
     if (isReloaded) await page.reload();
     await figure.waitUntilReady();
     await figure.press('Embed');
     await chooseDestination(figure, 'My slides');
-    expect((await readStops(figure)).slice(0, 2)).toEqual([ticked, added]);
+    expect(await readStops(figure)).toEqual([1, 3]);
     await chooseDestination(figure, 'A file');
     await expect(figure.root.getByLabel('Title', { exact: true })).toHaveValue('Mine');
   }

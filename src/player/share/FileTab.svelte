@@ -35,7 +35,7 @@ async function saveVideo(format: 'mp4' | 'gif'): Promise<void> {
     note = video.note;
     return video.file;
   });
-  if (isSaved && note) onstatus(`Saved to your downloads. ${note}`);
+  if (isSaved && note) onstatus(`Saved. ${note}`);
 }
 
 async function print(): Promise<void> {

@@ -36,7 +36,7 @@ async function createMp4Encoder(canvas: HTMLCanvasElement): Promise<FrameEncoder
     note:
       codec === 'avc'
         ? undefined
-        : `This browser cannot write H.264, so the film is ${codec.toUpperCase()}, which QuickTime and Keynote may not play.`,
+        : `This browser writes ${codec.toUpperCase()} instead of H.264, which Keynote may need.`,
     async add(seconds) {
       // Still images are repeated, since video editors rely on a constant frame rate.
       const end = frameCount + Math.round(seconds * rate);

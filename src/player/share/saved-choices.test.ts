@@ -17,9 +17,14 @@ const createRun = (letters: string): Run => ({
   seed: 1,
   deviations: [...letters].map((key, at) => ({ at, action: { key } })),
 });
-const load = (run: Run): Choices | undefined => {
+const load = (run: Run, ownFrames: readonly number[] = []): Choices | undefined => {
   const last = run.deviations.length;
-  return loadChoices({ run, last, defaultStops: Array.from({ length: last + 1 }, (_, i) => i) });
+  return loadChoices({
+    run,
+    last,
+    ownFrames,
+    defaultStops: Array.from({ length: last + 1 }, (_, i) => i),
+  });
 };
 const QUESTION = { text: 'Why?', at: 2, reveal: 3, choices: [], answer: null, solution: '' };
 const CHOICES: Choices = {
@@ -37,19 +42,24 @@ test.each<[string, string, Partial<Choices>]>([
   ['a shorter run', 'ab', { stops: [0], questions: { 2: { ...QUESTION, reveal: 2 } } }],
   ['a fork, up to where it forks', 'axy', { stops: [0, 2, 3], asked: [], questions: {} }],
 ])('choices hold for %s', (_, letters, change) => {
-  saveChoices(createRun('abc'), CHOICES);
+  saveChoices(createRun('abc'), [], CHOICES);
   expect(load(createRun(letters))).toEqual({ ...CHOICES, ...change });
 });
 
 test('each run keeps its own choices, and the scenario’s run takes over none', () => {
-  saveChoices(createRun('abc'), CHOICES);
-  saveChoices(createRun('x'), { ...CHOICES, title: 'Other' });
+  saveChoices(createRun('abc'), [], CHOICES);
+  saveChoices(createRun('x'), [], { ...CHOICES, title: 'Other' });
   expect(load(createRun('abc'))).toEqual(CHOICES);
   expect(load(createRun('abcd'))?.title).toBe('Mine');
   expect(load(createRun(''))).toBeUndefined();
 });
 
 test('a run’s input is not stored', () => {
-  saveChoices({ ...createRun(''), config: { text: 'private' } }, CHOICES);
+  saveChoices({ ...createRun(''), config: { text: 'private' } }, [], CHOICES);
   expect([...stored.values()].join()).not.toContain('private');
+});
+
+test('a new action is ticked even if it does not change the run', () => {
+  saveChoices(createRun('abc'), [1], CHOICES);
+  expect(load(createRun('abc'), [1, 2])?.stops).toEqual([0, 2, 3]);
 });

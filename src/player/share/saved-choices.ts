@@ -28,11 +28,17 @@ type Fingerprint = readonly (readonly [frame: number, hash: string])[];
 
 interface Entry {
   readonly run: Fingerprint;
+  /** An action that the scenario would have taken too adds to these, but does not change the run. */
+  readonly ownFrames: readonly number[];
   readonly choices: Choices;
 }
 
 /** Number of runs of one scenario whose choices are kept. */
 const MAX_ENTRIES = 50;
+
+/** Lists the frames of both lists, ascending. */
+export const unite = (a: readonly number[], b: readonly number[]): readonly number[] =>
+  [...new Set([...a, ...b])].sort((x, y) => x - y);
 
 const getKey = ({ scenario }: Run): string => `embed-choices:${scenario}`;
 
@@ -52,10 +58,13 @@ function countCommonFrames(a: Fingerprint, b: Fingerprint): number {
 const readEntries = (run: Run): readonly Entry[] =>
   JSON.parse(readKeptText('sessionStorage', getKey(run)) ?? '[]');
 
-export function saveChoices(run: Run, choices: Choices): void {
+export function saveChoices(run: Run, ownFrames: readonly number[], choices: Choices): void {
   const own = takeFingerprint(run);
   const others = readEntries(run).filter((entry) => countCommonFrames(entry.run, own) < Infinity);
-  const entries: readonly Entry[] = [{ run: own, choices }, ...others].slice(0, MAX_ENTRIES);
+  const entries: readonly Entry[] = [{ run: own, ownFrames, choices }, ...others].slice(
+    0,
+    MAX_ENTRIES,
+  );
   keepText('sessionStorage', getKey(run), JSON.stringify(entries));
 }
 
@@ -63,6 +72,8 @@ interface Target {
   readonly run: Run;
   /** Index of the run's last frame. */
   readonly last: number;
+  /** Indices of the frames that the reader's actions have caused. */
+  readonly ownFrames: readonly number[];
   readonly defaultStops: readonly number[];
 }
 
@@ -70,7 +81,7 @@ interface Target {
  * Loads the choices for a run. A reader's run without any takes them from the run that has the most
  * frames in common with it: the ticks and questions of those frames, and then its default stops.
  */
-export function loadChoices({ run, last, defaultStops }: Target): Choices | undefined {
+export function loadChoices({ run, last, ownFrames, defaultStops }: Target): Choices | undefined {
   const own = takeFingerprint(run);
   const [nearest] = readEntries(run)
     .map((entry) => ({ ...entry, common: countCommonFrames(entry.run, own) }))
@@ -82,10 +93,13 @@ export function loadChoices({ run, last, defaultStops }: Target): Choices | unde
   const questions = Object.values(choices.questions)
     .filter(({ at }) => isCommon(at))
     .map((question) => [question.at, { ...question, reveal: Math.min(question.reveal, last) }]);
-  const later = defaultStops.filter((frame) => !isCommon(frame));
+  const added = defaultStops.filter(
+    (frame) =>
+      !isCommon(frame) || (ownFrames.includes(frame) && !nearest.ownFrames.includes(frame)),
+  );
   return {
     ...choices,
-    stops: choices.stops && [...choices.stops.filter(isCommon), ...later],
+    stops: choices.stops && unite(choices.stops.filter(isCommon), added),
     asked: choices.asked.filter(isCommon),
     questions: Object.fromEntries(questions),
   };

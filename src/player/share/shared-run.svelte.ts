@@ -10,7 +10,7 @@ import { fillStops, listSeriesEnds, selectStops } from '../talk/default-stops.ts
 import type { ViewName } from '../views/view.ts';
 import type { StillLayout, Theme } from './off-screen.ts';
 import { getRunTitle } from './run-title.ts';
-import { type Choices, loadChoices, saveChoices } from './saved-choices.ts';
+import { type Choices, loadChoices, saveChoices, unite } from './saved-choices.ts';
 import { getQuestionsKey, loadQuestions, saveQuestions } from './saved-questions.ts';
 import { createSlideTitle } from './slide-title.ts';
 import { renderStill, type Still } from './stills.ts';
@@ -39,9 +39,6 @@ class Selection implements Choices {
 
 /** Selections outlive the panel, so that it reopens as it was closed. */
 const selections = new WeakMap<Branch, Selection>();
-
-const unite = (a: readonly number[], b: readonly number[]): readonly number[] =>
-  [...new Set([...a, ...b])].sort((x, y) => x - y);
 
 /** The player's current branch with its selected stops, their addresses, questions and stills. */
 export class SharedRun {
@@ -83,11 +80,8 @@ export class SharedRun {
     this.#parameters = createLinkParameters(branch, 0, scenario.seed);
     this.encodedRun = this.#parameters.get('a');
     this.selection = selections.get(branch) ?? new Selection();
-    const saved = loadChoices({
-      run: branch.run,
-      last: this.last,
-      defaultStops: this.defaultStops,
-    });
+    const { last, ownFrames, defaultStops } = this;
+    const saved = loadChoices({ run: branch.run, last, ownFrames, defaultStops });
     // A question at which nothing has been typed yet is not saved.
     const asked = unite(this.selection.asked, saved?.asked ?? []);
     Object.assign(this.selection, saved, { asked });
@@ -103,7 +97,7 @@ export class SharedRun {
     const { title, stops, isEveryFrame, introduction, asked, questions } = this.selection;
     Object.assign(this.selection, change);
     const choices = { title, stops, isEveryFrame, introduction, asked, questions, ...change };
-    saveChoices(this.#run, choices);
+    saveChoices(this.#run, this.ownFrames, choices);
   }
 
   /** View that links open and exports draw; `null` for the picture. */
