@@ -7,6 +7,7 @@ import {
   isShown,
   recordPlace,
 } from './next-action.ts';
+import { passKeysOutOfSight } from './out-of-sight.ts';
 
 /** Presses of a playback control that follow each other within this time are one series. */
 const SERIES_PAUSE_MS = 700;
@@ -136,4 +137,5 @@ class FocusKeeper {
 export function keepFocus(root: HTMLElement, signal: AbortSignal): void {
   new FocusKeeper(root, signal);
   announceChangedButton(root, signal);
+  passKeysOutOfSight(root, signal);
 }

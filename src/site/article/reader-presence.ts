@@ -25,6 +25,8 @@ function waitForReader(): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>();
   const options = { capture: true, passive: true, signal: listeners.signal };
   for (const type of INPUT_EVENTS) addEventListener(type, () => resolve(), options);
+  // The browser may have restored a scroll position, or the reader have scrolled, before this script.
+  requestAnimationFrame(() => window.scrollY > 0 && resolve());
   addEventListener('load', () => setTimeout(resolve, IDLE_TIMEOUT_MS));
   return promise.then(() => listeners.abort());
 }

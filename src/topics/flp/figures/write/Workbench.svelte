@@ -1,5 +1,6 @@
 <script lang="ts">
 import { onMount, tick, untrack } from 'svelte';
+import { isInSight } from '#player/access/out-of-sight.ts';
 import { replayEarlyInput } from '#player/early-input.ts';
 import { getArrowStep, handlesKeyItself } from '#player/keys.ts';
 import ProtocolReference from '../custom/ProtocolReference.svelte';
@@ -90,6 +91,7 @@ function handleKey(event: KeyboardEvent): void {
   }
   const step = getArrowStep(event);
   if (!step || !check.lastReport?.run.length || handlesKeyItself(event.target, event.key)) return;
+  if (!isInSight(root)) return;
   event.preventDefault();
   goTo(check.position + (step.type === 'STEP' ? 1 : -1));
 }
