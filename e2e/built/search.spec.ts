@@ -1,9 +1,10 @@
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { importFile } from '#core/testing/import-file.ts';
 import { allArticles } from '#site/content/articles.ts';
 import { isTitleOf } from '#site/search/catalog.ts';
+import { isAbout } from '#site/search/coverage.ts';
 import { type SearchIndex, search } from '#site/search/results.ts';
 import { parseTerms } from '#site/search/terms.ts';
 
@@ -180,4 +181,75 @@ test('a figure’s result links to the frame whose caption has all words', async
     for (const word of [/NAT/i, /drop/i, /prob/i]) expect(`${title} ${caption}`, url).toMatch(word);
     expect(caption, url).toContain(excerpt.find(({ isMatch }) => isMatch)!.text);
   }
+});
+
+/** Returns the text of a page from an anchor to the next heading, or all of it without an anchor. */
+function readSection(url: string): string {
+  const [path, id] = url.split('#');
+  const html = readArticle(path!);
+  const section = id
+    ? html
+        .split(/(?=<h[23]\b[^>]* id=)/)
+        .find((part) => part.split('>')[0]!.includes(` id="${id}"`))!
+    : html;
+  return section.replaceAll(/<[^>]*>/g, '').toLowerCase();
+}
+
+const readArticle = (path: string): string =>
+  /<article\b.*<\/article>/s.exec(readFileSync(join('dist', path, 'index.html'), 'utf8'))?.[0] ??
+  '';
+
+test('every identifier in inline code finds a page and a section that have it', async ({
+  baseURL,
+}) => {
+  const index = await openWholeIndex(baseURL!);
+  const sources = globSync(['content/*.mdx', 'src/pieces/*/*/*.mdx']);
+  const names = new Set(
+    sources
+      .map((file) => readFileSync(file, 'utf8').replaceAll(/^---.*?^---|```.*?```/gms, ''))
+      .flatMap((text) => text.match(/`[^`\n]+`/g) ?? [])
+      .flatMap((code) => code.match(/(?<![\w.])[a-z_]\w*([.-]\w+)*/gi) ?? [])
+      .filter((name) => /\w[_.-]\w|[a-z][A-Z]/.test(name)),
+  );
+  expect(names.size).toBeGreaterThan(200);
+  test.setTimeout(names.size * 1_000);
+  const faults: string[] = [];
+  for (const name of names) {
+    const { pages } = await search(index, name);
+    // A page may declare the name as its subject, and spell it differently.
+    const isDeclared = (page: (typeof pages)[number]): boolean =>
+      index.catalog.pages.some((each) => each.url === page.url && isAbout(each, parseTerms(name)));
+    const hasName = (url: string): boolean => readSection(url).includes(name.toLowerCase());
+    const page = pages.find((each) => hasName(each.url) || !isDeclared(each));
+    const urls = page?.places.length ? page.places.map(({ url }) => url) : [page?.url];
+    if (!urls.every((url) => url && hasName(url))) faults.push(`${name}: ${urls.join(' ')}`);
+  }
+  expect(faults).toEqual([]);
+});
+
+test('a result opens at the subsection that matches', async ({ baseURL }) => {
+  const index = await openIndex(baseURL!);
+  for (const [query, anchor] of [
+    ['tailscale derp', '#derp-and-peer-relays'],
+    ['flexible paxos', '#quorums-have-to-intersect'],
+    ['pfsense static port', '#pfsense-opnsense-and-docker'],
+    ['cgnat', '#carrier-grade-nat-and-port-mapping'],
+  ]) {
+    const { places } = (await search(index, query!)).pages[0]!;
+    expect
+      .soft(
+        places.map(({ url }) => url.slice(url.indexOf('#'))),
+        query,
+      )
+      .toContain(anchor);
+  }
+});
+
+test('a misspelt word of a phrase is corrected', async ({ baseURL }) => {
+  const index = await openIndex(baseURL!);
+  for (const [query, correction] of [
+    ['rocksdb compation', 'rocksdb compaction'],
+    ['raft leader electon', 'raft leader election'],
+  ])
+    expect.soft(await search(index, query!)).toMatchObject({ correction, missingWords: [] });
 });

@@ -119,12 +119,17 @@ test.describe('without JavaScript', () => {
   });
 });
 
-test('a term leads to where it is explained, and one press leads back', async ({ page }) => {
+test('a term leads to where it is explained, and one press leads back from a jump within the page', async ({
+  page,
+}) => {
   await page.goto('/glossary/');
   await page.getByRole('link', { name: 'memtable', exact: true }).click();
   await expect(page.locator('dfn#term-memtable')).toBeInViewport();
-  await page.getByRole('button', { name: 'Back to where you were' }).click();
-  await expect(page).toHaveURL(/\/glossary\/$/);
-  await page.goto(articles[0]!);
-  await expect(page.getByRole('button', { name: 'Back to where you were' })).toBeHidden();
+  const back = page.getByRole('button', { name: 'Back to where you were' });
+  await expect(back, 'the browser’s Back leads to another page').toBeHidden();
+  const address = page.url();
+  await page.locator('.article p a[href^="#"]:not(.figure *)').first().click();
+  await back.click();
+  await expect(page).toHaveURL(address);
+  await expect(back).toBeHidden();
 });

@@ -1,6 +1,4 @@
-import { withBase } from '#core/base-path.ts';
-
-/** Button that returns to the previous position after a jump to an anchor. */
+/** Button that returns to the previous position after a jump within the page. */
 const button = document.querySelector<HTMLButtonElement>('.return-button')!;
 /** Time for the jump and for figures to reach their height. */
 const SETTLE_MS = 1500;
@@ -32,5 +30,3 @@ window.addEventListener(
   },
   { passive: true },
 );
-const isInternalReferrer = document.referrer.startsWith(location.origin + withBase('/'));
-if (location.hash && isInternalReferrer) showButton();

@@ -7,6 +7,8 @@ export interface Candidate {
   readonly page: CatalogPage;
   readonly text: TextMatch | undefined;
   readonly weights: readonly number[];
+  /** Whether the text has the query's name. Until it is fetched, this is the index's guess. */
+  readonly hasName: boolean;
 }
 
 export interface RankedCandidate extends Candidate {
@@ -39,9 +41,11 @@ export const sumProducts = (a: readonly number[], b: readonly number[]): number 
 export const weighMatches = (count: number, length: number): number =>
   (TEXT_WEIGHT * count) / (count + 1 + length / 1000);
 
-/** Whether a page has half of the terms, or more than a passing mention of one. */
-const isRelevant = ({ weights }: Candidate): boolean =>
-  2 * weights.filter(Boolean).length >= weights.length || Math.max(...weights) > TEXT_WEIGHT;
+/** Whether a page has the name, half of the terms, or more than a passing mention of one. */
+const isRelevant = ({ weights, hasName }: Candidate): boolean =>
+  hasName ||
+  2 * weights.filter(Boolean).length >= weights.length ||
+  Math.max(...weights) > TEXT_WEIGHT;
 
 function rank(candidates: readonly Candidate[], terms: readonly Term[], query: string): Ranking {
   // The formula is that of BM25.
@@ -63,6 +67,7 @@ function rank(candidates: readonly Candidate[], terms: readonly Term[], query: s
       (a, b) =>
         Number(b.isTitle) - Number(a.isTitle) ||
         Number(b.isListed) - Number(a.isListed) ||
+        Number(b.hasName) - Number(a.hasName) ||
         b.score - a.score,
     );
   return { ranked, idf };
@@ -98,7 +103,8 @@ export async function findCandidates(
         const count = text ? text.positions[term]!.length : hit.counts[term]!;
         return weight + weighMatches(count, hit.length);
       });
-      return { page, text, weights };
+      const hasName = text ? text.namePositions.length > 0 : Boolean(hit?.mayHaveName);
+      return { page, text, weights, hasName };
     });
     return rank(candidates, terms, query);
   }

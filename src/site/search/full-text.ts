@@ -1,3 +1,4 @@
+import { findNamePositions } from './names.ts';
 import { splitWords, type Term, toBaseForm, toStem } from './terms.ts';
 
 /** Subset of Pagefind's API: https://pagefind.app/docs/api/ */
@@ -17,18 +18,28 @@ export interface Pagefind {
   search(text: string, options: object): Promise<{ readonly results: readonly PagefindResult[] }>;
 }
 
+export interface Heading {
+  readonly id: string;
+  readonly title: string;
+  /** Index among the page's words. */
+  readonly position: number;
+  readonly isSubheading: boolean;
+}
+
 interface IndexedPage {
   readonly url: string;
   readonly title: string;
   readonly words: readonly string[];
-  /** Second-level headings, or the frames of a scenario, with their positions in `words`. */
-  readonly headings: readonly { id: string; title: string; position: number }[];
+  /** Headings of the second and third level, or the frames of a scenario. */
+  readonly headings: readonly Heading[];
 }
 
 /** Indexed page with the places at which a query's terms occur. */
 export interface TextMatch extends IndexedPage {
   /** Positions in `words`, for each term of the query. */
   readonly positions: readonly (readonly number[])[];
+  /** Positions of the query's name; empty if it has none. */
+  readonly namePositions: readonly number[];
 }
 
 /** Content of `/pagefind/texts.json`: each page of text by its ID, with its number of words. */
@@ -40,6 +51,8 @@ export interface TextHit {
   readonly length: number;
   /** Number of matches of each term. These are upper bounds, since they include similar words. */
   readonly counts: readonly number[];
+  /** Whether the page has the query's name, or a similar word. */
+  readonly mayHaveName: boolean;
   /** Fetches the text, and finds the true matches. */
   load(): Promise<TextMatch>;
 }
@@ -47,6 +60,9 @@ export interface TextHit {
 export type Excerpt = readonly { readonly text: string; readonly isMatch: boolean }[];
 
 const FIGURE_FILTER = { kind: 'figure' };
+const IN_TEXTS = { filters: { not: FIGURE_FILTER } };
+/** Number of pages that are checked for a name that the index has as one word. */
+const MAX_NAME_PAGES = 8;
 /** Number of top scenarios whose captions are fetched at most. */
 const MAX_SCENARIOS = 12;
 const EXCERPT_WORDS = 28;
@@ -76,8 +92,13 @@ async function loadPage(result: PagefindResult): Promise<IndexedPage> {
     title: meta.title ?? url,
     words: content.split(/\s+/),
     headings: anchors
-      .filter(({ element }) => element === (url.startsWith('/embed/') ? 'p' : 'h2'))
-      .map(({ id, text = '', location }) => ({ id, title: text, position: location })),
+      .filter(({ element }) => (url.startsWith('/embed/') ? /^p$/ : /^h[23]$/).test(element))
+      .map(({ element, id, text = '', location }) => ({
+        id,
+        title: text,
+        position: location,
+        isSubheading: element === 'h3',
+      })),
   };
   loadedPages.set(result.id, page);
   return page;
@@ -87,43 +108,69 @@ async function loadMatch(
   result: PagefindResult,
   terms: readonly Term[],
   candidates: readonly number[],
+  name: string | null = null,
 ): Promise<TextMatch> {
   const page = await loadPage(result);
-  const sorted = [...new Set(candidates)].sort((a, b) => a - b);
+  const namePositions = name ? findNamePositions(page.words, name) : [];
+  const sorted = [...new Set([...candidates, ...namePositions])].sort((a, b) => a - b);
   return {
     ...page,
     positions: terms.map((term) =>
       sorted.filter((at) => isOccurrence(page.words[at] ?? '', term, term === terms.at(-1))),
     ),
+    namePositions,
   };
 }
 
-/** Finds the articles and pieces that contain any of the terms, without fetching their text. */
+/**
+ * Finds the pages that may have a name. The index has a name with underscores as one word, unless
+ * other punctuation joins it to more, as in `mode=when_needed`; then it has each part at one position.
+ */
+async function searchName(index: Pagefind, name: string): Promise<readonly PagefindResult[]> {
+  const [whole = [], first = [], ...others] = await Promise.all(
+    [name, ...splitWords(name)].map(async (word) => (await index.search(word, IN_TEXTS)).results),
+  );
+  const joined = first.filter((result) => {
+    const positions = others.map((results) => results.find(({ id }) => id === result.id)?.words);
+    return result.words.some((at) => positions.every((each) => each?.includes(at)));
+  });
+  // For a word that it lacks, Pagefind returns the many matches of its first letters.
+  return [...whole.slice(0, MAX_NAME_PAGES), ...joined];
+}
+
+/** Finds the articles and pieces that contain the name or any term, without fetching their text. */
 export async function searchTexts(
   index: Pagefind,
   table: TextTable,
   terms: readonly Term[],
+  name: string | null,
 ): Promise<TextHit[]> {
-  const options = { filters: { not: FIGURE_FILTER } };
   const pages = new Map<string, { result: PagefindResult; positions: Set<number>[] }>();
+  function addPage(result: PagefindResult): Set<number>[] {
+    if (!pages.has(result.id))
+      pages.set(result.id, { result, positions: terms.map(() => new Set()) });
+    return pages.get(result.id)!.positions;
+  }
   const searches = terms.flatMap(({ word }, term) =>
     [...new Set([word, toBaseForm(word)])].map(async (form) => {
-      for (const result of (await index.search(form, options)).results) {
-        if (!pages.has(result.id))
-          pages.set(result.id, { result, positions: terms.map(() => new Set()) });
-        for (const at of result.words) pages.get(result.id)!.positions[term]!.add(at);
+      for (const result of (await index.search(form, IN_TEXTS)).results) {
+        const positions = addPage(result);
+        for (const at of result.words) positions[term]!.add(at);
       }
     }),
   );
-  await Promise.all(searches);
+  const [named] = await Promise.all([name ? searchName(index, name) : [], ...searches]);
+  for (const result of named) addPage(result);
   return Array.from(pages.values(), ({ result, positions }) => ({
     ...table[result.id]!,
     counts: positions.map(({ size }) => size),
+    mayHaveName: named.some(({ id }) => id === result.id),
     load: () =>
       loadMatch(
         result,
         terms,
         positions.flatMap((each) => [...each]),
+        name,
       ),
   }));
 }
@@ -143,6 +190,7 @@ function findBestFrame({ url, title, words, headings, positions }: TextMatch): T
       title,
       words: [...words.slice(0, titleLength), ...words.slice(start, end)],
       headings: [],
+      namePositions: [],
       positions: positions.map((list) => list.flatMap(moveIntoFrame)),
     };
   });
@@ -167,9 +215,9 @@ export async function searchFigures(
   return frames.slice(0, count);
 }
 
-/** Cuts out the passage in `[start, end)` with the weightiest terms, or else its beginning. */
+/** Cuts out the passage in `[start, end)` with the name or the weightiest terms, or else its beginning. */
 export function createExcerpt(
-  { words, positions }: TextMatch,
+  { words, positions, namePositions }: TextMatch,
   weights: readonly number[],
   start = 0,
   end = words.length,
@@ -181,10 +229,12 @@ export function createExcerpt(
       const isInside = list.some((at) => at >= from && at < from + EXCERPT_WORDS - LEAD_WORDS);
       return sum + (isInside ? weights[term]! : 0);
     }, 0);
-  const first = matches.reduce(
-    (best, at) => (scoreWindow(at) > scoreWindow(best) ? at : best),
-    matches[0] ?? start,
-  );
+  const first =
+    namePositions.find((at) => at >= start && at < end) ??
+    matches.reduce(
+      (best, at) => (scoreWindow(at) > scoreWindow(best) ? at : best),
+      matches[0] ?? start,
+    );
   const endsSentence = (at: number): boolean => at < start || /[.?!]”?$/.test(words[at]!);
   let from = first;
   while (first - from < LEAD_WORDS && !endsSentence(from - 1)) from--;

@@ -1,10 +1,4 @@
-import {
-  type Candidate,
-  findCandidates,
-  type RankedCandidate,
-  sumProducts,
-  weighMatches,
-} from './candidates.ts';
+import { type Candidate, findCandidates, type RankedCandidate } from './candidates.ts';
 import {
   type Catalog,
   type CatalogPage,
@@ -12,9 +6,6 @@ import {
   findDefinitions,
   findNearestPhrase,
   isDefinitionOf,
-  listPhrases,
-  matchPage,
-  matchPhrases,
 } from './catalog.ts';
 import { findGap, type Gap, isAbout } from './coverage.ts';
 import {
@@ -25,18 +16,14 @@ import {
   searchTexts,
   type TextTable,
 } from './full-text.ts';
+import { findName } from './names.ts';
+import { findPlaces, type Hit } from './places.ts';
 import { parseTerms, type Term } from './terms.ts';
 
-export interface Hit {
-  readonly title: string;
-  readonly url: string;
-  readonly excerpt: Excerpt;
-}
-
 export interface PageHit extends Pick<CatalogPage, 'kind' | 'url' | 'title' | 'description'> {
-  /** Best sections of an article. */
+  /** Best sections of an article, or those of a piece that have the query's name. */
   readonly places: readonly Hit[];
-  /** Matching passage of a page that is not an article; empty if its text lacks the terms. */
+  /** Matching passage of a page without places; empty if its text lacks the terms. */
   readonly excerpt: Excerpt;
 }
 
@@ -62,15 +49,11 @@ export interface SearchIndex {
 
 const MAX_TERMS = 12;
 const MAX_PAGES = 5;
-const MAX_PLACES = 2;
 const MAX_FIGURES = 4;
-/** Fractions of the best score below which a page or section is left out. */
+/** Fraction of the best score below which a page is left out. */
 const MIN_RELATIVE_SCORE = 0.5;
 /** Fraction of the best piece's score from which an article precedes the pieces. */
 const MIN_SCORE_BEFORE_PIECE = 0.9;
-/** Anchors of the sections after an article's ending, and the factor on their scores. */
-const APPENDICES = ['decisions', 'sources', 'further'];
-const APPENDIX_WEIGHT = 0.3;
 
 const NO_RESULTS: SearchResults = {
   correction: null,
@@ -82,57 +65,37 @@ const NO_RESULTS: SearchResults = {
   figures: [],
 };
 
-function findPlaces(
-  { page, text }: Candidate,
+/** Finds where a page matches: in some sections, or else in its best passage after the title. */
+function describeMatch(
+  candidate: Candidate,
   terms: readonly Term[],
   termWeights: readonly number[],
-): Hit[] {
-  const headings = text?.headings ?? page.sections.map((section) => ({ ...section, position: 0 }));
-  const places = headings.map(({ id, title, position }, at) => {
-    const end = headings[at + 1]?.position ?? text?.words.length ?? 0;
-    const section = page.sections.find((each) => each.id === id) ?? { id, title, words: [] };
-    const weights = matchPhrases(listPhrases(section), terms).map((weight, term) => {
-      const inside = (text?.positions[term] ?? []).filter((each) => each >= position && each < end);
-      return weight + weighMatches(inside.length, end - position);
-    });
-    const score =
-      sumProducts(weights, termWeights) * (APPENDICES.includes(id) ? APPENDIX_WEIGHT : 1);
-    return { id, title, start: position + title.split(' ').length, end, score };
-  });
-  const best = Math.max(...places.map(({ score }) => score));
-  // A page that the catalog selected has better reasons than a reference in its appendix.
-  const isInCatalog = matchPage(page, terms).some(Boolean);
-  return places
-    .filter(({ id }) => !isInCatalog || !APPENDICES.includes(id))
-    .filter(({ score }) => score > MIN_RELATIVE_SCORE * best)
-    .sort((a, b) => b.score - a.score)
-    .slice(0, MAX_PLACES)
-    .map(({ id, title, start, end }) => ({
-      title,
-      url: `${page.url}#${id}`,
-      excerpt: text ? createExcerpt(text, termWeights, start, end) : [],
-    }));
+): PageHit {
+  const { page, text, hasName } = candidate;
+  const isArticle = page.kind === 'article';
+  const places = isArticle || hasName ? findPlaces(candidate, terms, termWeights) : [];
+  const isQuoted = text && places.length === 0 && (hasName || !isArticle);
+  const excerpt = isQuoted ? createExcerpt(text, termWeights, text.title.split(' ').length) : [];
+  return { ...page, places, excerpt: excerpt.some(({ isMatch }) => isMatch) ? excerpt : [] };
 }
 
-/** Cuts the best passage after the title out of a page that has no sections of its own. */
-function quoteMatch({ page, text }: Candidate, termWeights: readonly number[]): Excerpt {
-  if (page.kind === 'article' || !text) return [];
-  const excerpt = createExcerpt(text, termWeights, text.title.split(' ').length);
-  return excerpt.some(({ isMatch }) => isMatch) ? excerpt : [];
-}
-
-/** Selects the best candidates: an exact title, then articles. A page that lists the query stays. */
+/** Selects the best candidates: an exact title, then articles. A page that lists the query, or has its name, stays. */
 function selectPages(ranked: readonly RankedCandidate[]): Candidate[] {
   const [best] = ranked;
   if (!best) return [];
-  const getGroup = ({ page, score, isTitle, isListed }: RankedCandidate): number => {
+  const isNameFound = ranked.some(({ hasName }) => hasName);
+  const getGroup = ({ page, score, isTitle, isListed, hasName }: RankedCandidate): number => {
     if (isTitle) return -1;
+    if (isNameFound && !hasName && !isListed) return 3;
     if (page.kind !== 'article') return 1;
     const isClose = !best.isListed && score >= MIN_SCORE_BEFORE_PIECE * best.score;
     return best.page.kind === 'article' || isListed || isClose ? 0 : 2;
   };
   return ranked
-    .filter(({ score, isListed }) => isListed || score >= MIN_RELATIVE_SCORE * best.score)
+    .filter(
+      ({ score, isListed, hasName }) =>
+        isListed || hasName || score >= MIN_RELATIVE_SCORE * best.score,
+    )
     .slice(0, MAX_PAGES)
     .sort((a, b) => getGroup(a) - getGroup(b));
 }
@@ -145,7 +108,7 @@ async function searchAsTyped(index: SearchIndex, query: string): Promise<SearchR
   if (gap?.isWholeQuery)
     return { ...NO_RESULTS, gap, pages: [{ ...gap.nearest, places: [], excerpt: [] }] };
   const [hits, figures] = await Promise.all([
-    searchTexts(pagefind, texts, terms),
+    searchTexts(pagefind, texts, terms, findName(query)),
     searchFigures(pagefind, terms, MAX_FIGURES),
   ]);
   const { ranked, idf } = await findCandidates(catalog, hits, terms, query);
@@ -166,11 +129,7 @@ async function searchAsTyped(index: SearchIndex, query: string): Promise<SearchR
     isCovered,
     missingWords: terms.filter((_, at) => !selected[0]?.weights[at]).map(({ word }) => word),
     definitions,
-    pages: selected.map((candidate) => ({
-      ...candidate.page,
-      places: candidate.page.kind === 'article' ? findPlaces(candidate, terms, placeWeights) : [],
-      excerpt: quoteMatch(candidate, placeWeights),
-    })),
+    pages: selected.map((candidate) => describeMatch(candidate, terms, placeWeights)),
     figures: figures.map((figure) => ({
       title: figure.title,
       url: figure.url,
@@ -185,12 +144,28 @@ export const countResults = ({ definitions, pages, figures }: SearchResults): nu
 export const isEmpty = (results: SearchResults): boolean =>
   results.gap === null && countResults(results) === 0;
 
+/** Replaces those of `words` that no page has by their nearest known words; `null` if none has one. */
+async function correctWords(
+  index: SearchIndex,
+  query: string,
+  words: readonly string[],
+): Promise<string | null> {
+  const corrections = new Map<string, string>();
+  for (const word of words) {
+    const nearest = findNearestPhrase(index.catalog, word);
+    if (nearest && isEmpty(await searchAsTyped(index, word))) corrections.set(word, nearest);
+  }
+  if (corrections.size === 0) return null;
+  return query.replaceAll(/[\p{L}\p{N}]+/gu, (word) => corrections.get(word.toLowerCase()) ?? word);
+}
+
 /** Searches for a word or a sentence, or for the nearest known phrase if it seems misspelt. */
 export async function search(index: SearchIndex, query: string): Promise<SearchResults> {
   const results = await searchAsTyped(index, query);
   const { gap, missingWords, definitions, figures } = results;
   if (gap || missingWords.length === 0 || definitions.length + figures.length > 0) return results;
-  const correction = findNearestPhrase(index.catalog, query);
+  const correction =
+    findNearestPhrase(index.catalog, query) ?? (await correctWords(index, query, missingWords));
   return correction === null
     ? results
     : { ...(await searchAsTyped(index, correction)), correction };
