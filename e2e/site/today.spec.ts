@@ -98,14 +98,35 @@ test('Tuesday: a wrong colour is a try, also without storage', async ({ page }) 
   await expect(hole(page)).toHaveAccessibleName(/played/);
 });
 
+test('Tuesday: a wrong colour and a hint count after leaving, and once in two tabs', async ({
+  page,
+  context,
+}) => {
+  await setDate(page, 22);
+  await open(page);
+  const other = await context.newPage();
+  await open(other);
+  await enter(page, 'propose-3-1');
+  await pressUntil(page, 'Continue', 'Show me');
+  await page.goto('/about/');
+  await button(other, 'Hint').click();
+  await expect(other.locator('.game-caption')).toContainText('Hint:');
+  await open(page);
+  await enter(page, 'propose-3-2');
+  for (const tab of [page, other])
+    await expect(line(tab)).toHaveText(/Second attempt, with help □■/);
+});
+
 test('Wednesday: the keyboard alone ruins it, and abandoned presses count', async ({ page }) => {
   await setDate(page, 23);
   await open(page);
   await expectAccessible(page, 'an open day');
   // Ann reads x = 20 and y = 40, Bob commits y = 20, and Ann writes x = 60.
   await expect(page.locator('.goal')).toContainText(/x\s=\s60 and y\s=\s20/);
-  for (const name of ['enter-1', 'restart', ...[...'001110'].map((txn) => `enter-${txn}`)])
-    await enter(page, name);
+  for (const name of ['enter-1', 'restart']) await enter(page, name);
+  await page.goto('/about/');
+  await open(page);
+  for (const txn of '001110') await enter(page, `enter-${txn}`);
   await expect(page.getByRole('group', { name: 'Result' })).toBeFocused();
   await expect(line(page)).toContainText('Cause an anomaly\n7 presses, par 6 □■');
 });

@@ -21,6 +21,7 @@ export const VITE_TESTS: readonly string[] = [
   'src/player/share/gif-writer.test.ts',
   'src/site/article/check-parts.test.ts',
   'src/site/talk/editor/editor.test.ts',
+  'src/site/today/kept-day.test.ts',
   'src/site/talk/presentation.test.ts',
   'src/topics/crdt/engine/session/author-log.test.ts',
   'src/topics/crdt/engine/session/writing.test.ts',

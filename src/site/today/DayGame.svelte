@@ -1,13 +1,14 @@
 <script lang="ts">
-import { untrack } from 'svelte';
+import { onMount, untrack } from 'svelte';
 import { withBase } from '#core/base-path.ts';
 import { copyText } from '#player/clipboard.ts';
 import type { Day } from '#player/game/day.ts';
 import Game from '#player/game/Game.svelte';
 import type { GamePlayer } from '#player/game/game-player.svelte.ts';
 import type { FigureSpec } from '#player/stage.ts';
-import { loadRecord, storeRecord } from './records.ts';
-import { addGame, formatResult, formatScore } from './result.ts';
+import { KeptDay } from './kept-day.svelte.ts';
+import { isPlayed } from './records.ts';
+import { formatResult, formatScore } from './result.ts';
 import { getDayPath, getWeekday } from './schedule.ts';
 
 /** A day's game, with the reader's tries and the result line. */
@@ -29,7 +30,8 @@ const formatMoves = (moves: number) => formatScore(kind.id, moves);
 /** Number of latest stops that are listed. */
 const MAX_SHOWN_TRIES = 5;
 
-let record = $state.raw(loadRecord(day));
+const kept = new KeptDay(day, player);
+const record = $derived(kept.record);
 let field = $state<HTMLElement>();
 /** Outcome of the latest press on “Copy the result”; `null` before it. */
 let copyOutcome = $state<'copied' | 'selected' | null>(null);
@@ -40,16 +42,12 @@ const result = $derived(formatResult(kind.id, record, par));
 const lines = $derived(`Lockstep, ${date}: ${kind.title}\n${result}`);
 const link = new URL(withBase(getDayPath(day)), location.origin).href;
 
+// This follows the mounting of `Game`, so storage takes precedence over the page's history.
+onMount(() => kept.load());
+$effect(() => kept.store());
 $effect(() => {
-  if (outcome === 'open') return;
-  untrack(() => {
-    const { frame, isHelped: usedHint } = player;
-    const isWon = outcome === 'won';
-    record = addGame(kind.id, record, { state: frame.state, moves, isWon, usedHint }, par);
-    storeRecord(day, record);
-    copyOutcome = null;
-    if (isWon) onwin();
-  });
+  copyOutcome = null;
+  if (isPlayed(record)) untrack(onwin);
 });
 
 async function copy() {
@@ -60,6 +58,8 @@ async function copy() {
   }
 }
 </script>
+
+<svelte:window onstorage={() => kept.load()} onpageshow={() => kept.load()} />
 
 {#snippet winCaption()}
   {#if kind.id !== 'stop'}

@@ -1,4 +1,5 @@
 import type { Day } from '#player/game/day.ts';
+import type { SavedGame } from '#player/game/saved-game.ts';
 import { formatIsoDay } from './schedule.ts';
 
 export interface Try {
@@ -30,9 +31,19 @@ export function loadRecord(day: Day): DayRecord {
   return { tries: [], usedHint: false };
 }
 
-export function storeRecord(day: Day, record: DayRecord): void {
+/** Loads a day's unfinished game: `null` if it has none, and `undefined` if storage does not say. */
+export function loadOpenGame(day: Day): SavedGame | null | undefined {
   try {
-    localStorage.setItem(getKey(day), JSON.stringify(record));
+    const { game } = JSON.parse(localStorage.getItem(getKey(day))!);
+    return game === null || Array.isArray(game.actions) ? game : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export function storeRecord(day: Day, record: DayRecord, game: SavedGame | null = null): void {
+  try {
+    localStorage.setItem(getKey(day), JSON.stringify({ ...record, game }));
   } catch {
     // Storage may be unavailable.
   }
