@@ -150,6 +150,17 @@ describe.each(levels)('level %i', async (_, level) => {
     });
   });
 
+  test('Show me stores a win only after a move of the reader’s', async () => {
+    for (const count of [0, 1]) {
+      const { player, game, play } = openLevel(level, 'campaign');
+      play(textActions.slice(0, count));
+      await game.showSolution();
+      pressEnd(player);
+      game.storeWin();
+      expect([describeWin(game), listStored().length]).toEqual(['helped', count]);
+    }
+  });
+
   test('any one move that is left to Step makes the win a helped one', () => {
     for (const skipped of textActions.keys()) {
       const { player, game, play } = openLevel(level, 'article');

@@ -9,18 +9,23 @@ import ResultCard from './ResultCard.svelte';
 const { game }: { game: LevelGame } = $props();
 const stage = getStage();
 const { level, status } = $derived(game);
-const score = $derived(
-  status.moves === level.game.par ? 'at par' : `in ${formatMoves(status.moves)}`,
-);
+/** With help, none of the moves may be the reader's. */
+const title = $derived.by(() => {
+  const moves = formatMoves(status.moves);
+  if (game.isHelped) return `Solved in ${moves}, with help`;
+  return status.moves === level.game.par ? 'You win at par' : `You win in ${moves}`;
+});
 </script>
 
 {#snippet replay()}
-  <Button onclick={game.replayWithRule}>Replay my moves with this rule</Button>
+  <Button onclick={game.replayWithRule}>
+    Replay {game.isHelped ? 'the' : 'my'} moves with this rule
+  </Button>
 {/snippet}
 
 <ResultCard
   {level}
-  title="You win {score}{game.isHelped ? ', with help' : ''}"
+  {title}
   isNew={stage.controller?.hasActed ?? false}
   button={level.rule?.removes && replay}
 >

@@ -26,6 +26,8 @@ export class LevelGame {
   #remark = $state.raw<{ at: AnyFrame; text: string; action?: unknown }>();
   readonly #solutions: Solutions;
   #hasShownIdea = false;
+  /** Whether Show me has made every move of this attempt. */
+  #isOnlyShown = false;
 
   /** `stage` has to show the level's scenario. */
   constructor(level: Level, stage: StageContext<AnyEngine>) {
@@ -144,13 +146,14 @@ export class LevelGame {
   };
 
   #move(action: unknown): void {
+    this.#isOnlyShown = false;
     this.#controller.act(action);
     this.#reply();
   }
 
-  /** Stores the result if the frame shows a win of the reader's. A win from a link is not theirs. */
+  /** Stores the result if the frame shows a win of the reader's. A link's or Show me's is not theirs. */
   storeWin(): void {
-    if (!this.isPlaying || !this.isWon || !this.#controller.hasActed) return;
+    if (!this.isPlaying || !this.isWon || !this.#controller.hasActed || this.#isOnlyShown) return;
     storeResult(`paxos/${this.level.game.id}`, { moves: this.status.moves, helped: this.isHelped });
   }
 
@@ -244,6 +247,7 @@ export class LevelGame {
   readonly showSolution = async (): Promise<void> => {
     const solution = await this.returnToWinnable();
     if (!solution) return;
+    this.#isOnlyShown ||= this.#stage.frame.index === this.level.start;
     this.#controller.noteHelp!();
     this.#controller.actInTurn(solution, 'Playing a solution…');
   };
