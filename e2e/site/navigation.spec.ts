@@ -69,19 +69,34 @@ test('a figure counts when the reader stays at its passage, and not when it only
   await expect.poll(() => loadStored(page)).toBe('overload=map');
 });
 
-test('a link carries the place to another browser, which can forget it', async ({ page }) => {
+test('a link carries the place to another browser, which can forget and restore it', async ({
+  page,
+}) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto('/start/#utm=abc');
+  await expect(page.locator('#imported')).toBeEmpty();
+  expect(await loadStored(page)).toBeNull();
   await page.goto('/start/#plug=end');
+  await expect(page.getByRole('status').filter({ hasText: 'your link' })).toBeInViewport();
   await page.goto('/start/#isolation=end&nat=opening');
   await expect(currentStop(page).locator('a').first()).toHaveAttribute('href', /nat-traversal/);
   await page.getByRole('button', { name: /^Copy a link/ }).click();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(
     /\/start\/#plug=end&isolation=end&nat=opening$/,
   );
+  await page.getByRole('link', { name: /^Continue/ }).click();
+  await page.goto('/start/');
+  const loadAll = () => page.evaluate(() => ({ ...localStorage }));
+  const stored = await loadAll();
+  await page.getByRole('button', { name: 'Delete progress' }).click();
   await page.getByRole('button', { name: 'Delete progress' }).click();
   await page.reload();
   await expect(page.getByRole('link', { name: 'Start', exact: true })).toBeVisible();
   await expect(page.locator('.holes .filled, [data-read]')).toHaveCount(0);
+  await page.getByRole('button', { name: /^Undo/ }).click();
+  await expect(currentStop(page).locator('a').first()).toHaveAttribute('href', /nat-traversal/);
+  await expect(page.getByRole('button', { name: /^Undo/ })).toBeHidden();
+  expect(await loadAll()).toEqual(stored);
 });
 
 test('a piece is read at the end of its run, and a visit does not begin the course', async ({
@@ -101,7 +116,7 @@ test('a piece is read at the end of its run, and a visit does not begin the cour
 test('without storage the syllabus works, and shows the place of a link', async ({ page }) => {
   await denyStorage(page);
   await page.goto('/start/#b-tree=end');
-  await expect(page.getByRole('status')).toContainText('Storage is blocked');
+  await expect(page.locator('#imported')).toContainText('Storage is blocked');
   await page.getByRole('link', { name: 'unit 5' }).click();
   await page.getByRole('link', { name: /^Continue/ }).click();
   await expect(page).toHaveURL(getHref('lsm'));

@@ -2,9 +2,9 @@ import type { Result } from '#player/game/best.ts';
 import { mergeProgress, type Progress } from '../navigation/progress.ts';
 
 /** Entry of the progress that lists won exercises, as in `exercises=once-mend-it.nat-thief`. */
-const EXERCISES = 'exercises';
+export const EXERCISES = 'exercises';
 /** Entry for the wins with help. An exercise in both entries has also been won without. */
-const HELPED = 'helped';
+export const HELPED = 'helped';
 
 const toEntry = (key: string): string => key.replace('/', '-');
 

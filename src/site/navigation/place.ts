@@ -11,7 +11,7 @@ import {
 export type Steps = readonly string[];
 
 /** Entry of the progress that names the step last opened through the course, as in `place=raft`. */
-const PLACE = 'place';
+export const PLACE = 'place';
 /** Place of a reader who has used pages of the course, but has not begun it. */
 const NOT_BEGUN = 'none';
 const EXERCISE_PREFIX = 'unit-';
