@@ -62,6 +62,33 @@ test('a teaching figure has one action, and All controls has the rest', async ({
   await expect(figure.picture).toBeInViewport({ ratio: 0.99 });
 });
 
+test('the browser’s Back closes All controls, and keeps the run made there', async ({ page }) => {
+  await page.goto('/about/');
+  await openArticle(page, `${ARTICLE}#relays-turn`);
+  const figure = new FigureView(page, 'punch');
+  await figure.waitUntilReady();
+  const expand = async (): Promise<void> => {
+    const entry = await page.evaluate('navigation.currentEntry.key');
+    await figure.showAllControls();
+    await expect.poll(() => page.evaluate('navigation.currentEntry.key')).not.toBe(entry);
+  };
+  const getPlace = () => page.evaluate('[navigation.currentEntry.key, scrollY]');
+  const place = await getPlace();
+  await expand();
+  await figure.press('Close');
+  await expect.poll(getPlace).toEqual(place);
+
+  await expand();
+  await figure.takeFirstChoice();
+  await page.goBack();
+  await expect(figure.root).not.toHaveClass(/expanded/);
+  await expect.poll(getPlace).toEqual(place);
+  await page.waitForFunction(() => history.state?.figures?.punch?.position);
+  await page.reload();
+  await figure.waitUntilReady();
+  await expect(figure.root).toHaveClass(/own-run/);
+});
+
 test('a figure grows with the window, and in a low one shrinks if it has to, before its state scrolls', async ({
   page,
 }) => {

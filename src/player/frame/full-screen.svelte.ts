@@ -1,4 +1,4 @@
-import { tick } from 'svelte';
+import { getAbortSignal, tick } from 'svelte';
 import { coverPage } from './cover-page.ts';
 
 /** Expanded state of a figure, which fills the screen, or else the window. */
@@ -15,6 +15,13 @@ export class FullScreen {
       if (!this.isActive) return;
       // Loaded lazily, since few figures are expanded.
       const zooming = import('../embed/zoom.ts').then(({ fillScreen }) => fillScreen(getRoot()));
+      // A simulator has entries of its own, and a frame shares its history with the page around it.
+      if (getRoot().closest('.article') && window.parent === window) {
+        const signal = getAbortSignal();
+        void import('./close-on-back.ts').then(({ closeOnBack }) =>
+          closeOnBack(this.toggle, signal),
+        );
+      }
       return () => void zooming.then((end) => end());
     });
   }

@@ -41,8 +41,8 @@ export class PageHistory {
   constructor(figure: FigureState) {
     this.#figure = figure;
     this.#unrestored = history.state?.figures?.[figure.id];
-    // A link to a heading makes a new entry, which has no state.
-    if (!figure.options.simulator) window.addEventListener('hashchange', () => this.noteChange());
+    // A link to a heading makes a new entry, which has no state, and Back leads to an older state.
+    if (!figure.options.simulator) window.addEventListener('popstate', () => this.noteChange());
     // A frame shares its history with the page around it.
     if (window.parent !== window || !figure.options.simulator) return;
     figure.player.replacedRuns.onkeep = () => this.#addEntry();
