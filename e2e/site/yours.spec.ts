@@ -30,6 +30,10 @@ test('an answer goes with its text', async ({ page }) => {
   await field.fill('Lorem ipsum\n'.repeat(5));
   await expect(page.locator('.case > h2')).toBeVisible(ANSWER_TIMEOUT);
   await expect(page.locator('.case :is([data-shown], .choice)')).toHaveCount(0);
+  await page.getByRole('button', { name: TEXT_KINDS[0]!.title }).click();
+  await expect(page.getByText('Read as')).toBeVisible(ANSWER_TIMEOUT);
+  await page.getByRole('button', { name: /previous text/ }).click();
+  await expect(field).toHaveValue('Lorem ipsum\n'.repeat(5));
 });
 
 test('a text that is too long for a link is saved as a page that opens with its answer', async ({

@@ -29,6 +29,17 @@ const { model, verdict, isStale, source, onedit }: Props = $props();
 const current = $derived(splitCorrections(source));
 const { values, isConfirmed } = $derived(current.corrections);
 let end: HTMLElement;
+/** Text with the corrections that were last discarded. */
+let discarded = $state('');
+const canRestore = $derived(discarded !== '' && withoutCorrections(discarded) === source);
+
+function toggleCorrections(): void {
+  if (canRestore) onedit(discarded, false);
+  else {
+    discarded = source;
+    onedit(withoutCorrections(source), false);
+  }
+}
 
 function correct(key: string, value: ModelValue, isTyped: boolean): void {
   onedit(withCorrections(source, { [key]: value }), isTyped);
@@ -80,9 +91,9 @@ function confirm(): void {
         {isConfirmed ? 'Confirmed' : 'Confirm: this is right and complete'}
       </Button>
     {/if}
-    {#if values.size > 0}
-      <Button onclick={() => onedit(withoutCorrections(source), false)}>
-        Discard my corrections
+    {#if values.size > 0 || canRestore}
+      <Button onclick={toggleCorrections}>
+        {canRestore ? 'Restore' : 'Discard'} my corrections
       </Button>
     {/if}
   </div>

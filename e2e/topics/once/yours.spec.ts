@@ -52,6 +52,10 @@ test('corrected steps get an all-clear once confirmed, also in a link', async ({
   await expect(label).toHaveValue('ship it');
   await page.getByRole('button', { name: 'Move step 3 up' }).click();
   await expect(heading).toHaveText(/lost work/i);
+  await page.getByRole('button', { name: /^Discard my/ }).click();
+  await expect(label).not.toHaveValue('ship it');
+  await page.getByRole('button', { name: /^Restore my/ }).click();
+  await expect(label).toHaveValue('ship it');
 });
 
 test('a complaint gets the steps of a typical handler, on a phone', async ({ page }) => {

@@ -30,6 +30,8 @@ let isEditing = $state(false);
 let notice = $state('');
 /** Previous text of the field, which the URL may still contain. */
 let previousText = '';
+/** Text that a sample, a file, a link or a paste beside the answer has taken the place of. */
+let replaced = $state.raw<{ text: string; fileName: string; as: string | null } | null>(null);
 
 const input = new TextInput<CaseResult>({
   name: 'your case',
@@ -61,9 +63,20 @@ function revise(text: string, isTyped: boolean): void {
   input.revise(text, isTyped);
 }
 
+function keepText(): void {
+  if (!input.isEmpty)
+    replaced = { text: input.text, fileName: input.fileName, as: getForcedKind() };
+}
+
+function replaceText(text: string, as: string | null = null, fileName = ''): void {
+  if (text !== input.text) keepText();
+  if (as) kindOverride = { text, as };
+  input.setText(text, fileName);
+}
+
 /** The answer replaces the samples, and begins above the last rows of them. */
 function showSample(text: string): void {
-  input.setText(text);
+  replaceText(text);
   if (root.getBoundingClientRect().top < 0) root.scrollIntoView({ behavior: 'instant' });
 }
 
@@ -77,7 +90,7 @@ async function toggleEditing(): Promise<void> {
 function onpaste(event: ClipboardEvent): void {
   if (event.target instanceof Element && event.target.matches('input, textarea')) return;
   const text = event.clipboardData?.getData('text') ?? '';
-  if (!isOpen && text.trim() !== '') input.setText(text);
+  if (!isOpen && text.trim() !== '') replaceText(text);
 }
 
 async function openLinked(): Promise<void> {
@@ -86,9 +99,8 @@ async function openLinked(): Promise<void> {
   try {
     const linked = parseTextLink();
     if (!linked) return;
-    if (linked.as) kindOverride = { text: linked.text, as: linked.as };
     previousText = linked.text;
-    input.setText(linked.text);
+    replaceText(linked.text, linked.as);
   } catch (error) {
     notice = (error as Error).message;
   }
@@ -121,9 +133,19 @@ onMount(async () => {
   ondropcapture={(event) => {
     event.preventDefault();
     event.stopPropagation();
-    input.openFile(event.dataTransfer?.files[0]);
+    const file = event.dataTransfer?.files[0];
+    if (file) keepText();
+    input.openFile(file);
   }}
 >
+  {#if replaced && replaced.text !== input.text}
+    {@const { text, as, fileName } = replaced}
+    <p>
+      <button type="button" class="button" onclick={() => replaceText(text, as, fileName)}>
+        Back to the previous text
+      </button>
+    </p>
+  {/if}
   {#if answered}
     <div class="bar">
       <span>
