@@ -1,5 +1,4 @@
 import type { Request } from '@playwright/test';
-import { articles } from '../support/runs.ts';
 import {
   expect,
   holdScripts,

@@ -3,6 +3,7 @@ import { generateTruncatedLog } from '#topics/lsm/engine/workloads/truncated-log
 import { chooseDestination } from '../../support/embed-panel.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 import { describeOutcomes } from '../../support/topic-cases.ts';
+import { PHONE } from '../../support/windows.ts';
 
 /** Interaction with the LSM figures: breaking a rule, and running custom operations. */
 
@@ -239,4 +240,39 @@ test('the simulator keeps its controls when it draws a large store as key ranges
   await figure.root.getByLabel('Preset').selectOption('empty');
   await figure.press('Put');
   await expect(figure.caption).toContainText('Put(a');
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: PHONE, hasTouch: true });
+
+  test('the lookup line follows a tap and a drag, but not a swipe that scrolls', async ({
+    page,
+  }) => {
+    const figure = await FigureView.open(page, '/articles/lsm-compaction/', 'strategies');
+    const slider = figure.root.getByRole('slider', { name: 'Key of the lookup' });
+    const getShare = () => slider.evaluate((input: HTMLInputElement) => +input.value / +input.max);
+    const session = await page.context().newCDPSession(page);
+    const getMiddle = async () => {
+      const { x, y, width, height } = (await slider.boundingBox())!;
+      return { x: x + width / 2, y: y + height / 2 };
+    };
+    const swipe = async (dx: number, dy: number): Promise<void> => {
+      const { x, y } = await getMiddle();
+      for (let step = 0; step <= 4; step++)
+        await session.send('Input.dispatchTouchEvent', {
+          type: step === 0 ? 'touchStart' : 'touchMove',
+          touchPoints: [{ x: x + (step * dx) / 4, y: y + (step * dy) / 4 }],
+        });
+      await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    };
+    const { x, y } = await getMiddle();
+    await page.touchscreen.tap(x, y);
+    await expect.poll(getShare).toBeCloseTo(0.5, 1);
+    await swipe(80, 0);
+    await expect.poll(getShare).toBeGreaterThan(0.6);
+    const top = await page.evaluate(() => scrollY);
+    await swipe(0, -80);
+    await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(top);
+    expect(await getShare()).toBeGreaterThan(0.6);
+  });
 });

@@ -144,6 +144,9 @@ test('a cell is guessed, played, and opened packet by packet', async ({ page }) 
   const opened = await openPackets(figure, /two-cones/);
   await expect(locateNatMenu(opened, 'A')).toHaveValue('symmetric');
   await expect(locateNatMenu(opened, 'B')).toHaveValue('restricted-cone');
+  await goToEnd(figure);
+  await pressControl(figure, 'cell-2-9');
+  await expect(figure.caption).toContainText(mentions('full cone', 'relay'));
 });
 
 test('ports are guessed cell by cell, and the page answers meanwhile', async ({ page }) => {

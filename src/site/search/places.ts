@@ -39,7 +39,7 @@ function rankSections(
     const isInside = (each: number): boolean => each >= position && each < end;
     const listed = page.sections.find((each) => each.id === id) ?? { ...heading, words: [] };
     const weights = matchPhrases(listPhrases(listed), terms).map((weight, term) => {
-      const count = text?.positions[term]!.filter(isInside).length ?? 0;
+      const count = (text?.positions[term] ?? []).filter(isInside).length;
       return weight + weighMatches(count, end - position);
     });
     const score =

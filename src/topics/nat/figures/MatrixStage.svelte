@@ -6,7 +6,7 @@ import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { type DeviceKindId, formatDeviceKind, getDeviceKind } from '../engine/kinds.ts';
-import { formatPath } from '../engine/matrix/captions.ts';
+import { describeCell, formatPath } from '../engine/matrix/captions.ts';
 import type { matrixEngine } from '../engine/matrix/engine.ts';
 import { cellKey, isFull, type MatrixCell } from '../engine/matrix/types.ts';
 import MatrixPanel from './matrix/MatrixPanel.svelte';
@@ -25,9 +25,16 @@ const currentRow = $derived.by(() => {
   return event?.kind === 'row' && !isFull(table) ? kinds.indexOf(event.a) : -1;
 });
 let picked = $state<{ readonly a: DeviceKindId; readonly b: DeviceKindId } | null>(null);
+let pickedAt = $state.raw<typeof frame>();
 const pick = (a: DeviceKindId, b: DeviceKindId) => {
   picked = { a, b };
+  pickedAt = frame;
 };
+/** Until the next step, the caption is about the picked cell. */
+const remark = $derived.by(() => {
+  const played = picked && pickedAt === frame && table.cells[cellKey(picked.a, picked.b)];
+  return played ? describeCell(played) : undefined;
+});
 
 /** CSS pixels down; across, shares of the width. */
 const TOP = 22;
@@ -77,6 +84,7 @@ describePicture(() => ({
   height={TOP + kinds.length * ROW_HEIGHT + 2}
   overlay={controller && presses}
   hasLaneNames
+  {remark}
   panelPlace="below"
   settings={controller && settings}
 >
@@ -158,7 +166,13 @@ describePicture(() => ({
   {/snippet}
   {#snippet panel()}
     <div class="columns">
-      {#if controller}<MatrixPanel {table} {controller} {caption} {picked} onpick={pick} />{/if}
+      {#if controller}<MatrixPanel
+          {table}
+          {controller}
+          caption={remark ?? caption}
+          {picked}
+          onpick={pick}
+        />{/if}
       <Mix {table} isInteractive={controller !== undefined} />
     </div>
   {/snippet}

@@ -15,6 +15,7 @@ import {
 import { getMeasuresAt } from '../../engine/large-store/history.ts';
 import { drawBlocks, layOutOverlap } from '../ranges/shapes.ts';
 import TableRanges from '../ranges/TableRanges.svelte';
+import LookupSlider from './LookupSlider.svelte';
 import {
   findDeepCompaction,
   LANES,
@@ -76,6 +77,10 @@ const finals = $derived([leveled, tiered].map(({ measures }) => measures.at(-1)!
 
 /** Notes stand at the end of the axis that is further from the lookup line. */
 const notePlace = $derived(lookup < 0.5 ? { x: '100%', 'text-anchor': 'end' } : { x: 0 });
+/** The lookup's count follows the line as far as it stays clear of the notes and inside the picture. */
+const countPlace = $derived(
+  lookup < 0.5 ? Math.max(0.2, Math.min(0.3, lookup)) : Math.max(0.7, Math.min(0.8, lookup)),
+);
 
 describePicture(() => ({
   'Both stores': [
@@ -173,23 +178,14 @@ describePicture(() => ({
               />
             {/each}
           </svg>
-          <text class="count" x={toPercent(Math.max(0.2, Math.min(0.8, lookup)))} y={height + 15}>
+          <text class="count" x={toPercent(countPlace)} y={height + 15}>
             this lookup: {formatCount(crossed.length, 'SSTable')}
           </text>
         </svg>
       {/each}
     {/snippet}
     {#snippet overlay()}
-      {#if controller}
-        <input
-          type="range"
-          class="by-hand"
-          aria-label="Key of the lookup"
-          max={config.keys - 1}
-          step="20"
-          bind:value={() => Math.round(lookup * config.keys), (key) => (lookup = key / config.keys)}
-        />
-      {/if}
+      {#if controller}<LookupSlider bind:lookup keyCount={config.keys} />{/if}
     {/snippet}
     {#snippet legend()}
       <Legend
@@ -253,18 +249,7 @@ circle.lookup {
   text-anchor: middle;
   fill: var(--accent);
 }
-/* The whole picture is the slider's track, and the line is its thumb. */
-input {
-  position: absolute;
-  inset: 0 -8px;
-  width: calc(100% + 16px);
-  height: 100%;
-  margin: 0;
-  opacity: 0;
-  cursor: ew-resize;
-  touch-action: pan-y;
-}
-.stores:has(input:focus-visible) line.lookup {
+.stores:has(:global(input:focus-visible)) line.lookup {
   stroke-width: 5;
 }
 </style>
