@@ -66,6 +66,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/pieces/replication/linearizable/piece.test.ts',
   'src/site/article/check-parts.test.ts',
   'src/site/course/terms.test.ts',
+  'src/site/today/kept-day.test.ts',
   'src/topics/crdt/cli/commands.test.ts',
   'src/topics/crdt/engine/conformance.test.ts',
   'src/topics/crdt/engine/deleting/search.test.ts',
