@@ -96,12 +96,7 @@ function start(stores: RaceInputs['stores']): void {
   />
 {/snippet}
 
-<form
-  onsubmit={(event) => {
-    event.preventDefault();
-    start('classic');
-  }}
->
+<div>
   <strong>Which one for you?</strong>
   {#if csv}
     <span>Your {formatInteger(csv.operations.ops.length)} operations,</span>
@@ -128,7 +123,7 @@ function start(stores: RaceInputs['stores']): void {
     </span>
     <Button onclick={() => job.cancel()}>Cancel</Button>
   {:else}
-    <Button type="submit">Let all eight run</Button>
+    <Button onclick={() => start('classic')}>Let all eight run</Button>
     <Button onclick={() => start('today')}>Try Incremental and Unified</Button>
     <label class="button">
       <input
@@ -147,10 +142,10 @@ function start(stores: RaceInputs['stores']): void {
   {#if problem}<span role="alert">{problem}</span>{/if}
   {#if parseJob.error}<span role="alert">{parseJob.error.message}</span>{/if}
   {#if job.error}<span role="alert">{job.error.message}</span>{/if}
-</form>
+</div>
 
 <style>
-form {
+div {
   display: flex;
   flex-wrap: wrap;
   gap: 6px 8px;

@@ -1,8 +1,8 @@
 <script lang="ts">
-import Button from '#drawing/controls/Button.svelte';
+import SubmitButton from '#drawing/controls/SubmitButton.svelte';
 import { gatherBrowserCandidates } from './custom-network/browser-candidates.ts';
 
-/** Form that gathers the browser's ICE candidates on submit, and reports them as lines of text. */
+/** Form that gathers the browser's ICE candidates, and reports them as lines of text. */
 const { oncandidates }: { oncandidates: (candidates: string) => void } = $props();
 
 let servers = $state('');
@@ -31,21 +31,16 @@ async function gatherCandidates() {
     needed to distinguish an easy NAT from a symmetric one. Both servers will see your public
     address. This page sends nothing until you start the test.
   </p>
-  <form
-    onsubmit={(event) => {
-      event.preventDefault();
-      gatherCandidates();
-    }}
-  >
+  <form>
     <input
       type="text"
       bind:value={servers}
       aria-label="STUN servers"
       placeholder="stun:one.example:3478 stun:two.example:3478"
     />
-    <Button type="submit" disabled={busy || servers.trim() === ''}>
+    <SubmitButton disabled={busy || servers.trim() === ''} onpress={gatherCandidates}>
       {busy ? 'Testing …' : 'Run test'}
-    </Button>
+    </SubmitButton>
   </form>
   {#if failure}<p class="failure" role="alert">{failure}</p>{/if}
 </details>

@@ -2,7 +2,7 @@
 import { untrack } from 'svelte';
 import { type ScenarioOf, withCustomConfig } from '#core/engine.ts';
 import { formatInteger } from '#core/format.ts';
-import Button from '#drawing/controls/Button.svelte';
+import SubmitButton from '#drawing/controls/SubmitButton.svelte';
 import type { StageController } from '#player/stage.ts';
 import {
   type CustomCase,
@@ -42,8 +42,7 @@ function discardResults(): void {
   if (current.mergedTexts.length > 0) controller?.open(customComplaint);
 }
 
-async function merge(event: Event): Promise<void> {
-  event.preventDefault();
+async function merge(): Promise<void> {
   if (Object.values(texts).every((text) => text === '')) Object.assign(texts, EXAMPLE);
   const { got, wanted, ...unmerged } = texts;
   const customCase: CustomCase = { ...unmerged, typed, ...(got && { got }) };
@@ -60,7 +59,7 @@ async function merge(event: Event): Promise<void> {
 }
 </script>
 
-<form onsubmit={merge} oninput={discardResults} autocomplete="off">
+<form oninput={discardResults} autocomplete="off">
   {#each FIELDS as [part, label, placeholder] (part)}
     <label>
       {label}<textarea
@@ -76,7 +75,7 @@ async function merge(event: Event): Promise<void> {
       Each author’s text is diffed against the base text. Five algorithms then merge the two sets of
       edits.
     </p>
-    <Button type="submit" isMain>Merge the edits</Button>
+    <SubmitButton isMain onpress={merge}>Merge the edits</SubmitButton>
   </div>
   {#if error}
     <p class="trouble" role="alert">{error}</p>

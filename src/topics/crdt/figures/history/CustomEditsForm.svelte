@@ -1,5 +1,5 @@
 <script lang="ts">
-import Button from '#drawing/controls/Button.svelte';
+import SubmitButton from '#drawing/controls/SubmitButton.svelte';
 import type { EditTuple, MergingConfig, MergingState } from '../../engine/history/types.ts';
 import { splitGraphemes } from '../../engine/script.ts';
 
@@ -29,13 +29,12 @@ const concurrentEdits = $derived(
   ([0, 1] as const).flatMap((i) => diffAsEdit(i, splitGraphemes(texts[i]!))),
 );
 
-function submit(event: SubmitEvent) {
-  event.preventDefault();
+function merge(): void {
   onmerge({ ...initial.config, apart: concurrentEdits });
 }
 </script>
 
-<form onsubmit={submit}>
+<form>
   <h3>Make your own concurrent edits</h3>
   {#each initial.config.authors as name, i (i)}
     <label>
@@ -51,7 +50,7 @@ function submit(event: SubmitEvent) {
       />
     </label>
   {/each}
-  <Button type="submit" disabled={concurrentEdits.length === 0}>Merge your edits</Button>
+  <SubmitButton disabled={concurrentEdits.length === 0} onpress={merge}>Merge your edits</SubmitButton>
 </form>
 
 <style>

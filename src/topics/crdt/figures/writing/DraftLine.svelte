@@ -1,5 +1,5 @@
 <script lang="ts">
-import Button from '#drawing/controls/Button.svelte';
+import SubmitButton from '#drawing/controls/SubmitButton.svelte';
 
 /**
  * Field for a new first line. Its text and its line break are inserted together, as one run. A line
@@ -23,8 +23,7 @@ function close(text: string, returnsFocus: boolean): void {
 }
 
 /** Adds the line, and stays open for the next one. An empty line closes the field. */
-function onsubmit(event: SubmitEvent): void {
-  event.preventDefault();
+function add(): void {
   if (line === '') {
     close('', true);
     return;
@@ -46,7 +45,7 @@ function onfocusout({ currentTarget, relatedTarget }: FocusEvent): void {
 }
 </script>
 
-<form class="tiny-controls" {onsubmit} {onfocusout}>
+<form class="tiny-controls" {onfocusout}>
   <input
     type="text"
     aria-label="{name}’s new first line"
@@ -60,7 +59,7 @@ function onfocusout({ currentTarget, relatedTarget }: FocusEvent): void {
     {onkeydown}
     {@attach (field) => field.focus()}
   />
-  <Button type="submit" isMain>{line === '' ? 'Done' : 'Add'}</Button>
+  <SubmitButton isMain onpress={add}>{line === '' ? 'Done' : 'Add'}</SubmitButton>
 </form>
 
 <style>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import Button from '#drawing/controls/Button.svelte';
+import SubmitButton from '#drawing/controls/SubmitButton.svelte';
 import { selectOnFocus } from '#drawing/controls/select-on-focus.ts';
 import { retryLoad } from '#player/retry-load.ts';
 import { getStage } from '#player/stage-context.ts';
@@ -77,8 +78,7 @@ function run(kind: ButtonKind): void {
   controller.playTo?.(to, durationsMs, kind === 'random-writes' ? randomWritesSummary : undefined);
 }
 
-function submit(event: SubmitEvent): void {
-  event.preventDefault();
+function put(): void {
   run('put');
   // After Enter, the next key that is typed replaces this one.
   if (document.activeElement instanceof HTMLInputElement) document.activeElement.select();
@@ -100,7 +100,7 @@ function paste(event: ClipboardEvent): void {
 {/snippet}
 
 <div class="commands" oninput={() => (error = null)}>
-  <form aria-label="Commands" onsubmit={submit}>
+  <form aria-label="Commands">
     <div class="row">
       <label
         class:long={[key, ...(config.keyNames ?? [])].some(
@@ -119,7 +119,7 @@ function paste(event: ClipboardEvent): void {
           {@attach selectOnFocus}
         />
       </label>
-      <Button type="submit" disabled={isCrashed}>Put</Button>
+      <SubmitButton disabled={isCrashed} onpress={put}>Put</SubmitButton>
       {@render button('get', 'Get')}
       {@render button('delete', 'Delete')}
     </div>

@@ -1,5 +1,5 @@
 <script lang="ts">
-import Button from '#drawing/controls/Button.svelte';
+import SubmitButton from '#drawing/controls/SubmitButton.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../../engine/sim/engine.ts';
 import { runScan } from './list/run.ts';
@@ -13,8 +13,7 @@ const { onresult }: Props = $props();
 const stage = getStage<typeof simEngine>();
 const range = $state({ from: '', to: '' });
 
-function submit(event: SubmitEvent): void {
-  event.preventDefault();
+function scan(): void {
   onresult(runScan(stage, range.from, range.to));
 }
 </script>
@@ -32,10 +31,10 @@ function submit(event: SubmitEvent): void {
   </label>
 {/snippet}
 
-<form aria-label="Range scan" onsubmit={submit}>
+<form aria-label="Range scan">
   {@render end('from', 'From', 'first')}
   {@render end('to', 'To', 'last')}
-  <Button type="submit" disabled={stage.frame.state.isCrashed}>Scan</Button>
+  <SubmitButton disabled={stage.frame.state.isCrashed} onpress={scan}>Scan</SubmitButton>
 </form>
 
 <style>
