@@ -20,7 +20,7 @@ const formatStart = (site: string): string => `${formatRevealScript('plugin/mark
   <script type="module">
     import '${site}/embed/host.js';
     import lockstep from '${site}/embed/reveal.js';
-    Reveal.initialize({ transition: 'none', plugins: [RevealMarkdown, lockstep()] });
+    Reveal.initialize({ transition: 'none', plugins: [lockstep(), RevealMarkdown] });
   </script>`;
 
 /**

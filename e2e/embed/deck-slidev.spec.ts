@@ -268,7 +268,7 @@ async function buildDeck({
   const fonts = 'fonts:\n  provider: none';
   writeFileSync(
     `${folder}slides.md`,
-    `---\ntheme: none\nrouterMode: hash\nfavicon: "data:,"\n${fonts}\n---\n\n# A talk\n\n---\n\n## A figure\n\n${lines}\n\n---\n\n# The end\n`,
+    `---\ntheme: none\nbrowserExporter: true\nrouterMode: hash\nfavicon: "data:,"\n${fonts}\n---\n\n# A talk\n\n---\n\n## A figure\n\n${lines}\n\n---\n\n# The end\n`,
   );
   const { bin } = createRequire(new URL('package.json', FOLDER))('@slidev/cli/package.json');
   const slidev = new URL(`node_modules/@slidev/cli/${bin.slidev}`, FOLDER);
@@ -325,5 +325,15 @@ test('a slide file works in a deck that has nothing else', async ({ page }) => {
   await page.mouse.click(640, 300);
   await page.keyboard.press('ArrowDown');
   await expectPosition(page, 3);
+  await test.step('the browser exporter prints each stop on its page', async () => {
+    await page.goto(`${url}#/export`);
+    await page.reload();
+    await page.getByLabel('With clicks').check();
+    await expect(page.locator('#export-content [stops]')).toHaveCount(4);
+    const pages = await extractPageTexts(await page.pdf({ preferCSSPageSize: true }));
+    for (const step of [0, 1, 2, 3])
+      expect(pages[1 + step]).toContain(normalizeSpaces(run.captionAt(start + step)));
+    await expect(page.locator('iframe')).toHaveCount(0);
+  });
   close();
 });

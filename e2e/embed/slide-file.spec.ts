@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
 import sharp from 'sharp';
-import { createDeck } from '../support/decks.ts';
+import { createDeck, formatRevealScript } from '../support/decks.ts';
 import { type CopiedSlide, copySlide, locateLines, tickStops } from '../support/embed-panel.ts';
 import { extractPageTexts, normalizeSpaces } from '../support/pdf-text.ts';
 import { loadRunAt } from '../support/runs.ts';
@@ -56,17 +56,39 @@ async function checkPrintOrder(
     ['Premise', stop, stop, 'Conclusion'],
   ];
   // Without separate fragments, as in Quarto, only a stop makes a page.
-  for (const [isSeparate, expected] of [
-    [true, onScreen],
-    [false, [onScreen[1]!, onScreen[2]!, onScreen[4]!]],
+  for (const [options, query, expected] of [
+    ['', '?print-pdf', onScreen],
+    ['view: "print"', '', onScreen],
+    ['pdfSeparateFragments: false', '?print-pdf', [onScreen[1]!, onScreen[2]!, onScreen[4]!]],
   ] as const) {
-    const config = `<script>Reveal.initialize({ pdfSeparateFragments: ${isSeparate} })</script>`;
-    await page.goto(`${saveDeck([other], slides, config)}?print-pdf`);
+    const config = `<script>Reveal.initialize({ ${options} })</script>`;
+    await page.goto(saveDeck([other], slides, config) + query);
     await expect(page.locator('.pdf-page')).toHaveCount(expected.length + 3);
     const pages = await extractPageTexts(await page.pdf({ preferCSSPageSize: true }));
+    await expect(page.locator('iframe')).toHaveCount(0);
     expect(pages.slice(0, -3)).toEqual(expected.map((texts) => texts.join(' ')));
     expect(pages.at(-3)).toMatch(/“never”.*overtaken/);
     expect(pages.at(-2)).toContain('<lockstep-other>');
+  }
+}
+
+/** Steps through highlighted code with numbered remarks, and a figure of two stops below them. */
+async function checkHighlights(page: Page, { lines }: CopiedSlide): Promise<void> {
+  const slide = `<section><pre><code data-line-numbers="1|2|3" data-fragment-index="1">a\nb\nc</code></pre>
+    <p class="fragment" data-fragment-index="1">Remark</p>${lines}
+    <p class="fragment" data-fragment-index="3">Conclusion</p></section>`;
+  const start = `${formatRevealScript('plugin/highlight.js')}
+    <script>Reveal.initialize({ plugins: [RevealHighlight] })</script>`;
+  await page.goto(saveDeck([], [slide], start));
+  await expect(page.locator('.reveal')).toHaveClass(/ready/);
+  for (const expected of [['2', 'Remark'], ['3'], ['stop'], ['Conclusion']]) {
+    await page.keyboard.press('PageDown');
+    const shown = await page
+      .locator('.current-fragment')
+      .evaluateAll((all) =>
+        all.map((each) => each.dataset.lineNumbers ?? (each.textContent || 'stop')),
+      );
+    expect(shown).toEqual(expected);
   }
 }
 
@@ -189,6 +211,7 @@ test('two slide files play without the site, take a what-if, and print every sto
 
   await test.step('the pages of a PDF follow the order on screen', () =>
     checkPrintOrder(page, second, paxosStops.map(paxos.captionAt)));
+  await test.step('highlighted code keeps its timing', () => checkHighlights(page, second));
   expect(requests).toEqual([]);
 
   await test.step('a printed figure has its upright picture in a column, and else its wide one', async () => {

@@ -79,16 +79,17 @@ function connectDeck(deck: Deck): void {
   deck.on('slidechanged', syncFigures);
   deck.on('fragmentshown', syncFigures);
   deck.on('fragmenthidden', syncFigures);
-  if (deck.isPrintView()) forEachIframe(prepareForPrint);
-  else {
+  const prepareFigures = () =>
+    forEachIframe((frame) => {
+      if (deck.isPrintView()) prepareForPrint(frame);
+      // With explicit stops, fragments exist before the figure loads, so early presses count.
+      else if (getStops(frame)) createFragments(deck, frame, getStops(frame)!.length);
+    });
+  // A later plugin, such as Markdown, may still add slides.
+  if (deck.isReady()) prepareFigures();
+  else deck.on('ready', prepareFigures);
+  if (!deck.isPrintView()) {
     addEventListener('message', onMessage);
-    // With explicit stops, fragments exist before the figure loads, so early presses count.
-    const createNamedStops = () =>
-      forEachIframe(
-        (frame) => getStops(frame) && createFragments(deck, frame, getStops(frame)!.length),
-      );
-    if (deck.isReady()) createNamedStops();
-    else deck.on('ready', createNamedStops);
     // A figure that was ready before the deck repeats its `ready` message.
     forEachIframe((frame) => sendCommand(frame, 'report'));
   }

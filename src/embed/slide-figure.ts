@@ -28,8 +28,11 @@ const CLICKER_KEYS = {
   prev: { key: 'PageUp', code: 'PageUp', keyCode: 33 },
 };
 
-const isRevealPrint = /print-pdf|view=print/.test(location.search);
-const isSlidevExport = /[?&]print\b/.test(location.href);
+/** Containers in which reveal.js and Slidev's browser exporter lay out a page for each fragment. */
+const PRINT_VIEW = '.pdf-page, #export-content';
+/** Addresses of such views. Slidev's command has no container, and reveal.js creates its own late. */
+const isPrintAddress =
+  /print-pdf|view=print/.test(location.search) || /[?&]print\b/.test(location.href);
 const printMedia = matchMedia('print');
 
 /** Returns the number of a stop's frame, or `undefined` for a word that is no label. */
@@ -79,6 +82,8 @@ class SlideFigure extends HTMLElement {
 
   connectedCallback(): void {
     for (const [target, type, listener] of this.#listeners) target.addEventListener(type, listener);
+    // reveal.js moves the slides into its print view, where a running figure is of no use.
+    if (this.#isInPrintView) this.#iframe?.remove();
     if (this.#root.firstChild) return;
     if (listStops(this).length === 0) this.setAttribute('stops', slideFile.stops.join(' '));
     this.#root.innerHTML = formatShadow(colours);
@@ -93,7 +98,7 @@ class SlideFigure extends HTMLElement {
     this.#update();
     if (this.closest(`[${COPY}], .pdf-page`)) return;
     afterParsing(this, () => this.#joinSlide());
-    if (!isRevealPrint && !isSlidevExport) void this.#load();
+    if (!this.#isInPrintView) void this.#load();
   }
 
   disconnectedCallback(): void {
@@ -106,6 +111,10 @@ class SlideFigure extends HTMLElement {
 
   attributeChangedCallback(): void {
     if (this.#root.firstChild) this.#update();
+  }
+
+  get #isInPrintView(): boolean {
+    return isPrintAddress || this.closest(PRINT_VIEW) !== null;
   }
 
   #joinSlide(): void {
@@ -153,7 +162,7 @@ class SlideFigure extends HTMLElement {
   #getWantedStep(): number {
     if (this.hasAttribute('step')) return Number(this.getAttribute('step')) || 0;
     // An export with one picture of the slide shows how the run ends.
-    if (printMedia.matches && !isRevealPrint && !isSlidevExport) return Infinity;
+    if (printMedia.matches && !this.#isInPrintView) return Infinity;
     return this.querySelectorAll(SHOWN_FRAGMENT).length;
   }
 
@@ -187,7 +196,8 @@ class SlideFigure extends HTMLElement {
   }
 
   async #load(): Promise<void> {
-    this.#iframe = this.#root.appendChild(await createIframe());
+    const iframe = await createIframe();
+    if (!this.#isInPrintView) this.#iframe = this.#root.appendChild(iframe);
   }
 
   async #openWhatIf(): Promise<void> {
