@@ -1,4 +1,4 @@
-import { getEditDistance } from '../search/terms.ts';
+import { getEditDistance } from '#core/edit-distance.ts';
 
 /** Place in an author's file, such as `content/raft.mdx:12`. */
 export type Place = string;

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { getEditDistance } from '#core/edit-distance.ts';
 import { type Catalog, findDefinitions, findNearestPhrase, matchPhrases } from './catalog.ts';
-import { getEditDistance, parseTerms, toStem } from './terms.ts';
+import { parseTerms, toStem } from './terms.ts';
 
 const catalog: Catalog = {
   pages: [

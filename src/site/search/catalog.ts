@@ -1,4 +1,5 @@
-import { getEditDistance, parseTerms, splitWords, type Term } from './terms.ts';
+import { getEditDistance } from '#core/edit-distance.ts';
+import { parseTerms, splitWords, type Term } from './terms.ts';
 import type { UncoveredTerm } from './uncovered-terms.ts';
 
 export interface CatalogSection {

@@ -186,3 +186,14 @@ test('a link runs the statements that it holds, without compiling its text again
   expect(setup.own!.texts[0]).toContain('SET balance = 80');
   expect(database.rows[0]!.versions.map(({ value }) => value!.balance)).toEqual([50, -30]);
 });
+
+test.each([
+  ['SELCT balance FROM accounts', 'SELECT'],
+  ['udpate accounts SET balance = 1', 'UPDATE'],
+  ['COMIT', 'COMMIT'],
+  ['MERGE INTO accounts', undefined],
+])('the first word of “%s” is a typo of %s', async (sql, meant) => {
+  const parsed = await parseEditedSql([wrap(`${sql};`), READ], ACCOUNTS);
+  expect(parsed).toMatchObject({ txn: 0, line: 2 });
+  expect('message' in parsed && /mean (\w+)/.exec(parsed.message)?.[1]).toBe(meant);
+});

@@ -1,4 +1,5 @@
 import { type Statement as Parsed, parse, type SelectFromStatement } from 'pgsql-ast-parser';
+import { getEditDistance } from '#core/edit-distance.ts';
 import type { Expression } from '../../engine/expressions.ts';
 import { ParseError } from '../../engine/language/parse.ts';
 import type { Query } from '../../engine/statements.ts';
@@ -34,12 +35,19 @@ export function parseSql(sql: string): {
   } catch {
     // The parser's message is about grammar rules, and would not help the user.
   }
-  const verb = /^\s*([a-z]+)/i.exec(sql)?.[1] ?? '';
-  throw new ParseError(
-    /^(select|insert|update|delete|with|values)$/i.test(verb)
-      ? 'this statement could not be parsed.'
-      : `${verb.toUpperCase()} is not supported. Leave it out if it changes none of these rows.`,
-  );
+  throw new ParseError(describeUnparsed(/^\s*([a-z]+)/i.exec(sql)?.[1]?.toUpperCase() ?? ''));
+}
+
+/** No other statement of the modelled databases starts with a word within one edit of these. */
+const COMMON_VERBS = ['SELECT', 'INSERT', 'UPDATE', 'DELETE', 'BEGIN', 'COMMIT', 'ROLLBACK'];
+
+function describeUnparsed(verb: string): string {
+  if (/^(SELECT|INSERT|UPDATE|DELETE|WITH|VALUES)$/.test(verb))
+    return 'this statement could not be parsed.';
+  const meant = COMMON_VERBS.find((each) => getEditDistance(verb, each) === 1);
+  return meant
+    ? `${verb} is not an SQL keyword. Did you mean ${meant}?`
+    : `${verb} is not supported. Leave it out if it changes none of these rows.`;
 }
 
 function describeUnsupportedWith(sql: string): string {
