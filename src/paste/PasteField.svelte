@@ -2,6 +2,7 @@
 import { untrack } from 'svelte';
 import AnswerView from './AnswerView.svelte';
 import ReadingStatus from './ReadingStatus.svelte';
+import RestoreButton from './RestoreButton.svelte';
 import { readText, type TextAnalysis } from './read-text.ts';
 import { type Answer, type Grammar, withSetting } from './reading.ts';
 import TextField from './TextField.svelte';
@@ -37,7 +38,7 @@ export const setText = (text: string): void => input.setText(text);
 
 /** Writes the line `key: value` into the text, and analyses it. */
 export const choose = (key: string, value: string): void =>
-  input.setText(withSetting(input.text, key, value), input.fileName);
+  input.revise(withSetting(input.text, key, value), false);
 
 /** Changes the field's text as typing would, so that it is analysed after a pause. */
 export const editText = (edit: (text: string) => string): void =>
@@ -65,6 +66,7 @@ export const editText = (edit: (text: string) => string): void =>
       />
       Open a file…
     </label>
+    <RestoreButton draft={input} />
     {#if hint}<span class="hint">{hint} Nothing is uploaded.</span>{/if}
   </div>
   <ReadingStatus {input} />

@@ -30,7 +30,7 @@ export function focusEnd(): void {
 
 // The reader may have typed before hydration.
 onMount(() => {
-  if (field.value !== input.displayedText) input.setText(field.value);
+  if (field.value !== input.displayedText) input.revise(field.value, false);
 });
 </script>
 

@@ -2,9 +2,9 @@ import { onDestroy, onMount } from 'svelte';
 import { Cancelled, type TaskOptions } from '#core/slices.ts';
 import { Job } from '#player/job.svelte.ts';
 import { hasSameBody } from './corrections.ts';
+import { Draft } from './draft.svelte.ts';
 import { assertSize } from './reading.ts';
 import { decodeText } from './text.ts';
-import { restoreText, storeText } from './text-storage.ts';
 
 /** Pause in typing after which the text is analysed. */
 const DEBOUNCE_MS = 400;
@@ -14,7 +14,7 @@ const PROGRESS_DELAY_MS = 500;
 const MAX_DISPLAYED_CHARACTERS = 200_000;
 
 interface TextAnalyzer<Result> {
-  /** Key under which the text is stored across reloads. */
+  /** Name of the field's `Draft`. */
   readonly name: string;
   /** Analyses a text. Rejects with an `Error` worded for the reader. */
   analyze(text: string, options: TaskOptions<number>): Promise<Result>;
@@ -35,16 +35,17 @@ export class TextInput<Result> {
   #showsProgress = $state(false);
   readonly #job = new Job<number>();
   readonly #analyzer: TextAnalyzer<Result>;
+  readonly #draft: Draft;
   #debounceTimer: ReturnType<typeof setTimeout> | undefined;
   #progressTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(analyzer: TextAnalyzer<Result>) {
     this.#analyzer = analyzer;
+    this.#draft = new Draft(analyzer.name);
     onMount(() => {
-      const storedText = this.isEmpty ? restoreText(analyzer.name) : '';
+      const storedText = this.isEmpty && this.#draft.texts?.[0];
       if (storedText) this.setText(storedText);
     });
-    $effect(() => storeText(analyzer.name, this.text));
     onDestroy(() => this.#clearTimers());
   }
 
@@ -54,6 +55,13 @@ export class TextInput<Result> {
   }
   get isEmpty(): boolean {
     return this.text.trim() === '';
+  }
+  /** Whether the reader has written the text, or changed it. */
+  get isOwn(): boolean {
+    return this.#draft.isOwn && !this.isEmpty;
+  }
+  get earlier(): Draft['earlier'] {
+    return this.#draft.earlier;
   }
   /** Latest result, possibly of a previous text. */
   get latestResult(): Result | null {
@@ -83,18 +91,27 @@ export class TextInput<Result> {
   /** Sets a typed text, and analyses it after a pause. */
   setTypedText(text: string): void {
     if (text === this.text) return;
+    this.#draft.edit([text]);
     this.#change(text, '');
     this.#debounceTimer = setTimeout(() => this.analyze(), DEBOUNCE_MS);
   }
 
-  /** Sets a text, and analyses it at once. A long file is displayed by its `name`. */
+  /** Replaces the text, and analyses it at once. A long file is displayed by its `name`. */
   setText(text: string, name = ''): void {
+    this.#draft.replace([text]);
     this.#change(text, text.length > MAX_DISPLAYED_CHARACTERS ? name : '');
     this.analyze();
   }
 
+  /** Brings back the reader's text that was replaced last. */
+  restore(): void {
+    this.#draft.restore();
+    this.setText(this.#draft.texts![0]!);
+  }
+
   /** Sets a text that was changed through its answer, after a pause if the reader is typing. */
   revise(text: string, isTyped: boolean): void {
+    this.#draft.edit([text]);
     this.#change(text, this.fileName);
     if (isTyped) this.#debounceTimer = setTimeout(() => this.analyze(), DEBOUNCE_MS);
     else this.analyze();
@@ -114,6 +131,7 @@ export class TextInput<Result> {
 
   /** Reports an oversized file without loading it. */
   #refuse(file: File, maxBytes: number): void {
+    this.#draft.setAside();
     this.#change(file.name, file.name);
     this.#job.start(async () => assertSize(file.size, { maxBytes }));
   }

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { onMount, type Snippet, untrack } from 'svelte';
+import { onMount, type Snippet, setContext, untrack } from 'svelte';
 import { setPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
 import { forwardDrop, interceptRunFile } from './drop.ts';
 import { announceFrame } from './figure-events.ts';
@@ -18,7 +18,7 @@ import { followMarks } from './marks/follow-marks.svelte.ts';
 import { provideHolds } from './motion/hold.svelte.ts';
 import { retryLoad } from './retry-load.ts';
 import StageFrame from './StageFrame.svelte';
-import { provideStage, type StageSource } from './stage-context.ts';
+import { FIGURE_ID, provideStage, type StageSource } from './stage-context.ts';
 import { setViewOpener } from './views/view-opener.ts';
 
 /** The frame of every figure: header, picture with state and legend, caption and bar. `layout/` arranges them. */
@@ -60,6 +60,7 @@ const source: StageSource = {
 };
 // The stage's panel and action are rendered outside its frame, and need the same context.
 provideStage(source);
+setContext(FIGURE_ID, id);
 const figureHolds = provideHolds();
 setViewOpener(figure.openView);
 /** A slide has either the picture or a view. */

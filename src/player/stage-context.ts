@@ -2,6 +2,9 @@ import { createContext } from 'svelte';
 import type { AnyEngine } from '#core/engine.ts';
 import type { StageContext } from './stage.ts';
 
+/** Context key of the figure's element ID. The copies from which stills are made have none. */
+export const FIGURE_ID: unique symbol = Symbol();
+
 const [getContext, setContext] = createContext<StageContext<AnyEngine>>();
 
 /**

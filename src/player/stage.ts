@@ -156,8 +156,8 @@ export interface RunFieldProps {
   readonly open: OpenScenario;
   /** Configuration of the run that is shown. */
   readonly config: unknown;
-  /** The reader's text, which the figure keeps while the field is closed, and whether it has no run. */
-  readonly draft: { text: string; isFaulty?: boolean };
+  /** Whether the reader's text has no run, which the figure remembers while the field is closed. */
+  readonly draft: { isFaulty?: boolean };
 }
 
 export interface FigureControlsProps<E extends AnyEngine> {

@@ -82,6 +82,8 @@ test('the form merges its example, or the reader’s texts', async ({ page }) =>
     await field(figure, 'Base text').pressSequentially('tea');
     await figure.expectFrame(0);
     await expect(figure.slider).toHaveCount(0);
+    await page.reload();
+    await figure.waitUntilReady();
     await expect(field(figure, 'Base text')).toHaveValue('tea');
     await expect(field(figure, 'Ada’s text')).toHaveValue(ada);
   });

@@ -47,6 +47,11 @@ test('a changed protocol is checked, shared and restored', async ({ page }) => {
     await expect(editor(figure)).toHaveValue(/ballot/);
     await pressControl(figure, 'restore');
     await expect(editor(figure)).toHaveValue(code);
+    await page.reload();
+    await figure.waitUntilReady();
+    // An embed page reloads the run of its address, which may have replaced the code again.
+    if (await locateControl(figure, 'restore').isVisible()) await pressControl(figure, 'restore');
+    await expect(editor(figure)).toHaveValue(code);
   });
 });
 

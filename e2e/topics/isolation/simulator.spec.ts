@@ -1,3 +1,4 @@
+import type { Locator } from '@playwright/test';
 import { reopenAddress } from '../../support/free-play.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 import { describeFurtherOutcomes, describeScreens } from '../../support/topic-cases.ts';
@@ -44,7 +45,16 @@ describeScreens([1280, 390], (width) => {
 
 test('edited SQL is run, fixed from the menu, and kept in the link', async ({ page }) => {
   const figure = await FigureView.open(page, PAGE, 'simulator');
+  await page.setViewportSize({ width: 1280, height: 585 });
+  const expectAboveCaption = async (control: Locator) => {
+    const [box, caption] = await Promise.all(
+      [control, figure.root.locator('.caption')].map((each) => each.boundingBox()),
+    );
+    expect(box!.y + box!.height).toBeLessThanOrEqual(caption!.y);
+  };
+  await expectAboveCaption(figure.root.getByLabel('Database'));
   await figure.press('Edit the SQL');
+  await expectAboveCaption(figure.button('Use this SQL'));
   const editor = (session: number) => figure.root.getByLabel(`Session ${session}`);
   await editor(1).fill('BEGIN;\nMERGE INTO stock;\nCOMMIT;');
   await figure.press('Use this SQL');
@@ -52,6 +62,17 @@ test('edited SQL is run, fixed from the menu, and kept in the link', async ({ pa
   const sql =
     'BEGIN;\nSELECT n FROM stock WHERE id = 1;\nUPDATE stock SET n = :n - 1 WHERE id = 1;\nCOMMIT;';
   for (const session of [1, 2]) await editor(session).fill(sql);
+  await test.step('the draft survives a reload, Reset and Cancel', async () => {
+    await page.reload();
+    await figure.waitUntilReady();
+    await figure.press('Reset');
+    await expect(editor(2)).toHaveValue(sql);
+    await figure.press('Cancel');
+    await figure.press('Edit the SQL');
+    await expect(editor(2)).not.toHaveValue(sql);
+    await figure.press('Restore your SQL');
+    for (const session of [1, 2]) await expect(editor(session)).toHaveValue(sql);
+  });
   // A setting keeps the draft.
   await locate(figure, 'level-serializable').click();
   await figure.press('Use this SQL');

@@ -65,6 +65,14 @@ test('pasted SQL is fixed, shared, and checked against the reader’s rule', asy
     await rule.fill('stock >= 0');
     await expect(figure.root.getByRole('alert')).toHaveText(mentions('stock'));
   });
+
+  await test.step('SQL that cannot be run yet survives a reload', async () => {
+    await consoleOf(figure, 2).fill(WALLET.replace('SELECT', 'SELCT'));
+    await page.reload();
+    await figure.waitUntilReady();
+    await expect(consoleOf(figure, 2)).toHaveValue(/SELCT/);
+    await expect(figure.root.getByRole('alert')).toContainText('SELECT');
+  });
 });
 
 test('the example is replayed and edited, also with unsupported SQL', async ({ page }) => {

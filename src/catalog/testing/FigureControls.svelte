@@ -29,5 +29,5 @@ setPictureDescription(new PictureDescription(() => ''));
 {#if Field}<Field
     open={source.controller.open}
     config={source.scenario.config}
-    draft={{ text: '' }}
+    draft={{}}
   />{/if}

@@ -6,6 +6,7 @@ import Button from '#drawing/controls/Button.svelte';
 import type { RunFieldProps } from '#player/stage.ts';
 import AnswerView from '../AnswerView.svelte';
 import ReadingStatus from '../ReadingStatus.svelte';
+import RestoreButton from '../RestoreButton.svelte';
 import { readText, type TextAnalysis } from '../read-text.ts';
 import type { Answer, Grammar } from '../reading.ts';
 import TextField from '../TextField.svelte';
@@ -76,6 +77,12 @@ function fill(text: string, isShown: boolean): void {
   input.setText(text);
 }
 
+/** The converted text is the reader's too. */
+function convert(text: string): void {
+  fill(text, false);
+  input.revise(text, false);
+}
+
 /** Has the number of errors, since a phone shows only the first without scrolling. */
 const describeErrors = (count: number): string =>
   `This text cannot be run yet${count > 1 ? ` (${count} errors)` : ''}.`;
@@ -92,13 +99,8 @@ const abridge = ({ verdict, summary, advice, facts, lines, visualization }: Answ
 });
 
 onMount(() => {
-  const text = draft.text || input.text || shownText;
-  if (text) fill(text, true);
-});
-$effect(() => {
-  // The text of a preset is not kept, so that the field follows the next preset.
-  if (input.text !== '' && !isEdited && input.text === untrack(() => shownText)) return;
-  if (input.text !== '' || isEdited) draft.text = input.text;
+  // Unless the text is the reader's, the field follows the preset.
+  if (!input.isOwn && shownText) fill(shownText, true);
 });
 $effect(() => {
   draft.isFaulty = !input.isEmpty && analysis?.answer.visualization === null;
@@ -109,7 +111,7 @@ $effect(() => {
   {#if input.isEmpty}
     <Button onclick={() => fill(example, false)}>Use this example</Button>
   {:else if convertedText}
-    <Button onclick={() => fill(convertedText, false)}>Use the converted run</Button>
+    <Button onclick={() => convert(convertedText)}>Use the converted run</Button>
   {:else}
     <Button disabled={!input.result?.answer.visualization} onclick={showPicture}>
       Show this run
@@ -118,6 +120,7 @@ $effect(() => {
   {#if shownText && showsOtherRun}
     <Button onclick={() => fill(shownText, true)}>Use the board’s run</Button>
   {/if}
+  <RestoreButton draft={input} onrestore={() => (isEdited = true)} />
 </div>
 <div
   bind:this={editor}

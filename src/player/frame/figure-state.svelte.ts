@@ -75,7 +75,7 @@ export class FigureState {
   #followsText = $state(false);
   drawer = $state<Drawer | null>(null);
   /** Text of the field that “Type a run” opens. */
-  readonly draft: RunFieldProps['draft'] = { text: '' };
+  readonly draft: RunFieldProps['draft'] = {};
   showsFormalView = $state(false);
   /** Caption of the compared branch's frame, which a wide figure shows beside its own. */
   comparedCaption = $state<string>();

@@ -6,6 +6,8 @@ import Button from '#drawing/controls/Button.svelte';
 import Legend from '#drawing/Legend.svelte';
 import Stage from '#drawing/Stage.svelte';
 import SequenceKey from '#drawing/sequence/SequenceKey.svelte';
+import { Draft } from '#paste/draft.svelte.ts';
+import RestoreButton from '#paste/RestoreButton.svelte';
 import { Job } from '#player/job.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import type { customEngine } from '../engine/custom/engine.ts';
@@ -22,11 +24,8 @@ import SearchResult from './custom/SearchResult.svelte';
 const stage = getStage<typeof customEngine>();
 const { frame, frames, scenario, controller } = $derived(stage);
 const current = $derived(frame.state);
-/** Edited source, with the scenario's source that it is based on. */
-let draft = $state.raw<{ readonly baseText: string; readonly text: string } | null>(null);
-const text = $derived(draft?.baseText === current.text ? draft.text : current.text);
-/** Last source that the reader edited, which outlasts a change of scenario; `null` before that. */
-let ownText = $state<string | null>(null);
+const draft = new Draft('protocol', () => [current.text]);
+const text = $derived((controller && draft.texts?.[0]) ?? current.text);
 /** Whether the displayed run belongs to a different source than the editor's. */
 const isStale = $derived(text !== current.text);
 /** States of the drawn run. Frame 0 has no inputs yet. */
@@ -55,11 +54,6 @@ $effect(() => {
   untrack(() => job.busy && job.cancel());
 });
 
-function edit(text: string) {
-  draft = { baseText: current.text, text };
-  ownText = text;
-}
-
 /** Frame 1 has the verdict and the inputs; frame 0 only the source. */
 function playFromVerdict() {
   controller?.goToFrame(1);
@@ -68,7 +62,7 @@ function playFromVerdict() {
 
 async function playScenario(next: typeof scenario) {
   await controller?.open(next);
-  if (draft?.text === next.config.text) draft = null;
+  draft.setAside();
   playFromVerdict();
 }
 
@@ -108,7 +102,7 @@ function startSearch(limit: number) {
       activeLines={text === current.text ? current.activeLines : []}
       errorLine={currentError?.line ?? null}
       editable={controller !== undefined}
-      oninput={edit}
+      oninput={(typed) => draft.edit([typed])}
     />
     {#if controller}
       <div class="row">
@@ -120,18 +114,15 @@ function startSearch(limit: number) {
           <span class="fault" role="alert">{currentError.message}</span>
         {:else if job.error && !(job.error instanceof Cancelled)}
           <span class="fault" role="alert">{job.error.message}</span>
-        {:else if ownText !== null && ownText !== text}
-          <Button class="as-text" data-name="restore" onclick={() => edit(ownText!)}>
-            Restore your code
-          </Button>
         {:else if nextLimit}
           <Button class="as-text" data-name="look-further" onclick={() => startSearch(nextLimit)}>
             Search further
           </Button>
           <span class="hint">up to {formatInteger(nextLimit)} configurations</span>
-        {:else}
+        {:else if !draft.earlier}
           <span class="hint">The code runs only in your browser.</span>
         {/if}
+        <RestoreButton {draft} subject="code" />
       </div>
     {/if}
   </div>

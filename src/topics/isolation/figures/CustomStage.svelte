@@ -1,7 +1,10 @@
 <script lang="ts">
+import { untrack } from 'svelte';
 import { withCustomConfig } from '#core/engine.ts';
 import CodeEditor from '#drawing/CodeEditor.svelte';
 import Stage from '#drawing/Stage.svelte';
+import { Draft } from '#paste/draft.svelte.ts';
+import RestoreButton from '#paste/RestoreButton.svelte';
 import { getStage } from '#player/stage-context.ts';
 import { formatSystemAndLevel } from '../engine/display/level-names.ts';
 import { describeTile, type explorationEngine, exploreAll } from '../engine/exploration/engine.ts';
@@ -42,6 +45,13 @@ const input = $derived<CustomInput>(
     ? draft
     : { texts: customCase.texts, rows: null, rule: customCase.rule ?? '' },
 );
+/** The editors' texts for as long as they cannot be run. */
+const typed = new Draft('transactions', () => customCase.texts);
+// A reload, Undo or the button brings such texts back.
+$effect(() => {
+  const { texts } = typed;
+  if (controller && texts && texts !== input.texts) untrack(() => updateInput({ texts }));
+});
 /** Whether the input differs from the one whose result is displayed. */
 const isStale = $derived(
   input.rule !== (customCase.rule ?? '') ||
@@ -77,6 +87,7 @@ async function showExploration(next: Exploration, keptInput: CustomInput | null 
 let timer: ReturnType<typeof setTimeout>;
 function updateInput(patch: Partial<CustomInput>) {
   draft = { ...input, ...patch, source: customCase };
+  if (patch.texts) typed.edit(patch.texts);
   clearTimeout(timer);
   timer = setTimeout(parseDraft, DEBOUNCE_MS);
 }
@@ -93,6 +104,7 @@ async function parseDraft() {
     }, 5 * DEBOUNCE_MS);
   } else {
     notes = parsed.notes;
+    if (!getValidationError(parsed.exploration)) typed.finish();
     // One text may have been for both sessions.
     await showExploration(parsed.exploration, {
       ...submitted,
@@ -168,6 +180,7 @@ const grid = $derived(createGridView(result.config, result.tiles, [], revealedCo
       {/each}
     </div>
     {#if error}<p class="trouble" role="alert">{error.message}</p>{/if}
+    {#if controller}<RestoreButton draft={typed} subject="SQL" />{/if}
     <div class="tiles" class:stale={isStale}>
       <Stage
         height={measureGrid(grid, 'wide')}

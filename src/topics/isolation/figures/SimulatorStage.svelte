@@ -2,6 +2,7 @@
 import Button from '#drawing/controls/Button.svelte';
 import Menu from '#drawing/controls/Menu.svelte';
 import Toggle from '#drawing/controls/Toggle.svelte';
+import { Draft } from '#paste/draft.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import { getLevelTitle } from '../engine/display/level-names.ts';
 import type { Exploration } from '../engine/exploration/setup.ts';
@@ -28,12 +29,12 @@ const grid = $derived(createGridView(config, outcomes, database.sendOrder));
 
 /** State at which the editor was opened. Any other frame closes it, unless it has a draft. */
 let editedState = $state.raw<object | null>(null);
-let hasDraft = $state(false);
-const isEditing = $derived(hasDraft || editedState === stage.frame.state);
+const draft = new Draft('SQL');
+const isEditing = $derived(Boolean(controller && draft.texts) || editedState === stage.frame.state);
 
 function closeEditor(): void {
   editedState = null;
-  hasDraft = false;
+  draft.setAside();
 }
 
 const change = (patch: Partial<Setup>) => controller && changeSettings(controller, setup, patch);
@@ -49,7 +50,7 @@ function applyFix(fix: Setup['fix']): void {
 }
 </script>
 
-<div class:covered={isEditing} inert={isEditing}>
+<div class="sql-sessions" class:covered={isEditing} inert={isEditing}>
   <SimulatorPicture hasVersions {grid} settings={controller && settings}>
     {#snippet panel()}
       <RunSummary hasCounts />
@@ -74,19 +75,14 @@ function applyFix(fix: Setup['fix']): void {
   </SimulatorPicture>
 </div>
 {#if isEditing}
-  <SqlEditor
-    current={stage.frame.state}
-    onapply={useSql}
-    onedit={() => (hasDraft = true)}
-    onclose={closeEditor}
-  />
+  <SqlEditor current={stage.frame.state} onapply={useSql} {draft} onclose={closeEditor} />
 {/if}
 
 {#snippet settings()}
   <div class="controls">
     <Button
       aria-expanded={isEditing}
-      onclick={() => (editedState = isEditing ? null : stage.frame.state)}
+      onclick={() => (isEditing ? closeEditor() : (editedState = stage.frame.state))}
     >
       Edit the SQL
     </Button>
@@ -138,6 +134,12 @@ function applyFix(fix: Setup['fix']): void {
   .phone-level,
   .phone-grid {
     display: grid;
+  }
+}
+/* In a low window, the caption would cover the settings if they followed the legend. */
+@container (--wide) {
+  :global(.simulator:has(.sql-sessions) > .side > .legend) {
+    order: 4;
   }
 }
 @container (max-width: 559px) {

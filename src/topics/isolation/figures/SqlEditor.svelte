@@ -1,6 +1,8 @@
 <script lang="ts">
 import CodeEditor from '#drawing/CodeEditor.svelte';
 import Button from '#drawing/controls/Button.svelte';
+import type { Draft } from '#paste/draft.svelte.ts';
+import RestoreButton from '#paste/RestoreButton.svelte';
 import type { Exploration } from '../engine/exploration/setup.ts';
 import type { SimulatorState } from '../engine/simulator/engine.ts';
 import { getEditableSql, parseEditedSql } from './edited-sql.ts';
@@ -10,24 +12,28 @@ import { SQL_TOKEN_PATTERN } from './sql-tokens.ts';
 /** Editors for the SQL of both sessions, which cover the simulator's picture. */
 interface Props {
   current: SimulatorState;
+  draft: Draft;
   onapply: (exploration: Exploration) => void;
-  onedit: () => void;
   onclose: () => void;
 }
-const { current, onapply, onedit, onclose }: Props = $props();
+const { current, draft, onapply, onclose }: Props = $props();
 
-// svelte-ignore state_referenced_locally: the draft starts from the SQL at the time of opening
-const initialTexts = getEditableSql(current);
-let texts = $state.raw(initialTexts);
+const initialTexts = $derived(getEditableSql(current));
+const texts = $derived(draft.texts ?? initialTexts);
 let error = $state.raw<InputError | null>(null);
 
+function finish(): void {
+  draft.finish();
+  onclose();
+}
+
 async function apply(): Promise<void> {
-  if (texts.join() === initialTexts.join()) return onclose();
+  if (texts.join() === initialTexts.join()) return finish();
   const parsed = await parseEditedSql(texts, current.setup);
   if ('message' in parsed) error = parsed;
   else {
     onapply(parsed);
-    onclose();
+    finish();
   }
 }
 </script>
@@ -49,10 +55,7 @@ async function apply(): Promise<void> {
         wrapsLines
         errorLine={error?.txn === txn ? error.line : null}
         editable
-        oninput={(next) => {
-          texts = texts.with(txn, next);
-          onedit();
-        }}
+        oninput={(next) => draft.edit(texts.with(txn, next))}
       />
     </div>
   {/each}
@@ -63,6 +66,7 @@ async function apply(): Promise<void> {
         statement conditional. A new table gets sample rows, with <code>id</code> as its key.
       </p>
     {/if}
+    <RestoreButton {draft} subject="SQL" onrestore={() => (error = null)} />
     <Button onclick={onclose}>Cancel</Button>
     <Button isMain onclick={apply}>Use this SQL</Button>
   </div>
@@ -74,7 +78,8 @@ async function apply(): Promise<void> {
   inset: 0;
   display: grid;
   align-content: start;
-  grid-template: minmax(0, 340px) auto / repeat(2, minmax(0, 1fr));
+  /* The buttons stay above the caption of a low window. */
+  grid-template: minmax(0, clamp(200px, 100vh - 305px, 340px)) auto / repeat(2, minmax(0, 1fr));
   gap: 8px;
   padding: var(--stage-padding);
   background: var(--board);

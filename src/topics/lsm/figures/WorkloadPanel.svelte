@@ -1,30 +1,21 @@
-<script module lang="ts">
-import type { OpenScenario } from '#player/stage.ts';
-
-/** Text of each figure's field at the time its panel was closed. */
-const savedTexts = new WeakMap<OpenScenario, string>();
-</script>
-
 <script lang="ts">
-import Button from '#drawing/controls/Button.svelte';
-import { onMount } from 'svelte';
 import { Cancelled } from '#core/slices.ts';
-import { Job } from '#player/job.svelte.ts';
+import Button from '#drawing/controls/Button.svelte';
 import PasteField from '#paste/PasteField.svelte';
 import type { Answer } from '#paste/reading.ts';
+import { Job } from '#player/job.svelte.ts';
+import type { OpenScenario } from '#player/stage.ts';
 import type { CsvWorkload } from '../paste/operations/csv.ts';
+import { createCsvScenario } from '../paste/operations/scenario.ts';
+import { describeWorkloadResult } from '../paste/store-report.ts';
 import { connectReplay } from '../workers/replay-client.ts';
 import type { ReplayService, WorkloadSummary } from '../workers/replay-service.ts';
-import { describeWorkloadResult } from '../paste/store-report.ts';
-import { createCsvScenario } from '../paste/operations/scenario.ts';
 
 const { open }: { open: OpenScenario } = $props();
 
 const EXAMPLE = 'op,key,valueBytes\nput,apple,1000\nput,pear,800\nget,apple,';
 /** Work that is over sooner shows no progress. */
 const PROGRESS_DELAY_MS = 500;
-let root: HTMLElement;
-let paste: ReturnType<typeof PasteField>;
 let summary = $state.raw<WorkloadSummary | null>(null);
 let showsProgress = $state(false);
 const job = new Job<number, ReplayService>(connectReplay);
@@ -46,17 +37,10 @@ function show(answer: Answer | null) {
     (found) => (summary = found),
   );
 }
-
-onMount(() => {
-  const before = savedTexts.get(open);
-  if (before) paste.setText(before);
-  return () => savedTexts.set(open, root.querySelector('textarea')?.value ?? '');
-});
 </script>
 
-<div class="figure-controls" bind:this={root}>
+<div class="figure-controls">
   <PasteField
-    bind:this={paste}
     {loadGrammar}
     label="Your own operations"
     placeholder={EXAMPLE}

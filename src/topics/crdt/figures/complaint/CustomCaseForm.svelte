@@ -3,6 +3,7 @@ import { untrack } from 'svelte';
 import { type ScenarioOf, withCustomConfig } from '#core/engine.ts';
 import { formatInteger } from '#core/format.ts';
 import SubmitButton from '#drawing/controls/SubmitButton.svelte';
+import { Draft } from '#paste/draft.svelte.ts';
 import type { StageController } from '#player/stage.ts';
 import {
   type CustomCase,
@@ -26,7 +27,6 @@ const { own, guess } = untrack(() => current.config);
 const { typed: lastGranularity, ...initialTexts } = own!;
 /** A granularity that was inferred from `got` does not outlive the texts; a chosen one does. */
 const typed = own!.got === undefined ? lastGranularity : 'letters';
-let texts = $state({ got: '', ...initialTexts, wanted: guess ?? '' });
 let error = $state<string | null>(null);
 const EXAMPLE = { common: 'Meet at nine.', ada: 'Meet at ten.', ben: 'Meet at noon.' } as const;
 const FIELDS = [
@@ -36,6 +36,10 @@ const FIELDS = [
   ['got', 'Actual result', 'optional'],
   ['wanted', 'Expected result', 'optional, to find the cause'],
 ] as const;
+/** Texts that have not been merged, in the order of `FIELDS`. */
+const draft = new Draft('case');
+const shown = { got: '', ...initialTexts, wanted: guess ?? '' };
+const values = $derived(draft.texts ?? FIELDS.map(([part]) => shown[part]));
 
 /** Drops the frames of the last merge, which no longer belong to the edited texts. */
 function discardResults(): void {
@@ -43,7 +47,9 @@ function discardResults(): void {
 }
 
 async function merge(): Promise<void> {
-  if (Object.values(texts).every((text) => text === '')) Object.assign(texts, EXAMPLE);
+  const texts = { ...shown };
+  for (const [i, [part]] of FIELDS.entries()) texts[part] = values[i]!;
+  if (values.every((text) => text === '')) Object.assign(texts, EXAMPLE);
   const { got, wanted, ...unmerged } = texts;
   const customCase: CustomCase = { ...unmerged, typed, ...(got && { got }) };
   error = getValidationError(customCase, wanted);
@@ -56,18 +62,20 @@ async function merge(): Promise<void> {
     }),
   );
   controller.playToEnd('through');
+  Object.assign(shown, texts);
+  draft.finish();
 }
 </script>
 
 <form oninput={discardResults} autocomplete="off">
-  {#each FIELDS as [part, label, placeholder] (part)}
+  {#each FIELDS as [part, label, placeholder], i (part)}
     <label>
       {label}<textarea
         class="text-field"
         spellcheck="false"
         autocapitalize="off"
         {placeholder}
-        bind:value={texts[part]}></textarea>
+        bind:value={() => values[i], (text = '') => draft.edit(values.with(i, text))}></textarea>
     </label>
   {/each}
   <div class="submit">

@@ -1,5 +1,7 @@
 <script lang="ts">
 import SubmitButton from '#drawing/controls/SubmitButton.svelte';
+import { Draft } from '#paste/draft.svelte.ts';
+import RestoreButton from '#paste/RestoreButton.svelte';
 import type { EditTuple, MergingConfig, MergingState } from '../../engine/history/types.ts';
 import { splitGraphemes } from '../../engine/script.ts';
 
@@ -12,7 +14,8 @@ interface Props {
 const { state: initial, onmerge }: Props = $props();
 const before = $derived(initial.walker.text);
 const baseText = $derived(before.join(''));
-let texts = $derived([baseText, baseText]);
+const draft = new Draft('edits', () => [baseText, baseText]);
+const texts = $derived(draft.texts ?? [baseText, baseText]);
 
 /** Returns the difference from the base text as at most one edit. */
 function diffAsEdit(author: 0 | 1, after: readonly string[]): readonly EditTuple[] {
@@ -46,11 +49,14 @@ function merge(): void {
         maxlength={baseText.length + 40}
         autocomplete="off"
         spellcheck="false"
-        oninput={(event) => (texts = texts.with(i, event.currentTarget.value))}
+        oninput={(event) => draft.edit(texts.with(i, event.currentTarget.value))}
       />
     </label>
   {/each}
-  <SubmitButton disabled={concurrentEdits.length === 0} onpress={merge}>Merge your edits</SubmitButton>
+  <SubmitButton disabled={concurrentEdits.length === 0} onpress={merge}>
+    Merge your edits
+  </SubmitButton>
+  <RestoreButton {draft} subject="edits" />
 </form>
 
 <style>

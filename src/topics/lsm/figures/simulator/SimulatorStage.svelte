@@ -1,13 +1,6 @@
-<script module lang="ts">
-import { restoreText, storeText } from '#paste/text-storage.ts';
-
-const LIST_NAME = 'list';
-// A link that is opened in this tab must not inherit the list of an earlier visit.
-if (!import.meta.env.SSR) storeText(LIST_NAME, restoreText(LIST_NAME));
-</script>
-
 <script lang="ts">
 import Button from '#drawing/controls/Button.svelte';
+import { Draft } from '#paste/draft.svelte.ts';
 import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../../engine/sim/engine.ts';
 import { getKeyName } from '../../engine/sim/names.ts';
@@ -34,7 +27,7 @@ const setKey = (text: string): void => display?.choose('key', text);
 let hasMore = $state(false);
 /** The field for a list while it is open. Its text outlasts it. */
 let OpenList = $state.raw<typeof ListForm>();
-let listText = $state('');
+const list = new Draft('list');
 let firstAnswer = $state<number>();
 const isPaused = $derived(
   frame.state.manual !== undefined &&
@@ -50,18 +43,17 @@ const parts = $derived({
 });
 const keyAction = { verb: 'Select', run: (pressed: number) => setKey(getKeyName(config, pressed)) };
 
-function setListText(text: string): void {
-  listText = text;
-  storeText(LIST_NAME, text);
-}
-
 async function openList(text?: string, answer?: number): Promise<void> {
   const [form, { rebuildList }] = await Promise.all([
     import('./list/ListForm.svelte'),
     import('./list/rebuild.ts'),
   ]);
   firstAnswer = answer;
-  setListText(text ?? (listText || restoreText(LIST_NAME) || rebuildList(stage)));
+  if (text === undefined && !list.texts?.[0]) list.replace([rebuildList(stage)]);
+  if (text !== undefined) {
+    list.replace([text]);
+    list.edit([text]);
+  }
   OpenList = form.default;
 }
 
@@ -74,11 +66,7 @@ function play(): void {
 {#snippet panel()}
   {#if OpenList}
     <div class="by-hand">
-      <OpenList
-        bind:text={() => listText, setListText}
-        bind:firstAnswer
-        onclose={() => (OpenList = undefined)}
-      />
+      <OpenList draft={list} bind:firstAnswer onclose={() => (OpenList = undefined)} />
     </div>
   {:else}
     <div class="parts">

@@ -1,6 +1,8 @@
 <script lang="ts">
 import { formatCount } from '#core/format.ts';
 import Button from '#drawing/controls/Button.svelte';
+import type { Draft } from '#paste/draft.svelte.ts';
+import RestoreButton from '#paste/RestoreButton.svelte';
 import { getStage } from '#player/stage-context.ts';
 import type { simEngine } from '../../../engine/sim/engine.ts';
 import { NAME_LIMITS } from '../../../engine/sim/names.ts';
@@ -14,13 +16,14 @@ import { selectPlace } from './select-place.ts';
 
 /** The field for a list of operations, which says how it reads the text before anything runs. */
 interface Props {
-  text: string;
+  draft: Draft;
   /** Number of the run's answers before those of the list; `undefined` until the list has run. */
   firstAnswer: number | undefined;
   onclose: () => void;
 }
-let { text = $bindable(), firstAnswer = $bindable(), onclose }: Props = $props();
+let { draft, firstAnswer = $bindable(), onclose }: Props = $props();
 const stage = getStage<typeof simEngine>();
+const text = $derived(draft.texts?.[0] ?? '');
 const id = $props.id();
 let root: HTMLElement;
 let textarea = $state<HTMLTextAreaElement>();
@@ -71,9 +74,10 @@ function run(newSizes?: Sizes): void {
       autocapitalize="off"
       spellcheck="false"
       bind:this={textarea}
-      bind:value={text}
+      bind:value={() => text, (typed) => draft.edit([typed])}
       oninput={() => (error = null)}
       {@attach (field) => field.focus()}></textarea>
+    <RestoreButton {draft} subject="list" onrestore={() => (error = null)} />
     {#if list?.entries.length}<OperationList operations={list.entries} />{/if}
     {#if error}<p role="alert">{error}</p>{:else if status}<p class="status">{status}</p>{/if}
     {#if sizes}
