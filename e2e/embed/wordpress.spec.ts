@@ -9,6 +9,7 @@ import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 async function openPost(page: Page, url: string, width: number): Promise<void> {
   const post = createBlogPage(`<script>
       onmessage = ({ data: { message, value, secret } }) => {
+        if (message === 'link' && secret === 's3cr3t') document.body.dataset.link = value;
         if (message !== 'height' || secret !== 's3cr3t') return;
         if (value < 200 || value > 1000) console.error('Height out of range: ' + value);
         document.querySelector('iframe').height = Math.min(1000, Math.max(200, value));
@@ -74,8 +75,16 @@ for (const [path, width, shrinks] of [
     await more.click();
     await expect.poll(getHeight).toBeGreaterThan(height);
     await expect.poll(async () => (await getFittedZoom()) < zoom).toBe(shrinks);
+    // The sandbox allows neither downloads nor the full screen.
+    await expect(figure.getByRole('button', { name: /^(Embed|Export|Expand)/ })).toHaveCount(0);
     await more.click();
     await expect.poll(getHeight).toBe(height);
     expect(await getFittedZoom()).toBe(zoom);
   });
 }
+
+test('WordPress opens a link for a figure, which may open no tab', async ({ page, baseURL }) => {
+  await openPost(page, `${baseURL}/embed/flp/keep-it-tied/?f=0`, 645);
+  await page.frameLocator('iframe').locator('a[target][href*="/simulators/"]:visible').first().click();
+  await expect(page.locator('body')).toHaveAttribute('data-link', /^http.*\/simulators\/flp\//);
+});

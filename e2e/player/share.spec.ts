@@ -67,7 +67,7 @@ test('the Embed panel leaves the picture in view, and shows each stop by its cap
   await figure.expectFrame(run.labels.dies!);
 });
 
-test('a reader scrolls to Step in an iframe that is too low for its figure', async ({
+test('Step stays in view in an iframe that is too low for its figure', async ({
   page,
   baseURL,
 }) => {
@@ -76,17 +76,16 @@ test('a reader scrolls to Step in an iframe that is too low for its figure', asy
   const figure = page.frameLocator('iframe').locator('section.figure[data-ready]');
   const step = figure.getByRole('button', { name: 'Step', exact: true });
   await expect(figure).toHaveAttribute('data-frame', '2');
-  // The state and the legend have moved below the bar, which is still out of view.
+  // The state and the legend have moved below the bar, which still has no room.
   await expect(figure).toHaveAttribute('data-low');
-  await expect(step).not.toBeInViewport();
+  await expect(step).toBeInViewport({ ratio: 1 });
   // A locator's own actions would scroll by script, even where a reader cannot.
   await page.mouse.move(345, 130);
   await expect(async () => {
     await page.mouse.wheel(0, 100);
-    await expect(step).toBeInViewport({ ratio: 1, timeout: 200 });
+    await expect(figure.locator('.legend').first()).toBeInViewport({ timeout: 200 });
   }).toPass({ intervals: [0], timeout: 10_000 });
-  const { x, y, width, height } = (await step.boundingBox())!;
-  await page.mouse.click(x + width / 2, y + height / 2);
+  await step.click();
   await expect.poll(async () => Number(await figure.getAttribute('data-frame'))).toBeGreaterThan(2);
 });
 

@@ -10,6 +10,7 @@ import {
   checkNewTab,
   checkPaxosBoard,
   checkPictureBesideView,
+  checkSandboxedField,
   checkScaledMotion,
   checkSelection,
   checkZoomedPointer,
@@ -257,6 +258,8 @@ for (const [name, start] of Object.entries(browserLaunchers)) {
         expect(caption, paths[i]).toBe(run.captionAt(f));
       }
     });
+
+    test('Enter uses a field in a sandbox', ({ baseURL }) => checkSandboxedField(browser, baseURL!));
 
     test('the Paxos board hatches only closed squares, and covers no button', ({ baseURL }) =>
       checkPaxosBoard(browser, baseURL!));

@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import { type BrowserDriver, SIZE } from './browsers.ts';
+import { serveHostPage } from './host-page.ts';
 
 /** Checks of what browsers do differently: layout, coordinates, user activation and focus. */
 
@@ -208,6 +209,28 @@ export async function checkSelection(browser: BrowserDriver, site: string): Prom
   await expect.poll(() => readValue(browser, 'input.key')).toBe('k');
 }
 
+/** Expects Enter to use a field, in a sandbox that cannot submit its form. */
+export async function checkSandboxedField(browser: BrowserDriver, site: string): Promise<void> {
+  const url = `${site}/embed/lsm/empty/?f=0&motion=off`;
+  // The iframe fills the window, so the field has the same place in it as on its own page.
+  await openFigure(browser, url);
+  const { x, y } = await browser.evaluate(async () => {
+    const { x, y } = document.querySelector('input.key')!.getBoundingClientRect();
+    return { x: Math.round(x + 8), y: Math.round(y + 8) };
+  }, null);
+  await browser.open(
+    await serveHostPage(`<!doctype html><link rel="icon" href="data:,"><title>A blog</title>
+      <script>onmessage = ({ data }) => data.type === 'frame' && (document.title = data.f)</script>
+      <iframe src="${url}" sandbox="allow-scripts allow-popups allow-downloads"
+        style="position: fixed; inset: 0; width: 100%; height: 100%; border: 0"></iframe>`),
+  );
+  await expect.poll(() => readText(browser, 'title')).toBe('0');
+  await browser.click(x, y);
+  await browser.press('k');
+  await browser.press('Enter');
+  await expect.poll(() => readText(browser, 'title')).not.toBe('0');
+}
+
 /** Clicks the same place of a Timeline at some zoom, and returns the frame that this selects. */
 async function pickFrame(browser: BrowserDriver, site: string, zoom: number): Promise<string> {
   await openFigure(browser, `${site}/embed/paxos/duel/?f=20&show=timeline&motion=off`);
@@ -238,6 +261,6 @@ export async function checkNewTab(browser: BrowserDriver, site: string): Promise
   await openFigure(browser, `${site}/embed/nat/matrix/?f=10`);
   const count = await browser.countTabs();
   await click(browser, '[data-name=cell-2-2]');
-  await click(browser, 'button', 'Show its packets');
+  await click(browser, 'a', 'Show its packets');
   await expect.poll(browser.countTabs).toBe(count + 1);
 }

@@ -13,11 +13,3 @@ export const isEmbedPage = (): boolean => getPageUrl().pathname.startsWith(withB
 
 /** Tests whether this page is a saved offline file. */
 export const isOfflinePage = (): boolean => document.documentElement.dataset.address !== undefined;
-
-/** Creates an attachment that makes a link to a path work in an offline page, and leave an iframe. */
-export const openFromSite =
-  (path: string) =>
-  (link: HTMLAnchorElement): void => {
-    link.href = getSiteUrl(path).href;
-    if (window.parent !== window) link.target = '_blank';
-  };

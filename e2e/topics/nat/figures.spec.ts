@@ -127,7 +127,7 @@ test.describe('the network', () => {
 /** Opens a cell's packets in a new tab, at the last frame. */
 async function openPackets(figure: FigureView, address: RegExp): Promise<FigureView> {
   const tab = figure.page.context().waitForEvent('page');
-  await figure.press('Show its packets');
+  await figure.root.getByRole('link', { name: 'Show its packets' }).click();
   const page = await tab;
   await page.waitForURL(address);
   const opened = new FigureView(page);

@@ -280,6 +280,22 @@ test('a game in text form is played as far as it is legal', async ({ page }) => 
   await expect(field).toHaveValue(named);
   await expect(board.caption).toContainText(mentions('S3', 'prepare(4.3)'));
 
+  await test.step('a text that a file replaces comes back, also after a reload', async () => {
+    const dataTransfer = await page.evaluateHandle(() => {
+      const transfer = new DataTransfer();
+      transfer.items.add(new File(['A: prepare(1)'], 'run.txt'));
+      return transfer;
+    });
+    await field.dispatchEvent('drop', { dataTransfer });
+    await expect(field).toHaveValue('A: prepare(1)');
+    await page.reload();
+    await board.waitUntilReady();
+    await board.press('More');
+    await board.press('Type a run');
+    await board.press('Restore your text');
+    await expect(field).toHaveValue(named);
+  });
+
   await field.fill(`${named}\nS2 dances`);
   await expect(board.root).toContainText(mentions('Line 5', 'S2 dances'));
   await board.press('Embed');

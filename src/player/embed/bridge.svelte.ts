@@ -4,9 +4,10 @@ import { isMotionOff } from '../motion/preference.ts';
 import { isOfflinePage } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
 import { retryLoad } from '../retry-load.ts';
+import { isFramed } from '../sandbox.ts';
 import { TALK_FRAME_NAME } from '../talk/talk.ts';
 import { bindKeys, resolveStops, setStops } from './clicker.ts';
-import { type EmbedContext, isFramed, postToHost } from './context.ts';
+import { type EmbedContext, postToHost } from './context.ts';
 import { createHeightReporter } from './height.ts';
 import { keepBarInView } from './low-frame.ts';
 import { type HostCommand, parseCommand, type RevealEvent } from './messages.ts';
@@ -67,17 +68,16 @@ function startReporting(context: EmbedContext): void {
   $effect.root(() => {
     $effect(() => reportFrame(context.player));
   });
-  const layout = LAYOUTS[context.searchParams.get('view') ?? ''];
-  if (layout) {
-    // The host determines the height.
-    layout().then((layOut) => layOut(context));
-    return;
-  }
+  const view = context.searchParams.get('view') ?? '';
+  const layout = LAYOUTS[view]?.().then((layOut) => layOut(context));
+  if (isFramed() && window.name !== TALK_FRAME_NAME && view !== 'slide')
+    keepBarInView(context.root, layout);
+  // With a layout, the host determines the height.
+  if (layout) return;
   const reportHeight = createHeightReporter(context.root);
   // Off-screen iframes get no resize events, and a late height would shift the host page.
   reportHeight();
   new ResizeObserver(reportHeight).observe(context.root);
-  if (isFramed() && window.name !== TALK_FRAME_NAME) keepBarInView(context.root);
 }
 
 function reportReady(context: EmbedContext): void {

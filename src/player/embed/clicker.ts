@@ -1,7 +1,8 @@
 import { resolveFrame } from '#core/timeline.ts';
 import { handlesKeyItself } from '../keys.ts';
+import { isFramed } from '../sandbox.ts';
 import { getShortcutKey } from '../shortcut-key.ts';
-import { type EmbedContext, isFramed, postToHost } from './context.ts';
+import { type EmbedContext, postToHost } from './context.ts';
 
 declare global {
   interface Window {

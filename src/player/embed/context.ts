@@ -1,6 +1,7 @@
 import type { Component } from 'svelte';
 import type { PanelOutlet } from '#drawing/panel-outlet.svelte.ts';
 import type { Player } from '../player.svelte.ts';
+import { isFramed } from '../sandbox.ts';
 import type { FigureMessage } from './messages.ts';
 
 /** Figure on an embed page, inside an iframe or not. */
@@ -13,8 +14,6 @@ export interface EmbedContext {
   /** Parameters of the page's URL: from, to, view, steps, stops, autoplay and print. */
   readonly searchParams: URLSearchParams;
 }
-
-export const isFramed = (): boolean => window.parent !== window;
 
 /** Posts a message to the host, of any origin: messages contain nothing about the reader. */
 export function postToHost(message: FigureMessage): void {

@@ -1,5 +1,6 @@
 import { retryLoad } from '../retry-load.ts';
-import { isFramed, postToHost } from './context.ts';
+import { getWordPressSecret, isFramed } from '../sandbox.ts';
+import { postToHost } from './context.ts';
 import { clampWordPressHeight, WORDPRESS_HEIGHT_PX } from './wordpress.ts';
 
 /**
@@ -14,12 +15,11 @@ const MIN_HEIGHT_CHANGE_PX = 2;
  */
 export function createHeightReporter(root: HTMLElement): () => void {
   let reportedHeight = 0;
-  // WordPress ignores a height without the secret that it gave the iframe.
-  const secret = /[#&?]secret=(\w+)/.exec(location.hash)?.[1];
+  const secret = getWordPressSecret();
   // The parent is measured, since WebKit divides an element's own rectangle by its zoom.
   const measureHeight = () =>
     Math.ceil(root.parentElement!.getBoundingClientRect().bottom + window.scrollY);
-  if (secret && isFramed()) {
+  if (secret) {
     void retryLoad(() => import('./zoom.ts')).then(({ limitHeight }) =>
       limitHeight(root, measureHeight, WORDPRESS_HEIGHT_PX.max),
     );

@@ -3,7 +3,6 @@ import type { Snippet } from 'svelte';
 import { withBase } from '#core/base-path.ts';
 import type { AnyScenario } from '#core/engine.ts';
 import type { Invitation } from '../invitation.ts';
-import { openFromSite } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
 import type { FrameRange } from '../views/view.ts';
 import {
@@ -92,11 +91,7 @@ const longestLabel = $derived(
             {next.buttonLabel}
           </button>
         {:else if nextPage}
-          <a
-            class="button main"
-            href={withBase(nextPage.path)}
-            {@attach openFromSite(nextPage.path)}
-          >
+          <a class="button main" href={withBase(nextPage.path)}>
             {nextPage.buttonLabel}
           </a>
         {:else if storyAction}

@@ -1,6 +1,7 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
 import Icon from '../Icon.svelte';
+import { canDownload, canExpand } from '../sandbox.ts';
 import ViewTabs from '../views/ViewTabs.svelte';
 import AwayNotice from './AwayNotice.svelte';
 import CopyLink from './CopyLink.svelte';
@@ -98,11 +99,11 @@ const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive))
     {#if !hasTabs}<span class="wide">{@render typeButton()}</span>{/if}
     {#if hasSimulatorLink}<SimulatorLink {figure} />{/if}
   {/if}
-  {@render embedButton()}
+  {#if canDownload()}{@render embedButton()}{/if}
   <span class="sharing" class:wide={!simulator}><CopyLink {figure} /></span>
   {#if text && fullScreen.isActive}
     <button type="button" onclick={fullScreen.toggle}>Close</button>
-  {:else}
+  {:else if canExpand()}
     <button class="wide" type="button" onclick={fullScreen.toggle}>
       {fullScreen.isActive ? 'Shrink' : 'Expand'}
     </button>

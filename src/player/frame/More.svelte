@@ -1,6 +1,7 @@
 <script lang="ts">
 import { SPEEDS } from '../machine.ts';
 import { retryLoad } from '../retry-load.ts';
+import { canDownload, canExpand } from '../sandbox.ts';
 import BranchMenu from './BranchMenu.svelte';
 import { getBranchName } from './branch-title.ts';
 import CopyLink from './CopyLink.svelte';
@@ -51,7 +52,7 @@ async function exportAs(kind: 'svg' | 'png' | 'json') {
     {#if !figure.options.simulator}
       <ScenarioMenu {player} scenarios={figure.presets} onscenario={figure.open} />
     {/if}
-    {#if figure.options.simulator || figure.views.names.length > 0}
+    {#if canDownload() && (figure.options.simulator || figure.views.names.length > 0)}
       <button type="button" class="button" onclick={() => figure.toggleDrawer('share')}>
         Embed this run
       </button>
@@ -79,9 +80,11 @@ async function exportAs(kind: 'svg' | 'png' | 'json') {
     >
       Compare runs
     </button>
-    <button type="button" class="button" onclick={figure.fullScreen.toggle}>
-      {figure.fullScreen.isActive ? 'Shrink' : 'Expand'}
-    </button>
+    {#if canExpand()}
+      <button type="button" class="button" onclick={figure.fullScreen.toggle}>
+        {figure.fullScreen.isActive ? 'Shrink' : 'Expand'}
+      </button>
+    {/if}
   </div>
   <div>
     {#if player.replacedRuns.canRestore}
@@ -108,11 +111,13 @@ async function exportAs(kind: 'svg' | 'png' | 'json') {
     <button type="button" class="button" onclick={() => figure.toggleDrawer('list')}>
       Show as list
     </button>
-    <button type="button" class="button" onclick={() => exportAs('svg')}>Export SVG</button>
-    <button type="button" class="button" onclick={() => exportAs('png')}>Export PNG</button>
-    <button type="button" class="button" onclick={() => exportAs('json')}>
-      Export run as JSON
-    </button>
+    {#if canDownload()}
+      <button type="button" class="button" onclick={() => exportAs('svg')}>Export SVG</button>
+      <button type="button" class="button" onclick={() => exportAs('png')}>Export PNG</button>
+      <button type="button" class="button" onclick={() => exportAs('json')}>
+        Export run as JSON
+      </button>
+    {/if}
     <button type="button" class="button" onclick={() => picker.click()}>
       Open an exported run…
     </button>

@@ -1,7 +1,6 @@
 <script lang="ts">
 import { withBase } from '#core/base-path.ts';
 import { getSimulatorPath } from '#core/topic.ts';
-import { openFromSite } from '../page-url.ts';
 import { retryLoad } from '../retry-load.ts';
 import type { FigureState } from './figure-state.svelte.ts';
 
@@ -28,7 +27,7 @@ const href = $derived.by(() => {
 });
 </script>
 
-<a href={withBase(href)} aria-label="Open in the simulator" {@attach openFromSite(href)}>
+<a href={withBase(href)} aria-label="Open in the simulator">
   <span class="long">Open in the simulator</span><span class="short">Simulator</span>
 </a>
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { isSandboxed } from '../sandbox.ts';
 import {
   createPage,
   createPicture,
@@ -58,7 +59,7 @@ async function print(): Promise<void> {
 <dl>
   <dt>
     {@render button('PowerPoint', () => save('.pptx', createPowerPointFile))}
-    {@render button('PDF', print)}
+    {#if !isSandboxed()}{@render button('PDF', print)}{/if}
   </dt>
   <dd>One slide for each stop</dd>
   <dt>

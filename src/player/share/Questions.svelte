@@ -1,5 +1,6 @@
 <script lang="ts">
 import { findQuestionFault } from '../ask/question.ts';
+import { isSandboxed } from '../sandbox.ts';
 import QuestionEditor from './QuestionEditor.svelte';
 import type { SharedRun } from './shared-run.svelte.ts';
 
@@ -25,7 +26,9 @@ async function print() {
 {#key selection.foreignEdits}
   {#each stops as at, i (at)}<QuestionEditor {run} {at} number={i + 1} />{/each}
 {/key}
-{#if stops.length > 0}
+{#if stops.length > 0 && isSandboxed()}
+  <p class="print">To keep your questions or print them, paste the figure’s link into a new tab.</p>
+{:else if stops.length > 0}
   <label>
     Introduction for the sheet: the parties, and what the picture shows
     <textarea

@@ -4,6 +4,7 @@ import { getFeedbackAddress } from '../feedback-address.ts';
 import type { FigureState } from '../frame/figure-state.svelte.ts';
 import Icon from '../Icon.svelte';
 import { getPageUrl, isOfflinePage } from '../page-url.ts';
+import { isSandboxed } from '../sandbox.ts';
 import FileTab from './FileTab.svelte';
 import { getFrameLink } from './frame-link.ts';
 import { choices, chooseLink, type Destination } from './panel-choices.svelte.ts';
@@ -22,7 +23,7 @@ const DESTINATIONS: readonly (readonly [Destination, string])[] = [
   ['slides', 'My slides'],
   ['web', 'A web page'],
   ['file', 'A file'],
-  ['talk', 'My talk'],
+  ...(isSandboxed() ? [] : [['talk', 'My talk'] as const]),
 ];
 
 const branch = $derived(player.branch);

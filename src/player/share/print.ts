@@ -1,3 +1,5 @@
+import { isSandboxed } from '../sandbox.ts';
+
 /** The content is laid out off screen, so that it can be measured. */
 const getStyle = (pageRule: string): string => `
   @page { ${pageRule} }
@@ -30,9 +32,9 @@ export async function printAlone(
   };
   removePrevious = remove;
   // A sandbox without `allow-modals` ignores `print()`.
-  if (window.parent !== window && window.origin === 'null') {
+  if (isSandboxed()) {
     remove();
-    throw new Error('An embedded figure cannot print. Open the link above in a new tab.');
+    throw new Error('This page cannot print. Paste its address into a new tab.');
   }
   await prepare();
   window.addEventListener('afterprint', remove);

@@ -4,7 +4,7 @@ import { loadConfig } from '#core/engine.ts';
 import { runInSlices, yieldToEventLoop } from '#core/slices.ts';
 import Figure from '#player/Figure.svelte';
 import type { FigureOptions, FigureState } from '#player/frame/figure-state.svelte.ts';
-import { getPageUrl, isEmbedPage } from '#player/page-url.ts';
+import { getPageUrl, isEmbedPage, isOfflinePage } from '#player/page-url.ts';
 import { Player } from '#player/player.svelte.ts';
 import { prepareTimeline } from '#player/prepare-timeline.ts';
 import { retryLoad } from '#player/retry-load.ts';
@@ -83,6 +83,10 @@ export async function startFigure(
   });
   // Flushing registers the figure's listeners for frame requests.
   flushSync();
+  if (isOfflinePage() || window.parent !== window)
+    void retryLoad(() => import('#player/embed/links.ts')).then(({ prepareLinks }) =>
+      prepareLinks(element),
+    );
   if (run.notice) player.showNotice(run.notice);
   return component.getState();
 }

@@ -2,6 +2,7 @@
 import { withBase } from '#core/base-path.ts';
 import Button from '#drawing/controls/Button.svelte';
 import Menu from '#drawing/controls/Menu.svelte';
+import { isFramed, isSandboxed } from '#player/sandbox.ts';
 import type { FigureControlsProps } from '#player/stage.ts';
 import type { sessionEngine } from '../../engine/session/engine.ts';
 import { formatAlgorithm } from '../../engine/session/step-captions.ts';
@@ -13,8 +14,6 @@ const { stage, choice, invitation, addEditor } = $derived(toolsByFigure.get(open
 const { networks, config } = $derived(stage.frame.state);
 const options = $derived(networks.map(({ algorithm }) => [algorithm.id, algorithm.title] as const));
 const first = $derived(networks[choice.compared[0]!]!.algorithm);
-/** A third-party frame cannot reach this site's tabs. */
-const isInIframe = window.parent !== window;
 </script>
 
 <div class="figure-controls">
@@ -36,17 +35,20 @@ const isInIframe = window.parent !== window;
     {#if invitation.sharing?.author == null}
       <div class="row"><Button onclick={addEditor}>Add a third editor</Button></div>
     {/if}
-    <div class="row">
-      {#if isInIframe}
-        <a href={withBase('/simulators/crdt/')} target="_blank">Edit from two tabs or devices</a>
-      {:else if invitation.sharing?.author == null}
-        Let Ben edit in
-        <Button onclick={() => invitation.openTab()}>Another tab</Button>
-        <Button onclick={() => invitation.openPairingDialog()}>Another device</Button>
-      {:else}
-        <Button onclick={() => invitation.sharing?.leave()}>Stop sharing</Button>
-      {/if}
-    </div>
+    <!-- A sandbox cannot reach other tabs, and neither can a tab that it opens. -->
+    {#if !isSandboxed()}
+      <div class="row">
+        {#if isFramed()}
+          <a href={withBase('/simulators/crdt/')}>Edit from two tabs or devices</a>
+        {:else if invitation.sharing?.author == null}
+          Let Ben edit in
+          <Button onclick={() => invitation.openTab()}>Another tab</Button>
+          <Button onclick={() => invitation.openPairingDialog()}>Another device</Button>
+        {:else}
+          <Button onclick={() => invitation.sharing?.leave()}>Stop sharing</Button>
+        {/if}
+      </div>
+    {/if}
   {/if}
 </div>
 

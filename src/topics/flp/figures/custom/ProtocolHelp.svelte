@@ -1,6 +1,5 @@
 <script lang="ts">
 import { withBase } from '#core/base-path.ts';
-import { openFromSite } from '#player/page-url.ts';
 import type { FigureControlsProps } from '#player/stage.ts';
 import type { customEngine } from '../../engine/custom/engine.ts';
 import { exercisePage } from '../../listing.ts';
@@ -15,9 +14,9 @@ const { path } = exercisePage;
   <summary>How to write a protocol</summary>
   <ProtocolReference />
   <p>
-    This figure does not save your code. The <a href={withBase(path)} {@attach openFromSite(path)}>
+    This figure forgets your code when you close the tab. The <a href={withBase(path)}>
       page with exercises
-    </a> does.
+    </a> saves it.
   </p>
 </details>
 

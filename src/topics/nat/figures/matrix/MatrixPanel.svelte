@@ -34,13 +34,12 @@ function choose(side: 'a' | 'b', kind: DeviceKindId) {
   onpick(pair.a, pair.b);
 }
 
-/** Must not await anything, because a popup blocker allows a new tab only during the click. */
-function openPackets(cell: MatrixCell): void {
+/** Returns the address of a cell's run, at its outcome. */
+function getRunUrl(cell: MatrixCell): string {
   const run = createCellRun(variant, cell, table.seed);
   const link = run.config ? `&a=${encodeRun(run)}` : '';
-  // Opens the run at its outcome, in a new tab so that the matrix stays open.
   const moment = run.scenario === 'birthday' ? 'hit' : 'end';
-  open(withBase(`/embed/nat/${run.scenario}/?v=1&f=${moment}${link}`), '_blank', 'noopener');
+  return withBase(`/embed/nat/${run.scenario}/?v=1&f=${moment}${link}`);
 }
 </script>
 
@@ -65,9 +64,9 @@ function openPackets(cell: MatrixCell): void {
     </p>
   {:else if chosen}
     {#if !caption.includes(describeCell(chosen))}<p>{describeCell(chosen)}</p>{/if}
-    <Button onclick={() => openPackets(chosen)}>
+    <a class="button by-hand" href={getRunUrl(chosen)} target="_blank">
       {chosen.outcome.path === 'birthday' ? 'Show port guessing' : 'Show its packets'}
-    </Button>
+    </a>
   {:else}
     <p>Select a cell to inspect it. A always sends first.</p>
   {/if}

@@ -1,10 +1,13 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
 import { withBase } from '#core/base-path.ts';
+import { getTopicPath } from '#core/topic.ts';
 import Button from '#drawing/controls/Button.svelte';
 import { focusResult } from '#player/game/focus-result.ts';
+import { isEmbedPage } from '#player/page-url.ts';
 import { ENDING_PATH } from '../../games/campaign-paths.ts';
 import { getLevelAnchor, getLevelNumber, LEVELS, type Level } from '../../games/levels.ts';
+import listing from '../../listing.ts';
 import { getLevelHost, hasLevelHost } from './level-host.ts';
 
 /** The end of a level, which covers the tracks and leads to the next level. */
@@ -24,7 +27,10 @@ const id = $props.id();
 const number = $derived(getLevelNumber(level));
 const next = $derived(LEVELS[number]);
 const host = hasLevelHost() ? getLevelHost() : undefined;
-const href = $derived(next ? (host?.getHref ?? getLevelAnchor)(next) : withBase(ENDING_PATH));
+/** Path of the article with the levels, if the figure is embedded outside it; otherwise empty. */
+const article = !import.meta.env.SSR && isEmbedPage() ? withBase(getTopicPath(listing)) : '';
+const getHref = host?.getHref ?? ((each: Level): string => article + getLevelAnchor(each));
+const href = $derived(next ? getHref(next) : withBase(ENDING_PATH));
 </script>
 
 <!-- The final result is a new element, so that it is spoken too. -->
@@ -45,7 +51,9 @@ const href = $derived(next ? (host?.getHref ?? getLevelAnchor)(next) : withBase(
       <div class="text" id="{id}-text">{@render children()}</div>
       <div class="buttons">
         {@render button?.()}
-        {#if !host}<Button isMain class="why" data-reads-on>Read why</Button>{/if}
+        {#if article}
+          <a class="button main why" href={getHref(level)}>Read why</a>
+        {:else if !host}<Button isMain class="why" data-reads-on>Read why</Button>{/if}
         {#if !isPending}
           <a class="button" class:main={host} {href}>
             {next ? `Level ${number + 1}` : 'The ending'} ›
