@@ -50,7 +50,8 @@ const USES: Readonly<Record<string, Readonly<Record<string, Use>>>> = {
  * Buttons that the search leaves alone. They act on one of many numbered things, lead out of the
  * simulator, or remove other buttons.
  */
-const SKIPPED = /\d|Embed|Copy|Expand|Export|Open |Close|Crash|Clear|Done|Reset|Restore|Undo|Compare|Formal|Keys|Show as list/;
+const SKIPPED =
+  /\d|Embed|Copy|Expand|Export|Open |Close|Crash|Clear|Done|Reset|Restore|Undo|Compare|Formal|Keys|Show as list/;
 
 /** Marks the next unused field, or else the button that has appeared last. Returns its name. */
 function markNextControl(root: Element, skipped: string): string | undefined {
@@ -107,7 +108,10 @@ async function operate(figure: Locator, field: Locator, [text, ...triggers]: Use
 }
 
 for (const [id, uses] of Object.entries(USES)) {
-  test(`every text field of the ${id} simulator works`, { tag: `@${id}` }, async ({ page, baseURL }) => {
+  test(`every text field of the ${id} simulator works`, { tag: `@${id}` }, async ({
+    page,
+    baseURL,
+  }) => {
     const [preset] = topics.find((topic) => topic.id === id)!.simulator!.presets;
     const figure = await openEmbedded(page, `${baseURL}/embed/${id}/${preset}/?f=0`);
     const waitForRequests = watchRequests(figure);

@@ -85,6 +85,10 @@ for (const [path, width, shrinks] of [
 
 test('WordPress opens a link for a figure, which may open no tab', async ({ page, baseURL }) => {
   await openPost(page, `${baseURL}/embed/flp/keep-it-tied/?f=0`, 645);
-  await page.frameLocator('iframe').locator('a[target][href*="/simulators/"]:visible').first().click();
+  await page
+    .frameLocator('iframe')
+    .locator('a[target][href*="/simulators/"]:visible')
+    .first()
+    .click();
   await expect(page.locator('body')).toHaveAttribute('data-link', /^http.*\/simulators\/flp\//);
 });

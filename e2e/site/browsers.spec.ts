@@ -259,7 +259,8 @@ for (const [name, start] of Object.entries(browserLaunchers)) {
       }
     });
 
-    test('Enter uses a field in a sandbox', ({ baseURL }) => checkSandboxedField(browser, baseURL!));
+    test('Enter uses a field in a sandbox', ({ baseURL }) =>
+      checkSandboxedField(browser, baseURL!));
 
     test('the Paxos board hatches only closed squares, and covers no button', ({ baseURL }) =>
       checkPaxosBoard(browser, baseURL!));

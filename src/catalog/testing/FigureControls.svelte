@@ -26,8 +26,4 @@ setPictureDescription(new PictureDescription(() => ''));
 {#each extras as Extra (Extra)}
   <Extra frame={source.frame} controller={source.controller} open={source.controller.open} />
 {/each}
-{#if Field}<Field
-    open={source.controller.open}
-    config={source.scenario.config}
-    draft={{}}
-  />{/if}
+{#if Field}<Field open={source.controller.open} config={source.scenario.config} draft={{}} />{/if}
