@@ -41,7 +41,6 @@ const USES: Readonly<Record<string, Readonly<Record<string, Use>>>> = {
     'Cleo’s text': ['Jam'],
     'Ada’s new first line': ['Soup', 'Enter'],
     'Ben’s new first line': ['Bread', 'Enter', 'Add'],
-    'Cleo’s new first line': ['Rice', 'Add'],
   },
   flp: {},
 };
@@ -120,12 +119,12 @@ for (const [id, uses] of Object.entries(USES)) {
     for (;;) {
       const name = await figure.evaluate(markNextControl, SKIPPED.source);
       if (name === undefined) break;
-      console.log(id, name);
       if (await next.evaluate((each) => each.matches('input, textarea'))) {
         found.push(name);
         expect(Object.keys(uses)).toContain(name);
         await test.step(name, () => operate(figure, next, uses[name]!));
       } else {
+        await next.focus();
         await next.dispatchEvent('click');
       }
       await waitForRequests();

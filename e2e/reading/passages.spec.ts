@@ -53,7 +53,7 @@ test('the frames between two passages play forwards, and are skipped backwards',
   await read(page.locator('.passage[data-figure=symmetric]').first());
   const animationCount = await figure.root.evaluate(async (root: HTMLElement) => {
     const frame = root.dataset.frame;
-    root.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+    root.querySelector<HTMLElement>('footer .step')!.click();
     while (root.dataset.frame === frame) await new Promise(requestAnimationFrame);
     return root.querySelector('.stage')!.getAnimations({ subtree: true }).length;
   });
@@ -202,6 +202,9 @@ for (const viewport of SIZES) {
           await dropped!.getByRole('link').dispatchEvent('click');
           await expect.poll(() => look(dropped!)).toEqual([]);
           await expect(figure.button('Back to your run')).toBeVisible();
+          await page.waitForFunction(() => history.state?.figures.doors?.canUndo);
+          await page.reload();
+          await figure.waitUntilReady();
 
           await figure.unfold();
           await figure.press('Back to your run');
@@ -321,4 +324,14 @@ test('a link to another scenario loads it in the figure’s place, until the mar
   await expect(link).toBeFocused();
   await expect(link).toBeInViewport();
   await expect(page.locator('.guest .figure')).toBeHidden();
+
+  await test.step('a run in that figure survives a reload', async () => {
+    await link.click();
+    await expanded.getByText('64', { exact: true }).click();
+    await page.waitForFunction(() => history.state?.figures?.['guest-birthday']?.position);
+    await page.reload();
+    await expect(page.locator('.narrative[data-ready]')).toBeAttached();
+    await link.click();
+    await expect(expanded.getByRole('tab', { selected: true })).toContainText('64');
+  });
 });

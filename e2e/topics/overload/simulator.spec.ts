@@ -31,6 +31,24 @@ test('a stall overloads the server, and a mitigation ends the storm', async ({ p
     await expect.poll(() => figure.getFrame()).toBeGreaterThan(1);
   });
 
+  await test.step('a repair is compared with the storm, also after a reload', async () => {
+    await figure.press('Reset');
+    await figure.press('Stall for 1.1 s');
+    await figure.slider.press('End');
+    await figure.slider.fill('100');
+    await figure.root.getByRole('switch', { name: 'Retry budget' }).click();
+    await figure.slider.press('End');
+    await figure.press('Compare');
+    await page.waitForFunction(() => history.state?.figures?.simulator?.compared !== undefined);
+    for (const isReloaded of [false, true]) {
+      if (isReloaded) await page.reload();
+      const headings = figure.root.locator('.headings .title');
+      await expect(headings).toHaveText([/^“Retry budget/, /Without “Retry budget/]);
+      await expect(figure.root.locator('.name.goodput').visible()).toHaveText([/ [1-9]\d$/, / 0$/]);
+    }
+    await figure.press('Compare');
+  });
+
   await test.step('backoff does not end the storm, and LIFO does', async () => {
     await figure.root.getByLabel('Preset').selectOption('retry-storm');
     await expect(figure.slider).toHaveAttribute('max', '181');
