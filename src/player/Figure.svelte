@@ -183,7 +183,7 @@ $effect(() => {
     hasStepBy={hasBar && controls === 'full' && !figure.isTeaching}
   />
   {#if stageBar}
-    <footer class="dark-band by-hand">{@render stageBar()}</footer>
+    <footer class="control-band by-hand">{@render stageBar()}</footer>
   {:else if hasBar}
     <Bar
       {player}

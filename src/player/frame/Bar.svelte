@@ -71,7 +71,7 @@ const longestLabel = $derived(
 </script>
 
 <footer
-  class="dark-band"
+  class="control-band"
   class:can-step={canStep(player)}
   class:keeps-play={keepsPlay && !isTeaching}
   class:offering={action ||
@@ -122,7 +122,7 @@ const longestLabel = $derived(
 /* Step leads for as long as there is a next frame. */
 .can-step .action :global(.button.main:not(:disabled, [aria-disabled='true'])) {
   background: none;
-  color: var(--main-ink, var(--mint));
+  color: var(--main-ink, var(--main-fill));
   box-shadow: none;
 }
 .empty {

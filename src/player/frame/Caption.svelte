@@ -77,7 +77,7 @@ $effect(() => {
 </script>
 
 <div
-  class="caption dark-band"
+  class="caption control-band"
   class:has-notice={notice || player.refusedAction}
   class:refused={player.refusedAction}
   class:prompting={isPrompting}

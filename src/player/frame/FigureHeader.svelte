@@ -124,6 +124,7 @@ const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive))
 {/snippet}
 
 <header
+  class:quiet={text}
   class:roomy={text === 'piece'}
   class:wraps={simulator}
   class:tabbed={hasTabs && !hasTabRow}
@@ -197,6 +198,19 @@ strong {
   font-weight: 800;
   letter-spacing: -0.02em;
 }
+/* Beside a text, the header recedes. */
+.quiet {
+  --tab-line: transparent;
+  --tool-weight: 450;
+}
+.quiet .name {
+  font-size: 15px;
+}
+.quiet strong {
+  font-family: inherit;
+  font-weight: 650;
+  letter-spacing: 0;
+}
 .tools {
   display: flex;
   flex: none;
@@ -221,7 +235,7 @@ strong {
   background: none;
   color: var(--soft);
   font-size: 14px;
-  font-weight: 550;
+  font-weight: var(--tool-weight, 550);
   line-height: 44px;
   text-decoration: none;
   text-underline-offset: 0.18em;

@@ -188,20 +188,22 @@ input::-webkit-slider-runnable-track {
 input::-webkit-slider-thumb {
   appearance: none;
   width: 14px;
-  height: 24px;
-  margin-top: 2px;
-  border-radius: 3px;
+  height: var(--thumb-height, 24px);
+  margin-top: calc(14.5px - var(--thumb-height, 25px) / 2);
+  border-radius: var(--thumb-radius, 3px);
   background: var(--accent);
+  scale: var(--thumb-scale);
 }
 input::-moz-range-track {
   background: none;
 }
 input::-moz-range-thumb {
   width: 14px;
-  height: 24px;
+  height: var(--thumb-height, 24px);
   border: 0;
-  border-radius: 3px;
+  border-radius: var(--thumb-radius, 3px);
   background: var(--accent);
+  scale: var(--thumb-scale);
   translate: 0 -8px;
 }
 @media (forced-colors: active) {

@@ -28,7 +28,7 @@ function showOther({ currentTarget: menu }: { currentTarget: HTMLSelectElement }
 }
 </script>
 
-<div class="branches dark-band" bind:clientWidth={width}>
+<div class="branches control-band" bind:clientWidth={width}>
   <div class="tabs" role="tablist" aria-label="Runs" tabindex="-1" {onkeydown}>
     {#each tabs as { id } (id)}
       {@const selected = id === player.branchId}

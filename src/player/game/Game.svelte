@@ -165,7 +165,7 @@ onMount(async () => {
         onreturn={guide.returnToWinnable}
       />
 
-      <div class="tray dark-band">
+      <div class="tray control-band">
         {#if host}
           {@render host.score()}
         {:else}

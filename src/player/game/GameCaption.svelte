@@ -79,7 +79,7 @@ const remark = $derived.by(() => {
 {/snippet}
 
 <div class="room">
-  <div class="game-caption dark-band" aria-live={isResult ? 'off' : 'polite'}>
+  <div class="game-caption control-band" aria-live={isResult ? 'off' : 'polite'}>
     {#if isResult}
       <div
         role="group"

@@ -28,7 +28,7 @@ export class DockTools {
 
   constructor(mount: HTMLElement) {
     this.#mount = mount;
-    this.element.className = 'dock-tools dark-band';
+    this.element.className = 'dock-tools control-band';
     this.element.append(this.#more, this.#hide);
     allTools.push(this);
     this.setOpen(false);

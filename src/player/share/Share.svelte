@@ -158,9 +158,9 @@ function choose(destination: Destination): void {
   border-left: 1px solid var(--edge);
 }
 .destinations > [aria-pressed='true'] {
-  background: var(--band);
-  color: var(--on-band);
-  outline-color: var(--on-band);
+  background: var(--lead);
+  color: var(--on-lead);
+  outline-color: var(--on-lead);
 }
 @media (forced-colors: active) {
   .destinations > [aria-pressed='true'] {

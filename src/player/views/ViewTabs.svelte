@@ -39,7 +39,7 @@ button {
   border: 0;
   background: none;
   font-size: var(--tab-font, 15px);
-  font-weight: 550;
+  font-weight: var(--tool-weight, 550);
   outline-offset: -4px;
   cursor: pointer;
 }
@@ -48,7 +48,7 @@ span {
   padding: 1px var(--tab-padding, 12px);
   color: var(--soft);
   line-height: var(--tab-face, 30px);
-  box-shadow: inset 0 -1px var(--rule);
+  box-shadow: inset 0 -1px var(--tab-line, var(--rule));
 }
 button:disabled {
   opacity: 0.45;

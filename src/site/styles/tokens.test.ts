@@ -20,7 +20,7 @@ const tokens = readColours(':root');
 const sheet = new Map([...tokens, ...readColours('.pale-sheet')]);
 // The band has the dark colours in both themes.
 const band = new Map(
-  [...sheet, ...readColours('.dark-band')].map(([name, { dark }]) => [name, { light: dark, dark }]),
+  [...sheet, ...readColours('.control-band')].map(([name, { dark }]) => [name, { light: dark, dark }]),
 );
 
 const GROUNDS = ['paper', 'board', 'card', 'well', 'tint', 'control'];

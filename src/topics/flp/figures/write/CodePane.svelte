@@ -90,7 +90,7 @@ function describeVersion({ text, replacedAt }: Draft['earlier'][number]): string
       <Button class="as-text" onclick={() => restore(displacedText)}>Restore your code</Button>
     {/if}
   </div>
-  <div class="tools dark-band">
+  <div class="tools control-band">
     <Button isMain={!check.report} aria-keyshortcuts="Control+Enter Meta+Enter" onclick={oncheck}>
       Check my protocol
     </Button>

@@ -54,7 +54,7 @@ $effect(() => {
 </script>
 
 <div class="run-controls" class:idle={!hasRun}>
-  <p class="caption" class:dark-band={hasRun} aria-live="polite">
+  <p class="caption" class:control-band={hasRun} aria-live="polite">
     {#if hasRun}
       {run[current]!.caption}
       {#if lineNumbers.length > 0}
@@ -64,11 +64,11 @@ $effect(() => {
   </p>
   {#if hasRun}
     {@const { state, data } = run[current]!}
-    <p class="data dark-band" data-name="data">
+    <p class="data control-band" data-name="data">
       {#if data}<b>p{state.lastProcess}’s me.data:</b> {data}{/if}
     </p>
   {/if}
-  <div class="bar dark-band">
+  <div class="bar control-band">
     <Button aria-disabled={current === 0} onclick={() => ongoto(current - 1)}>
       <Icon name="back" />Back
     </Button>
