@@ -138,7 +138,7 @@ function applyFix(fix: Setup['fix']): void {
 }
 /* In a low window, the caption would cover the settings if they followed the legend. */
 @container (--wide) {
-  :global(.simulator:has(.sql-sessions) > .side > .legend) {
+  :global(.figure.simulator:has(.sql-sessions) > .side > .legend) {
     order: 4;
   }
 }

@@ -57,6 +57,7 @@ input {
 div {
   cursor: ew-resize;
   touch-action: pan-y;
+  -webkit-user-select: none;
   user-select: none;
   pointer-events: auto;
 }
