@@ -20,8 +20,16 @@ const tokens = readColours(':root');
 const sheet = new Map([...tokens, ...readColours('.pale-sheet')]);
 // The band has the dark colours in both themes.
 const band = new Map(
-  [...sheet, ...readColours('.control-band')].map(([name, { dark }]) => [name, { light: dark, dark }]),
+  [...sheet, ...readColours('.control-band:where(:not(.article *))')].map(([name, { dark }]) => [
+    name,
+    { light: dark, dark },
+  ]),
 );
+const besideText = new Map([
+  ...sheet,
+  ...readColours('.article .figure-mount'),
+  ...readColours('.article .pale-sheet'),
+]);
 
 const GROUNDS = ['paper', 'board', 'card', 'well', 'tint', 'control'];
 const findTokens = (pattern: RegExp) => [...tokens.keys()].filter((name) => pattern.test(name));
@@ -59,6 +67,16 @@ test.each([
     sheet,
   ],
   ['texts of the band', 4.5, BAND_TEXT, band],
+  [
+    'texts of a figure beside a text',
+    4.5,
+    [
+      ...TEXT.filter(([name]) => name !== 'on-band'),
+      ...createPairs(['ink', 'soft', 'lead', 'danger-ink'], ['band']),
+      ...createPairs(['accent', ...findTokens(/-ink$/)], ['passage-wash']),
+    ],
+    besideText,
+  ],
 ] as const)('%s contrast with their background by %d to 1', (_, minRatio, pairs, colours) => {
   expect(pairs.length).toBeGreaterThan(5);
   const faint = pairs.flatMap(([name, ground]) =>
