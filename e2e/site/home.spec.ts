@@ -57,15 +57,8 @@ for (const viewport of [
       for (const element of seen) expect(await isWhole(element), String(element)).toBe(true);
       const header = page.locator('.site-head');
       expect(await header.evaluate((e) => e.scrollWidth <= e.clientWidth)).toBe(true);
-      for (const name of [
-        'Course',
-        'Topics',
-        'Simulators',
-        'Slides',
-        'Games',
-        'Diagnose',
-        'Search',
-      ])
+      const inMenu = viewport.width < 720 ? [] : ['Simulators', 'Slides', 'Course'];
+      for (const name of ['Topics', ...inMenu, 'Search'])
         expect(await isWhole(header.getByRole('link', { name })), name).toBe(true);
 
       await figure.waitUntilReady();

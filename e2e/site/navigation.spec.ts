@@ -32,6 +32,7 @@ test('the syllabus records a played figure, resumes after it, and ends in the ne
   await page.locator('[data-page=plug] a').click();
   await new FigureView(page, 'opening').waitUntilReady();
   expect(await loadStored(page)).toBe('place=plug');
+  await expect(page.getByRole('link', { name: 'Course Unit 8, page 1 of 4' })).toBeInViewport();
   await playStory(page, 'opening');
   await expect.poll(() => loadStored(page)).toBe('plug=opening');
 
@@ -105,12 +106,13 @@ test('a piece is read at the end of its run, and a visit does not begin the cour
   await page.goto(getHref('quorums'));
   const figure = new FigureView(page, 'piece');
   await figure.waitUntilReady();
-  await expect(page.getByRole('link', { name: 'Unit 4, page 2 of 6' })).toBeInViewport();
   await figure.root.press('ArrowRight');
   await expect.poll(() => loadStored(page)).toBe('quorums=piece&place=none');
   await figure.root.press('End');
   await expect.poll(() => loadStored(page)).toBe('quorums=piece.end&place=none');
   await expect(nextLink(page)).toHaveAttribute('href', getHref(pageTable.get('quorums')!.next));
+  await page.reload();
+  await expect(page.getByText(/Unit \d/).filter({ visible: true })).toHaveCount(0);
 });
 
 test('without storage the syllabus works, and shows the place of a link', async ({ page }) => {
@@ -128,6 +130,21 @@ test('without storage the syllabus works, and shows the place of a link', async 
 
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
+
+  test('a phone’s header is one row, and its menu opens with the keyboard', async ({ page }) => {
+    await page.setViewportSize({ width: 320, height: 600 });
+    await page.goto('/about/');
+    const header = page.locator('.site-head');
+    expect((await header.boundingBox())!.height).toBeLessThan(50);
+    expect(await header.evaluate((e) => e.scrollWidth <= e.clientWidth)).toBe(true);
+    await header.getByRole('button', { name: 'Menu' }).press('Enter');
+    for (const name of ['Topics', 'Simulators', 'Slides', 'Course', 'Search'])
+      await expect(header.getByRole('link', { name })).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await expect(page).toHaveURL('/simulators/');
+    await expect(page.getByRole('main').locator('[href="/play/"]')).toBeVisible();
+  });
 
   test('the keyboard leads from the home page through a unit to its exercise', async ({ page }) => {
     await page.goto('/');

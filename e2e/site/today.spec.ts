@@ -13,7 +13,6 @@ async function open(page: Page, path = '/today/'): Promise<void> {
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const heading = (page: Page) => page.locator('.today-page header');
 const line = (page: Page) => page.locator('.tray .line');
-const hole = (page: Page) => page.getByRole('navigation', { name: 'Site' }).locator('.to-today');
 const week = (page: Page) => page.getByRole('navigation', { name: 'The week' });
 const position = (page: Page) => page.locator('.board svg.picture').getAttribute('aria-label');
 
@@ -43,7 +42,7 @@ test('Friday: a win fits a small phone, fills the holes, and its link opens the 
   await page.setViewportSize({ width: 390, height: 700 });
   await setDate(page, 25);
   await open(page);
-  await expect(hole(page)).toHaveAccessibleName('Today’s puzzle');
+  await expect(page.locator('html')).not.toHaveAttribute('data-played');
   const unsolved = await position(page);
   await button(page, 'Yes').click();
   for (const call of [
@@ -66,15 +65,14 @@ test('Friday: a win fits a small phone, fills the holes, and its link opens the 
     expect.stringMatching(/ ■$/),
     link,
   ]);
-  await expect(hole(page)).toHaveAccessibleName(/played/);
-  await page.goto('/about/');
-  await expect(hole(page)).toHaveAccessibleName(/played/);
+  await page.goto('/play/');
+  await expect(page.locator('.today-card')).toHaveAccessibleName(/played/);
 
   await setDate(page, 27);
   await open(page, link);
   expect(await position(page)).toBe(unsolved);
   await expect(line(page)).toContainText('First attempt ■');
-  await expect(hole(page)).toHaveAccessibleName('Today’s puzzle');
+  await expect(page.locator('html')).not.toHaveAttribute('data-played');
   await expect(week(page).getByRole('link', { name: 'played' })).toHaveText(/Fri 25/);
   await expect(week(page).locator('.filled')).toBeVisible();
 });
@@ -95,7 +93,7 @@ test('Tuesday: a wrong colour is a try, also without storage', async ({ page }) 
   await pressUntil(page, 'Continue', 'Show me');
   await enter(page, 'propose-3-2');
   await expect(line(page)).toContainText('Paxos: which value?\nSecond attempt □■');
-  await expect(hole(page)).toHaveAccessibleName(/played/);
+  await expect(page.locator('html')).toHaveAttribute('data-played');
 });
 
 test('Tuesday: a wrong colour and a hint count after leaving, and once in two tabs', async ({
@@ -161,7 +159,7 @@ for (const [timezoneId, title, date] of [
     describeThorough(
       'more examples of a feature',
       () => {
-        test('the card, the page and the hole follow the local date', async ({ page }) => {
+        test('the card and the page follow the local date', async ({ page }) => {
           await page.clock.setFixedTime('2026-12-23T10:30Z');
           await page.goto('/');
           const card = page.locator('#beat-the-engine .today-card');
@@ -175,8 +173,8 @@ for (const [timezoneId, title, date] of [
             ([key, value]) => localStorage.setItem(key!, value!),
             [`day 2026-12-${date.match(/\d+/)}`, record],
           );
-          await page.goto('/about/');
-          await expect(hole(page)).toHaveAccessibleName(/played/);
+          await page.goto('/');
+          await expect(card).toHaveAccessibleName(/played/);
         });
       },
       timezoneId === 'Pacific/Kiritimati',
@@ -198,14 +196,9 @@ test('years after the build, past days open and future ones do not', async ({ pa
   await expect(page.locator('.goal')).toBeVisible();
 });
 
-test('the header is two lines at 320 px, and the hole is large enough to press', async ({
-  page,
-}) => {
+test('the page fits a window of 320 px', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 600 });
   await open(page);
-  expect((await page.locator('.site-head').boundingBox())!.height).toBeLessThan(100);
-  const { width, height } = (await hole(page).boundingBox())!;
-  expect(Math.min(width, height)).toBeGreaterThanOrEqual(24);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
 });
 

@@ -4,7 +4,7 @@ export type Progress = Readonly<Record<string, readonly string[]>>;
 /** Entry that marks a page as read. */
 export const END = 'end';
 
-/** Keys in `localStorage`. Progress is stored in the form of its link. */
+/** Keys in `localStorage`. Progress has the form of its link. `ThemeScript.astro` reads the second. */
 const PROGRESS_KEY = 'progress';
 const SYLLABUS_KEY = 'tour';
 const ID = /^[a-z\d-]{1,60}$/;
