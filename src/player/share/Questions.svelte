@@ -42,7 +42,8 @@ async function print() {
       {stops.length === 1
         ? 'One question; tick more frames above to add questions'
         : `${stops.length} questions`}. Each has a QR code and lines to write on. The answers get a
-      page of their own. This browser keeps your questions.
+      page of their own. This browser keeps your questions, but Safari may delete them after seven
+      days without a visit.
     </p>
   </div>
 {:else}
