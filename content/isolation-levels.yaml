@@ -7,8 +7,7 @@ terms:
   "Phantoms": double booking, unique constraint
   "Differences between databases": MySQL, InnoDB, consistent read, locking read
   "In practice": retry, deadlock
-  "Exclusion constraints": tsrange, tstzrange
-  "MariaDB, InnoDB and SQLite": error 1020, two-phase locking
+  "Going further": exclusion constraint, tsrange, tstzrange, MariaDB, SQLite, error 1020, two-phase locking
 
 decisions:
   - topic: Tables

@@ -1,10 +1,15 @@
+import { APPENDIX } from '#site/content/outline.ts';
+import { SourceError } from '#site/content/source-error.ts';
 import { markPassages } from './passages.ts';
 import { labelTableCells } from './tables.ts';
 import {
   createComponent,
   createDiv,
+  createElement,
   getAttribute,
   getBoolean,
+  getPlace,
+  getText,
   isPointer,
   listBlocks,
   listNodes,
@@ -49,11 +54,28 @@ function createBadges(figure: TreeNode): TreeNode[] {
   return hasBadge ? [createComponent('FigureProof', attributes)] : [];
 }
 
+/** Makes the heading of a `<Fold>` the line that opens it. */
+function arrangeFold(fold: TreeNode): void {
+  const [heading, ...text] = listBlocks(fold.children ?? []);
+  if (heading?.tagName !== 'h3')
+    throw new SourceError(getPlace(fold), 'Start a <Fold> with a blank line and a “### Heading”.');
+  fold.children = [createElement('summary', {}, [heading]), ...text];
+}
+
+/** Ends the main story before the appendix, whose heading gets the list of its sections. */
+function insertEnding(blocks: TreeNode[]): void {
+  const appendix = blocks.findIndex(
+    (block) => block.tagName === 'h2' && getText(block) === APPENDIX,
+  );
+  if (appendix >= 0) blocks.splice(appendix + 1, 0, createComponent('AppendixList'));
+  blocks.splice(appendix < 0 ? blocks.length : appendix, 0, createComponent('StoryEnding'));
+}
+
 /**
  * Gives an article the structure that its layout needs. Passages and the blocks that introduce a
  * figure get their attributes. Each figure is wrapped in a `.dock` with its text, which ends with
- * the section of its last passage and its proof badge. The contents precede the first heading.
- * The nodes have the attributes that `expandArticle` adds.
+ * the section of its last passage and its proof badge. The contents precede the first heading,
+ * and the ending follows the main story. The nodes have the attributes that `expandArticle` adds.
  */
 export function arrangeNarrative(nodes: readonly TreeNode[]): TreeNode[] {
   // Imports have to stay at the top level.
@@ -63,8 +85,10 @@ export function arrangeNarrative(nodes: readonly TreeNode[]): TreeNode[] {
   if (firstHeading >= 0) blocks.splice(firstHeading, 0, createComponent('Contents'));
   else if (blocks.some(({ name }) => name === 'Figure'))
     blocks.unshift(createComponent('PresentBar'));
+  insertEnding(blocks);
   const scenes = listScenes(blocks);
   for (const block of blocks) {
+    for (const node of listNodes(block)) if (node.name === 'Fold') arrangeFold(node);
     markPassages(block);
     labelTableCells(block);
   }
@@ -76,7 +100,7 @@ export function arrangeNarrative(nodes: readonly TreeNode[]): TreeNode[] {
   let done = 0;
   for (const [i, { id, figure, last }] of scenes.entries()) {
     const endsSection = (block: TreeNode, index: number): boolean =>
-      index > last && (block.tagName === 'h2' || block.name === 'Contents');
+      index > last && (block.tagName === 'h2' || block.name === 'Contents' || block.name === 'StoryEnding');
     const sectionEnd = blocks.findIndex(endsSection);
     const end = Math.min(
       sectionEnd < 0 ? blocks.length : sectionEnd,

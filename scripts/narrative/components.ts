@@ -35,6 +35,7 @@ export const ARTICLE_COMPONENTS: Components = {
   Figure: ['topic', 'scenario', 'figure', 'id', ...STORY, ...LAYOUT],
   ...SHARED,
   Predict: ['question', 'figureName', ...MARKS, ...TARGET],
+  Fold: [],
   Piece: ['id'],
   Brief: ['you', 'goal', 'moves', 'flaw'],
   Looks: LOOKS,

@@ -25,7 +25,7 @@ function showPlace(): void {
   const section = sections[index];
   section?.link.setAttribute('aria-current', 'location');
   place.textContent = section
-    ? `${index + 1} of ${sections.length} · ${section.heading.textContent.trim()}`
+    ? `${index + 1} of ${sections.length} · ${section.link.firstChild!.textContent!.trim()}`
     : summary;
 }
 

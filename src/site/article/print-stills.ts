@@ -11,5 +11,14 @@ function parseStills(): void {
   }
 }
 
+/** Older browsers cannot show the text of a closed fold by CSS. */
+function openFolds(): void {
+  for (const fold of document.querySelectorAll('.fold:not([open])')) {
+    fold.setAttribute('open', '');
+    window.addEventListener('afterprint', () => fold.removeAttribute('open'), { once: true });
+  }
+}
+
 window.addEventListener('beforeprint', parseStills);
+window.addEventListener('beforeprint', openFolds);
 matchMedia('print').addEventListener('change', parseStills);

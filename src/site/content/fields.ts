@@ -21,9 +21,10 @@ const textSlide = createObject({
   table: v.optional(v.pipe(v.array(v.array(cell)), v.maxLength(7, 'A slide has room for 7 rows'))),
   notes: optionalText,
 });
+const frameName = v.pipe(text, v.regex(/^[\w-]+\/[\w-]+$/, 'Write it as scenario/frame'));
 const marks = createObject({ at: text, keep: optionalText, note: optionalText });
 const figureSlide = createObject({
-  at: v.pipe(text, v.regex(/^[\w-]+\/[\w-]+$/, 'Write it as scenario/frame')),
+  at: frameName,
   title: text,
   text: optionalText,
   from: v.optional(cell),
@@ -69,6 +70,7 @@ const SCHEMA = createObject({
   ending: v.optional(
     createObject({
       lesson: optionalText,
+      picture: v.optional(createObject({ at: frameName, figure: optionalText, caption: text })),
       game: optionalText,
       next: optionalText,
       reason: optionalText,

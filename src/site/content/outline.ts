@@ -13,10 +13,16 @@ interface FigureTag {
 export interface Outline {
   /** Figures in reading order, the opening figure first. */
   readonly figures: readonly FigureTag[];
+  /** Those of the main story. */
+  readonly storyFigures: readonly FigureTag[];
   /** IDs of the linked pieces, by the heading of their section. */
   readonly pieces: Readonly<Record<string, readonly string[]>>;
+  /** Reading time of the main story. */
   readonly minutes: number;
 }
+
+/** Heading before which an article's main story ends. */
+export const APPENDIX = 'Going further';
 
 const WORDS_PER_MINUTE = 220;
 const MINUTES_PER_FIGURE = 1;
@@ -50,10 +56,13 @@ export function parseOutline(body: string): Outline {
     const ids = [...section.matchAll(/<Piece id="([^"]+)"/g)].map(([, id]) => id!);
     return [section.split('\n', 1)[0]!, ids] as const;
   });
+  const story = text.split(new RegExp(`^## +${APPENDIX} *$`, 'm'))[0]!;
+  const storyFigures = listFigures(story);
   return {
     figures,
+    storyFigures,
     pieces: Object.fromEntries(sections),
     // The opening figure is not counted.
-    minutes: estimateMinutes(body.trim(), Math.max(0, figures.length - 1)),
+    minutes: estimateMinutes(story.trim(), Math.max(0, storyFigures.length - 1)),
   };
 }

@@ -20,7 +20,7 @@ function record(id: string): void {
   storeProgress(addReading(loadProgress(), { [page]: [id] }, steps));
 }
 
-/** A page is read at the end of its text. An article also needs one played figure. */
+/** A page is read at its ending. An article also needs one played figure. */
 function recordEnd(): void {
   const hasPlayed = played.size > 0 || !document.querySelector('[data-mount]');
   if (isEndingVisible && (isPiece || hasPlayed)) record(END);

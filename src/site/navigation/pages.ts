@@ -99,7 +99,7 @@ function describeArticle(article: Article, all: readonly Article[]): Page {
     subject,
     words: [data.words, ...Object.values(data.terms)].join(', '),
     simulatorPath: mainOf?.simulator ? getSimulatorPath(mainOf.id) : null,
-    figures: outline.figures.map(({ id }) => id),
+    figures: outline.storyFigures.map(({ id }) => id),
     minutes: outline.minutes,
     lesson: data.ending.lesson ?? null,
     game: data.ending.game ?? null,

@@ -1,5 +1,6 @@
 import { topicListings } from '#catalog/listings.ts';
 import type { Slide, Talk } from '#player/talk/talk.ts';
+import { APPENDIX } from '../content/outline.ts';
 import type { Article } from '../content/parse-articles.ts';
 import { checkName } from '../content/source-error.ts';
 import {
@@ -22,8 +23,6 @@ import {
 type LectureSource = Pick<Article, 'slug' | 'data' | 'locate'>;
 type Groups = readonly (readonly Paragraph[])[];
 
-/** Heading at which an article's main story, and so its lecture, ends. */
-const APPENDIX = 'Going further';
 /** What fits on a slide of text. */
 const MAX_WORDS = 70;
 const MAX_POINTS = 5;
@@ -122,12 +121,13 @@ function createSectionSlides(
   }));
 }
 
-/** Returns the author's summary: the paragraph “In summary”, or else the bold results. */
+/** Returns the author's summary: the paragraph “In summary”, or else the lesson and bold results. */
 function findSummary(sections: readonly Section[], { data }: LectureSource): readonly string[] {
   const texts = sections.flatMap(({ paragraphs }) => paragraphs.map(({ text }) => text));
   const summary = texts.findLast((text) => /^(In summary|To summarize)/.test(text));
-  const results = summary ? splitSentences(summary) : sections.flatMap(({ results }) => results);
-  return results.length > 0 ? fitSentences(results) : [data.ending.lesson ?? data.description];
+  if (summary) return fitSentences(splitSentences(summary));
+  const results = [data.ending.lesson ?? [], ...sections.map(({ results }) => results)].flat();
+  return results.length > 0 ? fitSentences([...new Set(results)]) : [data.description];
 }
 
 /** Creates the last slide, with the selected sources or else the first ones; none without sources. */

@@ -2,6 +2,11 @@
 title: __TITLE_YAML__
 description: The word that people search for, and the surprise, in at most 160 characters.
 subject: streams
+ending:
+  lesson: A buffer absorbs a burst, but not a producer that is always faster.
+  picture:
+    at: uneven/full
+    caption: Once the buffer is full, the producer has to wait.
 order: __order__
 published: __date__
 ---

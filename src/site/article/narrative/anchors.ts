@@ -1,10 +1,20 @@
+import { getPageUrl } from '#player/page-url.ts';
 import { linkedMount } from '../running-figures.ts';
 import type { FigurePlacement } from './figure-placement.ts';
-import { type Scene, twoColumns } from './triggers.ts';
+import { isFolded, type Scene, twoColumns } from './triggers.ts';
 
 /** Opens the folded section that contains an element. */
 export function unfold(element: Element): void {
-  element.closest('.folded-figure')?.setAttribute('open', '');
+  element.closest('.fold, .folded-figure')?.setAttribute('open', '');
+}
+
+/** Opens the fold whose passages are the only ones to describe the scenario of a linked run. */
+function unfoldLinkedRun({ dock }: Scene): void {
+  const scenario = getPageUrl().searchParams.get('scenario');
+  const passages = [...dock.querySelectorAll<HTMLElement>('.passage')].filter(
+    ({ dataset }) => dataset.scenario === scenario,
+  );
+  if (passages[0] && passages.every(isFolded)) unfold(passages[0]);
 }
 
 /** Finds the element that the URL names: by its fragment, or as the figure of a linked run. */
@@ -29,6 +39,7 @@ export function jumpToAnchor(
   const target = findTarget();
   if (target) unfold(target);
   const scene = scenes.find(({ mount }) => mount.contains(target));
+  if (scene) unfoldLinkedRun(scene);
   if (!scene) {
     if (target && target.getBoundingClientRect().top >= 0) placement.uncover(target);
   } else if (!twoColumns.matches) scene.dock.scrollIntoView();

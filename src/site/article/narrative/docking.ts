@@ -1,6 +1,6 @@
 import { LEAST_TEXT_PX } from '#player/layout/dock-fit.ts';
 import { DockedFigure } from '#player/layout/docked-figure.ts';
-import { getReadingLine, isWide, type Scene, twoColumns } from './triggers.ts';
+import { getReadingLine, isFolded, isWide, type Scene, twoColumns } from './triggers.ts';
 import { getWindowHeight } from './window-height.ts';
 
 /** Clearance between a docked figure and an anchor or a focused link. */
@@ -52,6 +52,7 @@ export class Dock {
     const { fits, height, state } = this.#figure.measure(windowHeight);
     this.#stretches = [{ first: place, last: place }];
     for (const passage of dock.querySelectorAll('.passage')) {
+      if (isFolded(passage)) continue;
       const block = passage.closest<HTMLElement>('.dock > *')!;
       const stretch = this.#stretches.at(-1)!;
       if (fits && getBox(block).top - getBox(stretch.last).bottom > windowHeight)

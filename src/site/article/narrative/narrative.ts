@@ -75,6 +75,8 @@ export class Narrative {
     root.addEventListener('click', ({ target }) => this.#onPress(target as Element), true);
     root.addEventListener('focusin', ({ target }) => this.#onFocus(target as Element));
     root.querySelector('.folded-figure')?.addEventListener('toggle', () => this.#onFold());
+    for (const fold of root.querySelectorAll('.dock .fold'))
+      fold.addEventListener('toggle', () => this.#onTextFold(fold));
     onFrameChange((change) => this.#onFrameChange(change));
     if (isOpenedByLink()) this.#onAnchor();
     else this.#follow();
@@ -187,7 +189,7 @@ export class Narrative {
     }
     trigger.scene.mount.classList.toggle('awaited', trigger.isPassage);
     trigger.scene.slot.classList.toggle('asking', this.#leadsToQuestion(trigger));
-    this.#showScene(trigger.scene);
+    this.#showCurrent();
     this.#outlinePassage(trigger.scene.mount.querySelector('.own-run') !== null);
   }
 
@@ -209,9 +211,13 @@ export class Narrative {
     );
   }
 
-  #showScene(scene: Scene): void {
-    const shown = this.#guests.get(scene)?.slot ?? scene.slot;
-    for (const slot of this.#root.querySelectorAll('.figure-slot, .wide-slot'))
+  #showCurrent(): void {
+    const { scene, picture } = this.#current;
+    this.#showSlot(this.#guests.get(scene)?.slot ?? picture ?? scene.slot);
+  }
+
+  #showSlot(shown: HTMLElement): void {
+    for (const slot of this.#root.querySelectorAll('.figure-slot, .wide-slot, .result-slot'))
       slot.classList.toggle('current', slot === shown);
   }
 
@@ -243,7 +249,7 @@ export class Narrative {
       return;
     }
     this.#guests.set(this.#current.scene, guest);
-    this.#showScene(this.#current.scene);
+    this.#showCurrent();
     this.#outlinePassage(true);
   }
 
@@ -260,12 +266,11 @@ export class Narrative {
     if (scene && scene !== this.#current.scene) {
       // A figure takes the focus itself when a clicked control disappears, perhaps after a scroll.
       if (target.matches('.figure')) return;
-      for (const { slot } of this.#guests.values()) slot.classList.remove('current');
-      for (const { slot } of this.#scenes) slot.classList.toggle('current', slot === scene.slot);
+      this.#showSlot(scene.slot);
     } else if (scene) {
       this.#guests.delete(scene);
-      this.#showScene(scene);
-    } else if (!this.#isCovered) this.#showScene(this.#current.scene);
+      this.#showSlot(scene.slot);
+    } else if (!this.#isCovered) this.#showCurrent();
     if (target.matches(':focus-visible'))
       requestAnimationFrame(() => this.#placement.uncover(target));
   }
@@ -277,7 +282,7 @@ export class Narrative {
     if (link?.hash === location.hash) requestAnimationFrame(() => this.#onAnchor());
     if (!link?.closest('.figure')) return;
     link.blur();
-    requestAnimationFrame(() => this.#showScene(this.#current.scene));
+    requestAnimationFrame(() => this.#showCurrent());
   }
 
   #onAnchor(): void {
@@ -300,6 +305,15 @@ export class Narrative {
       this.#follow();
       this.#select(this.#reached);
     } else if (this.#current.scene !== start.scene) this.#select(start);
+  }
+
+  /** The passages of a fold count only while it is open, so the dock's track ends elsewhere. */
+  #onTextFold(fold: Element): void {
+    if (this.#isCovered) return;
+    this.#placement.onFold(this.#scenes.find(({ dock }) => dock.contains(fold))!);
+    const summary = fold.firstElementChild!;
+    if (summary.getBoundingClientRect().top >= 0) this.#placement.uncover(summary);
+    this.#follow();
   }
 
   #onResize(): void {

@@ -22,7 +22,7 @@ export interface Scene {
   readonly covers: Map<string | undefined, number>;
 }
 
-/** Place in the text that selects a figure and its frame: a passage, a heading or a scene's start. */
+/** Place in the text that selects a figure and its frame: a passage, a heading, a scene's start or the ending. */
 export interface Trigger {
   readonly element: HTMLElement;
   readonly scene: Scene;
@@ -32,10 +32,14 @@ export interface Trigger {
   readonly previous?: Trigger | undefined;
   /** For a heading, the passage that it leads to. */
   readonly next?: HTMLElement;
+  /** For the ending, the picture that shows beside the text instead of the figure. */
+  readonly picture?: HTMLElement;
 }
 
 /** Tests whether a piece's first figure is still wide, in its place above the text. */
 export const isWide = ({ slot }: Scene): boolean => slot.matches('.wide-slot');
+
+export const isFolded = (passage: Element): boolean => passage.matches('.fold:not([open]) *');
 
 export const twoColumns = matchMedia(`screen and ${TWO_COLUMNS}`);
 
@@ -64,6 +68,9 @@ export function readRequest(element: HTMLElement, { id }: Scene): FrameRequest {
   const marks = at ? { at, keep, note } : undefined;
   return { figure: id, scenario, frame, show: show as ViewName | undefined, marks };
 }
+
+const precedes = (element: Element, other: Element): boolean =>
+  Boolean(element.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING);
 
 /** Creates a trigger that selects the step before a passage. */
 const createLeadIn = (element: HTMLElement, passage: Trigger): Trigger => ({
@@ -120,10 +127,20 @@ function listSceneTriggers(dock: HTMLElement, narrative: HTMLElement): Trigger[]
   return [opening, { ...opening, element: dock, request }];
 }
 
-export const listTriggers = (narrative: HTMLElement): readonly Trigger[] =>
-  [...narrative.querySelectorAll<HTMLElement>('.dock')].flatMap((dock) =>
+/** Lists all triggers. That of an ending with a picture leaves the figure before it as it is. */
+export function listTriggers(narrative: HTMLElement): readonly Trigger[] {
+  const triggers = [...narrative.querySelectorAll<HTMLElement>('.dock')].flatMap((dock) =>
     listSceneTriggers(dock, narrative),
   );
+  const picture = narrative.querySelector<HTMLElement>('.result-slot');
+  if (!picture) return triggers;
+  const element = picture.closest<HTMLElement>('.ending')!;
+  const index = triggers.findLastIndex((each) => precedes(each.element, element));
+  const last = triggers[index]!;
+  const previous = last.isPassage ? last : undefined;
+  const { scene, request } = last;
+  return triggers.toSpliced(index + 1, 0, { element, scene, request, isPassage: false, previous, picture });
+}
 
 /** In a short text, later triggers would already be above the line at the top of a tall window. */
 function getLineLimit({ dock }: Scene): number {
@@ -135,8 +152,10 @@ function getLineLimit({ dock }: Scene): number {
  * Under a dock, a passage stays current for as long as it is whole. If the figure leaves with that
  * passage, it keeps its scenario until both have left the window.
  */
-function getHandover({ element, scene, previous, next }: Trigger): number {
+function getHandover(trigger: Trigger): number {
+  const { element, scene, previous, next } = trigger;
   if (!previous || scene.cover === 0) return Number.POSITIVE_INFINITY;
+  if (isFolded(previous.element)) return getHandover({ ...trigger, previous: previous.previous });
   const [{ top }, before] = [
     element.getBoundingClientRect(),
     previous.element.getBoundingClientRect(),
@@ -179,8 +198,7 @@ export const findCurrentTrigger = (triggers: readonly Trigger[]): Trigger =>
 /** Finds the last trigger that contains or precedes an element of the text, or else the first. */
 export function findTriggerBefore(triggers: readonly Trigger[], visited: Element): Trigger {
   const isBefore = ({ element, scene }: Trigger): boolean => {
-    const position = element.compareDocumentPosition(visited);
-    if (element !== visited && !(position & Node.DOCUMENT_POSITION_FOLLOWING)) return false;
+    if (element !== visited && !precedes(element, visited)) return false;
     return !isWide(scene) && (element === scene.dock ? scene.start : element).checkVisibility();
   };
   return triggers.findLast(isBefore) ?? triggers[0]!;
