@@ -1,3 +1,4 @@
+import type { Page } from '@playwright/test';
 import { skipPainting } from '../support/painting.ts';
 import { listFaults, openArticle, type Sighting, watchShifts } from '../support/reading-probe.ts';
 import { articles } from '../support/runs.ts';
@@ -19,6 +20,18 @@ const listHeightChanges = (sightings: readonly Sighting[]) =>
     return heights.size > 1 ? [`#${id}: ${[...heights].join(', ')} px`] : [];
   });
 
+/** Expects the ending before any appendix, with its picture and no figure. Keeps the scroll offset. */
+async function expectEnding(page: Page): Promise<void> {
+  await expect(page.locator('#going-further ~ .ending, .narrative ~ .ending')).toHaveCount(0);
+  const offset = await page.evaluate(() => scrollY);
+  await page.locator('.ending').evaluate((ending) => ending.scrollIntoView());
+  await expect(page.locator('.ending .lesson')).toBeInViewport({ ratio: 0.99 });
+  const isBeside = page.viewportSize()!.width > PHONE.width;
+  await expect(page.locator('.ending figure')).toBeInViewport({ ratio: isBeside ? 0.99 : 0.5 });
+  await expect(page.locator('.figure-slot.current, .passage.current')).toHaveCount(0);
+  await page.evaluate((top) => scrollTo(0, top), offset);
+}
+
 for (const path of articles) {
   for (const viewport of [LAPTOP, PHONE, LARGE]) {
     describeThorough(
@@ -30,6 +43,9 @@ for (const path of articles) {
           await page.emulateMedia({ reducedMotion: 'reduce' });
           await openArticle(page, path);
           await skipPainting(page);
+          // `fold.spec.ts` passes a closed fold.
+          for (const fold of await page.locator('.fold').all())
+            await fold.evaluate((element) => element.setAttribute('open', ''));
           const passages = await page
             .locator('.passage:visible')
             .evaluateAll((all) => all.map((passage) => passage.textContent.trim().slice(0, 50)));
@@ -55,6 +71,8 @@ for (const path of articles) {
           expect(await page.locator('.caption [aria-live]').allTextContents()).not.toContainEqual(
             expect.stringMatching(/\S/),
           );
+
+          await test.step('the ending has the picture of the result', () => expectEnding(page));
 
           if (!shouldCheck('more examples of a feature', path === SAMPLED)) return;
           // Backwards, a passage is current from the moment that the next one leaves the line.

@@ -43,6 +43,32 @@ test('a figure stays to the end of the section that has its last passage', () =>
     'Three>second',
     'introduction',
     ['second', 'passage', 'FigureProof'],
+    'StoryEnding',
+  ]);
+});
+
+test('the ending comes between the last figure of the story and the appendix', () => {
+  const blocks = arrange(
+    ...[element('h2', 'One'), passage('opening')],
+    ...[element('h2', 'Going further'), element('h3', 'More'), figure('second')],
+  );
+  expect(blocks.map(outline).slice(1)).toEqual([
+    ['opening', 'Contents', 'One', 'passage', 'FigureProof'],
+    'StoryEnding',
+    'Going further',
+    'AppendixList',
+    'More>second',
+    ['second', 'FigureProof'],
+  ]);
+});
+
+test('a fold opens at its heading, and its passages belong to the figure before it', () => {
+  const fold = { ...component('Fold', {}), children: [element('h3', 'Proof'), passage('opening')] };
+  const [, , dock] = arrange(fold);
+  expect(dock!.children).toContain(fold);
+  expect(fold.children).toMatchObject([
+    { tagName: 'summary', children: [{ tagName: 'h3' }] },
+    { properties: { 'data-figure': 'opening' } },
   ]);
 });
 
@@ -67,6 +93,7 @@ test('a later figure of a section takes over at its introduction, never at a pas
     ['second', 'passage', 'FigureProof'],
     '>third',
     ['third', 'FigureProof'],
+    'StoryEnding',
   ]);
 });
 
@@ -90,6 +117,7 @@ test('the cells of a table with three columns get their headings', () => {
 
 test.each([
   ['two pointers in a paragraph', [element('p', point('opening'), point('opening'))], /2 <Point>s/],
+  ['a fold without a heading', [component('Fold', {})], /###/],
   ['a pointer in a table', [element('table', element('td', point('opening')))], /paragraph/],
 ])('%s fails the build', (_, blocks, message) => {
   expect(() => arrange(...blocks)).toThrow(message);

@@ -100,7 +100,8 @@ export function arrangeNarrative(nodes: readonly TreeNode[]): TreeNode[] {
   let done = 0;
   for (const [i, { id, figure, last }] of scenes.entries()) {
     const endsSection = (block: TreeNode, index: number): boolean =>
-      index > last && (block.tagName === 'h2' || block.name === 'Contents' || block.name === 'StoryEnding');
+      index > last &&
+      (block.tagName === 'h2' || block.name === 'Contents' || block.name === 'StoryEnding');
     const sectionEnd = blocks.findIndex(endsSection);
     const end = Math.min(
       sectionEnd < 0 ? blocks.length : sectionEnd,

@@ -4,7 +4,11 @@ import { prefetchAllowed } from './reader-presence.ts';
  * Parts of an article for which `narrative.css` defers the layout. Those after the text come first:
  * their parent is the whole article, which is cheap to check for repainting while its docks are empty.
  */
-const PARTS = ['.narrative ~ :is(.table, .sources)', '.result-slot figure', '.figure-mount > .figure'];
+const PARTS = [
+  '.narrative ~ :is(.table, .sources)',
+  '.result-slot figure',
+  '.figure-mount > .figure',
+];
 
 const { dataset } = document.documentElement;
 const finish = (): boolean => delete dataset.deferred;

@@ -31,6 +31,15 @@ test.each([
   expect(page).toMatchObject({ subject, tagline: 'A summary.', minutes: 1 });
 });
 
+test('the reading time and the figures of a page are those of its main story', () => {
+  const section = `${'word '.repeat(440)}\n\n<Figure topic="lsm" scenario="store" />\n\n`;
+  const body = `${section}## Two\n\n${section}## Going further\n\n${section}`;
+  expect(createTable({ 'a.mdx': write('', body) }).get('article-a')).toMatchObject({
+    minutes: 5,
+    figures: ['opening', 'figure-store'],
+  });
+});
+
 test('fields mean the same in a data file, and with a byte order mark and CRLF', () => {
   const fields = 'sources:\n  - { title: A, by: B, url: "https://example.org/" }';
   const toWindows = (text: string): string => `\uFEFF${text.replaceAll('\n', '\r\n')}`;
@@ -52,6 +61,10 @@ test.each<[ContentFiles, RegExp]>([
   [{ 'a.mdx': write('subject: lod') }, /a\.mdx:4: .*load/],
   [{ 'a.mdx': write('topic: lms') }, /a\.mdx:4: .*lsm/],
   [{ 'a.mdx': write('published: soon') }, /a\.mdx:4: .*date/],
+  [
+    { 'a.mdx': write('ending:\n  picture: { at: end, caption: A }') },
+    /a\.mdx:5: .*scenario\/frame/,
+  ],
   [{ 'a.mdx': write('ending:\n  next: sag') }, /a\.mdx:5: .*saga/],
   [{ 'a.mdx': write(), 'a.yaml': 'sources:\n  - title: A' }, /a\.yaml:2: .*by/],
   [

@@ -43,6 +43,13 @@ test('an article without edits is a whole lecture', () => {
   ]);
 });
 
+test('a generated summary starts with the lesson', () => {
+  expect(createSlides('ending: { lesson: L. }').at(-1)!.points).toEqual([
+    'L.',
+    expect.stringContaining('one proposer'),
+  ]);
+});
+
 test('a slide has the marks of its pointer, unless it is a question or has its own', () => {
   const html = HTML.replace('vote/stuck/">', 'vote/stuck/" data-at="R1, R2">');
   const marks = { at: 'R1, R2', note: 'splits' };

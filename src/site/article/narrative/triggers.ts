@@ -139,7 +139,14 @@ export function listTriggers(narrative: HTMLElement): readonly Trigger[] {
   const last = triggers[index]!;
   const previous = last.isPassage ? last : undefined;
   const { scene, request } = last;
-  return triggers.toSpliced(index + 1, 0, { element, scene, request, isPassage: false, previous, picture });
+  return triggers.toSpliced(index + 1, 0, {
+    element,
+    scene,
+    request,
+    isPassage: false,
+    previous,
+    picture,
+  });
 }
 
 /** In a short text, later triggers would already be above the line at the top of a tall window. */
