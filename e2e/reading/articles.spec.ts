@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import {
   expectSteadyHeights,
+  expectUncoveredAtRest,
   expectWholeAtFirstSight,
   MAX_HEIGHT_CHANGE_PX,
   SCREENS,
@@ -66,16 +67,16 @@ async function expectFirstScreen(page: Page): Promise<void> {
   const figure = await findOpening(page);
   const problem = page.locator('.narrative > p').first();
   for (const viewport of [LAPTOP, PHONE]) {
-    await page.setViewportSize(viewport);
+    await expectUncoveredAtRest(page, [viewport]);
     await expect(problem).toBeInViewport({ ratio: 0.99 });
-    await expect(figure.button('Step')).toBeInViewport({ ratio: 0.99 });
+    if (viewport === LAPTOP) await expect(figure.button('Step')).toBeInViewport({ ratio: 0.99 });
     await expect(figure.root.locator('.caption')).toBeInViewport({ ratio: 0.99 });
   }
   const leaving = '.narrative a[href^="/embed/"]:not([data-points], [data-guest], [id])';
   await expect(page.locator(leaving)).toHaveCount(0);
 }
 
-/** Expects a story that starts on the first screen, leaves time to read, and keeps the figure's height. */
+/** Expects a story that starts beside its picture, leaves time to read, and keeps the figure's height. */
 async function expectReadableStory(opening: FigureView): Promise<void> {
   const { page } = opening;
   const measureHeight = () => opening.root.evaluate((root: HTMLElement) => root.offsetHeight);
@@ -83,6 +84,7 @@ async function expectReadableStory(opening: FigureView): Promise<void> {
   await page.evaluate(() => window.scrollTo(0, 0));
   for (const { viewport } of SCREENS) {
     await page.setViewportSize(viewport);
+    await opening.storyButton.evaluate((button) => button.scrollIntoView({ block: 'nearest' }));
     await expect(opening.picture).toBeInViewport({ ratio: 0.99 });
     await expect(opening.storyButton).toBeInViewport({ ratio: 0.99 });
     heights.push(await measureHeight());
@@ -114,7 +116,8 @@ for (const path of articles) {
       await page.setViewportSize(SCREENS[0].viewport);
       await page.goto(path);
       await skipPainting(page);
-      await test.step('the first screen has the problem and Step', () => expectFirstScreen(page));
+      await test.step('the first screen has the problem and the question', () =>
+        expectFirstScreen(page));
       await test.step('figures show their controls, labels and state', () =>
         expectWholeAtFirstSight(page));
 

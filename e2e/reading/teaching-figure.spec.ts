@@ -123,13 +123,13 @@ test('a figure grows with the window, and in a low one shrinks if it has to, bef
   await expect.poll(() => getScale(new FigureView(page, 'opening'))).toBe(1);
 });
 
-test('on a phone, Step uncovers the picture and the caption without moving', async ({ page }) => {
+test('on a phone, Step shows the caption under the picture without moving', async ({ page }) => {
   await page.setViewportSize(PHONE);
   await openArticle(page, '/articles/lsm-compaction/');
   const figure = new FigureView(page, 'opening');
   await figure.waitUntilReady();
-  await page.evaluate(() => scrollTo(0, 0));
   const [step, caption] = [figure.button('Step'), figure.root.locator('.caption')];
+  await figure.root.evaluate((root) => root.scrollIntoView({ block: 'end' }));
   const table = figure.root.getByLabel('Legend').getByText('SSTable');
   const expectStepInPlace = async () => {
     const { x, y } = (await step.boundingBox())!;

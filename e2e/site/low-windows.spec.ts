@@ -18,7 +18,11 @@ test('a press or an arrow key uncovers the picture, and Step stays in place', as
   const [step, caption] = [figure.button('Step'), figure.root.locator('> .caption')];
   const measureOverlap = async (): Promise<number> =>
     (await getEdge(figure.picture, 'bottom')) - (await getEdge(caption, 'top'));
-  for (const press of [() => page.keyboard.press('ArrowRight'), () => step.click()]) {
+  // Caption and bar stick from the first action on.
+  await page.keyboard.press('ArrowRight');
+  await expect(step).toBeInViewport({ ratio: 1 });
+  await expect.poll(measureOverlap).toBeLessThan(1);
+  for (const press of [() => page.keyboard.press('ArrowLeft'), () => step.click()]) {
     await page.evaluate(() => scrollTo(0, 0));
     expect(await measureOverlap()).toBeGreaterThan(20);
     const top = await getEdge(step, 'top');
@@ -27,6 +31,32 @@ test('a press or an arrow key uncovers the picture, and Step stays in place', as
     expect(await getEdge(step, 'top')).toBeCloseTo(top, -0.5);
   }
 });
+
+for (const [viewport, part, block] of [
+  [PHONE, 'footer', 'end'],
+  [PHONE, '.stage', 'start'],
+  [LAPTOP, 'footer', 'end'],
+] as const) {
+  test(`the first Step moves the caption to the bar, with ${part} at the edge of ${viewport.width} px`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    const figure = await FigureView.open(page, '/pieces/quorums/', 'piece');
+    const [step, caption] = [figure.button('Step'), figure.root.locator('> .caption')];
+    await figure.root
+      .locator(`> ${part}`)
+      .evaluate((each, block) => each.scrollIntoView({ block }), block);
+    expect(await getEdge(caption, 'top')).toBeLessThan(await getEdge(figure.picture, 'top'));
+    const [box, { height }] = [(await step.boundingBox())!, (await figure.root.boundingBox())!];
+    await page.mouse.click(box.x + 20, box.y + 20);
+    await expect(figure.root.locator('.prompt')).toHaveCount(0);
+    for (const each of [figure.picture, caption])
+      await expect(each).toBeInViewport({ ratio: 0.99 });
+    expect(await getEdge(caption, 'top')).toBeGreaterThan(await getEdge(figure.picture, 'bottom'));
+    expect(await getEdge(step, 'top')).toBeCloseTo(box.y, -0.5);
+    expect((await figure.root.boundingBox())!.height).toBeCloseTo(height, -0.5);
+  });
+}
 
 test('a move in a game brings its caption into view with the board', async ({ page }) => {
   await page.goto('/play/nat/thief/');

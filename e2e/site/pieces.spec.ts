@@ -3,8 +3,8 @@ import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
 import { expectAccessible, expectAccessibleStructure } from '../support/axe.ts';
 import {
-  expectBarWithPicture,
   expectSteadyHeights,
+  expectUncoveredAtRest,
   expectWholeAtFirstSight,
   SCREENS,
 } from '../support/first-sight.ts';
@@ -15,12 +15,12 @@ import { expect, FigureView, simulateReader, sharedPageTest as test } from '../s
 import { expectSteps } from '../support/stepping.ts';
 import { tagPage } from '../support/tags.ts';
 import { shouldCheck } from '../support/thorough.ts';
+import { LAPTOP, PHONE } from '../support/windows.ts';
 
 /** The page of a piece. All its checks share one page load. */
 
 /** Largest distance from the picture to its move buttons on a phone, in CSS pixels. */
 const MAX_MOVES_DISTANCE_PX = 60;
-const PHONE = SCREENS[1].viewport;
 
 /** Lists the parts of the page that are missing or hidden, in one round trip. */
 const findHiddenParts = (page: Page) =>
@@ -53,17 +53,17 @@ for (const piece of pieces) {
     await simulateReader(page);
     await page.waitForSelector('.narrative[data-ready]');
     await expectWholeAtFirstSight(page);
-    await expectBarWithPicture(page, shouldCheck('more window sizes', isSampled));
+    await expectUncoveredAtRest(page, [LAPTOP, PHONE]);
     await page.waitForFunction(() => document.getElementById('piece')!.dataset.ready);
     const figure = new FigureView(page, 'piece');
     for (const { viewport } of SCREENS) {
       await page.setViewportSize(viewport);
-      await expect(figure.picture).toBeInViewport({ ratio: 0.99 });
       const label = `${id} at ${viewport.width} px`;
       // `kinds.spec.ts` scans the figures, and `static-html.spec.ts` every page's headings and links.
       if (shouldCheck('more accessibility scans', piece === pieces[0]))
         await expectAccessible(page, label);
-      else if (viewport === PHONE && isSampled) await expectAccessibleStructure(page, label);
+      else if (viewport === SCREENS[1].viewport && isSampled)
+        await expectAccessibleStructure(page, label);
       await skipPainting(page);
       await expectSteadyHeights(page, [viewport]);
     }

@@ -118,11 +118,11 @@ export async function expectWholeAtFirstSight(page: Page): Promise<void> {
 const SMALL_VIEWPORTS = [SCREENS[1].viewport, { width: 640, height: 360 }];
 
 /**
- * Expects the page's first figure to show its question and Step on a phone's first screen, and in
+ * Expects a simulator to show its caption and Step on a phone's first screen, and in
  * the small windows as long as its picture is at the top.
  */
-export async function expectBarWithPicture(page: Page, hasZoom = true): Promise<void> {
-  for (const viewport of hasZoom ? SMALL_VIEWPORTS : SMALL_VIEWPORTS.slice(0, 1)) {
+export async function expectBarWithPicture(page: Page): Promise<void> {
+  for (const viewport of SMALL_VIEWPORTS) {
     await resize(page, viewport);
     const first = page.locator('section.figure').first();
     const hidden = await first.evaluate((figure, isPhone) => {
@@ -142,6 +142,40 @@ export async function expectBarWithPicture(page: Page, hasZoom = true): Promise<
       return found;
     }, viewport === SMALL_VIEWPORTS[0]);
     expect.soft(hidden, `hidden at ${viewport.width} px`).toEqual([]);
+  }
+}
+
+/**
+ * Expects nothing to cover the first picture of an article or piece before the reader has acted. It
+ * is whole after a short scroll, and has its question above it unless Step is on the first screen.
+ */
+export async function expectUncoveredAtRest(
+  page: Page,
+  viewports: readonly ViewportSize[],
+): Promise<void> {
+  for (const viewport of viewports) {
+    await resize(page, viewport);
+    const first = page.locator('section.figure').first();
+    const faults = await first.evaluate((figure) => {
+      const getBox = (selector: string) => figure.querySelector(selector)?.getBoundingClientRect();
+      const isOverPicture = (part: string): boolean => {
+        const [box, { top, bottom }] = [getBox(part), getBox('.picture')!];
+        return box !== undefined && box.top < bottom - 1 && box.bottom > top + 1;
+      };
+      const listCovering = () => ['.caption', '.transport'].filter(isOverPicture);
+      scrollTo(0, 0);
+      const found = listCovering();
+      const isAbove = getBox('.caption')!.bottom <= getBox('.picture')!.top + 1;
+      if (!isAbove && (getBox('.transport') ?? getBox('.caption')!).bottom > innerHeight + 1)
+        found.push('the question is below the picture');
+      scrollBy(0, Math.max(0, getBox('.picture')!.bottom - innerHeight));
+      found.push(...listCovering());
+      if (getBox('.picture')!.top < 0) found.push('the picture is higher than the window');
+      if (scrollY > 0.6 * innerHeight) found.push('the picture is far down');
+      scrollTo(0, 0);
+      return found;
+    });
+    expect.soft(faults, `the picture at rest, at ${viewport.width} px`).toEqual([]);
   }
 }
 

@@ -116,7 +116,8 @@ $effect(() => {
   align-items: center;
   padding: 9px var(--inset) 3px;
   /* The gap is a border, since a teaching figure needs the margin to place the band. */
-  border-top: var(--gap-above, 6px) solid transparent;
+  border: solid transparent;
+  border-width: var(--gap-above, 6px) 0 0;
   background-clip: padding-box;
 }
 @media (forced-colors: active) {

@@ -6,6 +6,7 @@ import { loadAssistance } from '../load-assistance.ts';
 import { pauseWhileHidden } from '../pause-while-hidden.ts';
 import type { FigureState } from './figure-state.svelte.ts';
 import { hasSavedRun, restoreFromHistory } from './follow-run.svelte.ts';
+import { moveCaptionOnAction } from './move-caption.ts';
 import { uncoverAfterPresses } from './uncover-after-presses.ts';
 
 /** Inputs of a figure that come from its page. */
@@ -27,7 +28,9 @@ export function connectFigure(figure: FigureState, page: PageConnection): () => 
   const pagePlayer = figure.isAlone || root.closest('.piece .figure-place') ? player : undefined;
   const stopAssisting = loadAssistance({ root, pagePlayer }, initialized);
   const stopUncovering = uncoverAfterPresses(root);
+  const stopMoving = moveCaptionOnAction(root);
   return () => {
+    stopMoving();
     stopUncovering();
     stopAssisting();
     stopRequests();

@@ -1,7 +1,5 @@
 import { on } from 'svelte/events';
-import { keepClear } from '../layout/keep-clear.ts';
-
-const getOrder = (part: Element): number => Number(getComputedStyle(part).order);
+import { getOrder, keepClear } from '../layout/keep-clear.ts';
 
 /** Lists those of a figure's parts that its caption can cover, because they are above it. */
 function listAboveCaption(root: HTMLElement, selector: string): readonly Element[] {

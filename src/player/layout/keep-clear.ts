@@ -1,6 +1,7 @@
 import { TWO_COLUMNS } from './breakpoints.ts';
 
 const getBox = (element: Element): DOMRect => element.getBoundingClientRect();
+export const getOrder = (part: Element): number => Number(getComputedStyle(part).order);
 
 /** Returns what scrolls a figure's picture; `null` if the figure stays while its text scrolls. */
 function getScroller(root: Element): Element | Window | null {
@@ -14,9 +15,16 @@ function getScroller(root: Element): Element | Window | null {
  * top of the picture stays in view, unless `needed` would then remain covered.
  */
 export function keepClear(root: Element, parts: readonly Element[], needed?: Element | null): void {
-  const band = [...root.querySelectorAll(':scope > :is(.caption, footer, .foot)')].map(getBox);
-  const getOverlap = (part: Element): number => getBox(part).bottom - band[0]!.top;
-  const wanted = Math.max(...parts.map(getOverlap), band.at(-1)!.bottom - innerHeight);
+  const band = [...root.querySelectorAll(':scope > :is(.caption, footer, .foot)')]
+    // A question above the picture covers nothing.
+    .filter((part) => getOrder(part) >= 0 && getBox(part).height > 0)
+    .map(getBox);
+  const edge = Math.min(...band.map(({ top }) => top));
+  const getOverlap = (part: Element): number => getBox(part).bottom - edge;
+  const wanted = Math.max(
+    ...parts.map(getOverlap),
+    ...band.map(({ bottom }) => bottom - innerHeight),
+  );
   const allowed = Math.min(wanted, getBox(root.querySelector(':scope > .stage')!).top);
   const top = Math.max(allowed, needed ? getOverlap(needed) : 0);
   if (top >= 1) getScroller(root)?.scrollBy({ top, behavior: 'instant' });
