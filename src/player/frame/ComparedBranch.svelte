@@ -9,7 +9,7 @@ import StageFrame from '../StageFrame.svelte';
 import { provideStage, type StageSource } from '../stage-context.ts';
 import type { LoadedView } from '../views/view.ts';
 import BranchMenu from './BranchMenu.svelte';
-import { describeDifference, getBranchName } from './branch-title.ts';
+import { describeDifference, nameBranches } from './branch-title.ts';
 import { listDifferingFacts } from './differing-facts.ts';
 import type { FigureState } from './figure-state.svelte.ts';
 import { fitComparison } from './fit-comparison.ts';
@@ -89,7 +89,9 @@ function repeatRun(): void {
 function getOptionTitle(option: Branch): string {
   const title = getTitle(option);
   if (comparableBranches.filter((each) => getTitle(each) === title).length === 1) return title;
-  return `${title} · ${getBranchName(player.timeline, option)}`;
+  const parts = nameBranches(player.timeline).get(option.id)?.parts ?? [option.title];
+  const rest = parts.filter((part) => part !== title).join(', ');
+  return rest ? `${title} · ${rest}` : title;
 }
 
 /** Under other settings the same events take more or fewer frames, so the outcomes are compared. */

@@ -272,6 +272,11 @@ describePicture(() => describePanels(panels));
   font-size: clamp(12px, 2.5cqw, 13px);
   font-weight: 650;
   line-height: 14px;
+
+  /* The badge has its place. */
+  @container (width < 260px) {
+    display: none;
+  }
 }
 .hint {
   position: absolute;

@@ -140,7 +140,7 @@ export function switchStrategy(base: SimConfig, config: SimConfig): SimConfig {
 export function nameTypedRun(base: SimConfig, config: SimConfig): string | undefined {
   const countNames = ({ keyNames = [], valueNames = [] }: SimConfig): number =>
     keyNames.length + valueNames.length;
-  return countNames(config) > countNames(base) ? 'Your list' : undefined;
+  return countNames(config) > countNames(base) ? 'Your data' : undefined;
 }
 
 export function describeSettings(base: SimConfig, config: SimConfig): readonly string[] {

@@ -141,7 +141,7 @@ test.each(['empty-ratio-4', 'three-segments'])('a list in %s names its tab and i
   const typist = new Typist(id);
   const { player } = typist;
   typist.type('owl=1 elk=2');
-  expect(getBranchName(player.timeline, player.branch)).toMatch(/^Your list/);
+  expect(getBranchName(player.timeline, player.branch)).toMatch(/^Your data/);
   typist.configure({ level0Trigger: 5 });
   const run = {
     player,
@@ -150,7 +150,7 @@ test.each(['empty-ratio-4', 'three-segments'])('a list in %s names its tab and i
     stops: [0],
     getEmbedParameters: () => '',
   };
-  expect(createTalkItems(run as unknown as SharedRun)[0]!.title).toBe('LSM: Your list');
+  expect(createTalkItems(run as unknown as SharedRun)[0]!.title).toBe('LSM: Your data');
 });
 
 test('the costs count the SSTables that the gets since the last write have read', () => {
@@ -257,7 +257,7 @@ describe('a new name', () => {
     const typist = new Typist();
     typist.type('zebra=striped ant=small ?zebra');
     const { timeline, branch, frames, frame } = typist.player;
-    expect(branch.title).toBe('Your list');
+    expect(branch.title).toBe('Your data');
     expect(nameBranches(timeline).get(branch.id)!.details).toContain('zebra');
     const notes = JSON.stringify(algorithm.read(frames.at(-2)!.state, frame));
     expect(notes).toMatch(/key zebra.*found striped/);
