@@ -180,6 +180,8 @@ test('a setting that prevents an action says so, and is compared with the failur
     await page.reload();
     await expect(figure.tabs).toHaveCount(3);
     await figure.expectFrame(2);
+    await expect(figure.root.locator('.compared-caption')).toContainText('Violation');
+    await figure.press('Compare');
   });
 
   await test.step('Undo still works after a reload', async () => {

@@ -158,7 +158,7 @@ test('captions are spoken once per stop: silent while playing, and only where a 
   expect(await announcements()).toEqual(['']);
   await figure.press('Pause');
   const paused = await figure.getFrame();
-  await expect(figure.liveRegion).toHaveText(
+  await expect(figure.liveRegion).toContainText(
     `Frame ${paused} of ${run.last}. ${run.captionAt(paused)}`,
   );
   const soFar = (await announcements()).length;

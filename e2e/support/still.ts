@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import sharp from 'sharp';
 import { downloadFile } from './downloads.ts';
+import { chooseDestination } from './embed-panel.ts';
 import { restorePainting } from './painting.ts';
 import { expect, type FigureView } from './site.ts';
 
@@ -39,6 +40,19 @@ async function measureDifference(first: Buffer, second: Buffer): Promise<number>
   return least;
 }
 
+/** Cuts off a title of one line, and the band with the caption. */
+async function removeWords(png: Buffer): Promise<Buffer> {
+  const { data, info } = await sharp(png).greyscale().raw().toBuffer({ resolveWithObject: true });
+  const { width, height } = info;
+  const rows = Array.from({ length: height }, (_, y) => data.subarray(y * width, (y + 1) * width));
+  const isGround = (value: number) => Math.abs(value - data[0]!) < 8;
+  const title = rows.findIndex((row) => !row.every(isGround));
+  const top = rows.findIndex((row, y) => y > title && row.every(isGround));
+  const bottom = rows.findLastIndex((row) => isGround(row[0]!));
+  const picture = { left: 0, top, width, height: bottom - top };
+  return sharp(png).extract(picture).png({ compressionLevel: 0 }).toBuffer();
+}
+
 async function captureStage(figure: FigureView): Promise<Buffer> {
   await restorePainting(figure.page);
   await figure.page.addStyleTag({ content: STAGE_ALONE });
@@ -49,7 +63,9 @@ async function captureStage(figure: FigureView): Promise<Buffer> {
 export async function expectStillLikeScreen(figure: FigureView, path: string): Promise<void> {
   const screen = await captureStage(figure);
   await figure.press('Embed');
-  const still = readFileSync(await downloadFile(figure, 'PNG'));
+  await chooseDestination(figure, 'A file');
+  await figure.root.getByLabel('Title', { exact: true }).fill('Title');
+  const still = await removeWords(readFileSync(await downloadFile(figure, 'PNG')));
   const reducedStill = await reduce(still);
   const isLikeStill = async (image: Buffer) =>
     (await measureDifference(await reduce(image), reducedStill)) < MAX_DIFFERENT_SHARE;
