@@ -192,10 +192,10 @@ test('each embed page and each article links to its oEmbed file', () => {
   expect(unlinked).toEqual([]);
 });
 
-test('the course has a dot for each figure of a page', () => {
+test('the course has a dot for each figure of a main story', () => {
   for (const { href, figures } of pageTable.values()) {
-    const html = readWithoutStills(href);
-    const ids = [...html.matchAll(/<section[^>]* class="figure[ "][^>]*>/g)].map(
+    const story = readWithoutStills(href).split('id="what-next"')[0]!;
+    const ids = [...story.matchAll(/<section[^>]* class="figure[ "][^>]*>/g)].map(
       ([tag]) => / id="([^"]+)"/.exec(tag)![1],
     );
     expect(ids, href).toEqual(figures);
