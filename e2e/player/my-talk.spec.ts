@@ -153,13 +153,14 @@ test('a talk from two topics runs from one file, and markup in it stays text', a
   });
   expect(problems).toEqual([]);
 
-  await test.step('no file shows an address on localhost', async () => {
+  await test.step('no slide shows an address on localhost', async () => {
     await openSample(page, { ...SAMPLE_TALK, slides: SAMPLE_TALK.slides.toSpliced(1, 2) });
     await press(page, 'Replace my talk');
     const zip = await JSZip.loadAsync(readFileSync(await download(page, 'Download PowerPoint')));
     await laptop.goto(`${pathToFileURL(await download(page, 'Download HTML'))}#2`);
     await expect(laptop.getByRole('listitem').getByText('always works')).toBeVisible();
-    await expect(laptop.getByText('localhost')).toHaveCount(0);
+    // The speaker's closed menu names the site on which the talk can be edited.
+    await expect(laptop.getByText('localhost').filter({ visible: true })).toHaveCount(0);
     expect(await zip.file('ppt/slides/slide2.xml')!.async('text')).not.toContain('localhost');
   });
   await laptop.close();

@@ -18,6 +18,7 @@ const CONTAINERS = 'figure figure-mount embed teaching stage picture panel gone'
 const MADE_BY_PAGES = [
   'src/site/article/Figure.astro: figure-mount',
   'src/site/article/Poster.astro: stage',
+  'src/site/article/ResultPicture.astro: stage',
   'src/site/article/guests.ts: figure-mount',
   'src/site/campaign/CampaignLevel.svelte: figure-mount',
   'src/site/layouts/Embed.astro: embed',

@@ -120,7 +120,6 @@ async function operateControl(
       ({ value, disabled, options }) => value !== undefined && !disabled && options.length > 1,
     ),
   );
-  // FLP fetches the stage of some protocols in the browser.
   if (!control) return 'no control';
   const [value, text] = pick(control.options.filter(([each]) => each !== control.value));
   await control.onchange(value);
@@ -136,9 +135,11 @@ test.each(configurable)(
     vi.useRealTimers();
     const { simulator } = topics.find((each) => each.id === id)!;
     const { spec } = await findFigure(id, simulator!.figure, presets[0]!.id);
+    // A default run has few seeds, which must not all go to presets without settings.
+    const starts = presets.toSorted((a, b) => Number(!a.configSchema) - Number(!b.configSchema));
     let compared = 0;
     for (let seed = 1; seed <= scaleRuns(30); seed += 1) {
-      const figure = openFigure(presets, presets[seed % presets.length]);
+      const figure = openFigure(presets, starts[seed % starts.length]);
       const { player } = figure;
       const reader = createReader(figure, seed);
       for (let i = 0; i < 4; i += 1) {
