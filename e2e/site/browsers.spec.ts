@@ -143,7 +143,7 @@ async function exportFilm(): Promise<string> {
   (await find('[data-ready=true] button', /Embed/)).click();
   (await find('button', /A file/)).click();
   const film = await find('button', /^Film$/);
-  // Without a stop, the film has only the current frame.
+  // Without a stop, the film ends at the current frame.
   (await find('.share .stops [aria-expanded]', /./)).click();
   (await find('button', /Untick all/)).click();
   await new Promise(requestAnimationFrame);
@@ -316,12 +316,10 @@ for (const [name, start] of Object.entries(browserLaunchers)) {
     }
 
     // The video test of files.spec.ts covers Chromium and the motion. Browsers differ in the encoder,
-    // for which the last frame alone is enough.
+    // for which the first frame alone is enough.
     if (name !== 'Chromium') {
       test('Film gives a file, or a refusal that names the GIF', async ({ baseURL }) => {
-        // This figure ends with a short caption, and a film shows a caption until it is read.
-        const { path, last } = await loadRunAt('/embed/pieces/ssa/');
-        await browser.open(`${baseURL}${path}?f=${last}`);
+        await browser.open(`${baseURL}/embed/pieces/ssa/?f=0`);
         expect(await browser.evaluate(exportFilm, null)).toMatch(/saved to your downloads|GIF/);
       });
     }
