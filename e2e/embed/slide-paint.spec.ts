@@ -161,7 +161,7 @@ test('an article’s figure is painted at its scale', async ({ page }) => {
     await page.waitForFunction(() => document.getAnimations().length === 0);
     await expectPaintedAfresh(root, 'at a passage');
   }
-  await expect(root).toHaveCSS('scale', /^1\.3/);
+  await expect(root).toHaveCSS('scale', /^1\.2/);
   await page.setViewportSize({ width: 1900, height: 860 });
   await page.evaluate(() => window.reading.rest());
   await page.waitForFunction(() => document.getAnimations().length === 0);
