@@ -69,6 +69,7 @@ export const MODULES = {
     'player/frame/saved-figure.ts',
     'player/game/',
     'player/job.',
+    'player/layout/dock-fit.ts',
     'player/legend/',
     'player/load-failure.ts',
     'player/marks/contrast.ts',
@@ -92,13 +93,23 @@ export const MODULES = {
     'player/views/ViewStage.svelte',
     'player/views/algorithm/',
     'player/views/load-view.ts',
+    'player/views/open-question.ts',
+    'player/views/take-place.ts',
     'player/views/timeline/',
   ],
   /** Few figures search. Like `rules`, this module would otherwise end up in one topic's script. */
   explore: ['core/search/explore.ts'],
-  /** Large engines that their article's first figure does not need. */
+  /** Large engines that their simulator and their article's first figure do not need. */
   laterEngines: [
+    'topics/crdt/engine/fast/',
+    'topics/crdt/engine/replay/',
+    'topics/crdt/engine/trace/',
     'topics/flp/engine/lemmas/',
+    'topics/isolation/engine/anomaly-game/',
+    'topics/isolation/engine/describe-anomaly.ts',
+    'topics/isolation/engine/exploration/',
+    'topics/isolation/engine/formal/',
+    'topics/isolation/engine/models/',
     'topics/lsm/engine/fast/',
     'topics/lsm/engine/large-store/',
     'topics/lsm/engine/others/',
@@ -114,10 +125,9 @@ export const MODULES = {
     'topics/raft/engine/etcd/',
     'topics/raft/engine/status/',
   ],
-  /** Figures of tables and consoles draw none of these. */
-  shapes: ['Block', 'Door', 'Hat', 'Machine', 'Packet', 'Tile', 'Value'].map(
-    (name) => `drawing/${name}.svelte`,
-  ),
+  /** Figures of tables and consoles draw none of these, and many others only machines. */
+  machines: ['drawing/Hat.svelte', 'drawing/Machine.svelte'],
+  shapes: ['Block', 'Door', 'Packet', 'Tile', 'Value'].map((name) => `drawing/${name}.svelte`),
 } as const;
 
 const isIn = (id: string, group: keyof typeof MODULES): boolean =>
@@ -147,6 +157,7 @@ export const CHUNK_GROUPS: CodeSplittingGroup[] = [
     priority: 1,
   },
   { name: 'explore', test: (id) => isIn(id, 'explore') },
+  { name: 'machines', test: (id) => isIn(id, 'machines') },
   { name: 'shapes', test: (id) => isIn(id, 'shapes') },
   { name: getTopicChunk, minShareCount: 3 },
 ];
