@@ -81,6 +81,8 @@ export function installMotionProbe(): void {
         const text = element.textContent!.trim();
         // Numbers and single letters do not identify an element.
         if (!/\p{L}{3}/u.test(text) || !isDrawn(element)) continue;
+        // A legend makes room for an entry when a frame first draws it.
+        if (element.closest('[aria-label=Legend]')) continue;
         const isAmbiguous = boxes.has(text) || element.closest('[data-shared-id]') !== null;
         boxes.set(text, isAmbiguous ? null : getBox(element));
       }
