@@ -4,7 +4,8 @@ type FigureDragEvent = DragEvent & { readonly currentTarget: HTMLElement };
 
 /** Finds the part of a figure that accepts files: a paste field, or controls with a file input. */
 const findDropTarget = (figure: HTMLElement): Element | null =>
-  figure.querySelector('.paste-field') ?? figure.querySelector('.figure-controls:has([type=file])');
+  figure.querySelector('.paste-field, textarea.paste') ??
+  figure.querySelector('.figure-controls:has([type=file])');
 
 const hasFiles = ({ dataTransfer }: DragEvent): boolean =>
   dataTransfer?.types.includes('Files') ?? false;
