@@ -157,6 +157,8 @@ test('on a phone the field precedes the caption, and state and presets follow th
 }) => {
   await page.setViewportSize(PHONE);
   const figure = await FigureView.open(page, PIECE, 'piece');
+  // Until the first action, the question stands above the picture.
+  await figure.root.press('Home');
   await figure.picture.evaluate((picture) => picture.scrollIntoView());
   const parts = [
     figure.picture,

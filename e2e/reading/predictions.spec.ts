@@ -90,9 +90,9 @@ test('the text that the figure has not reached is muted, or masked after a quest
   });
 
   await test.step('prose follows the browser’s font size', async () => {
-    await expect(passage).toHaveCSS('font-size', '18px');
+    await expect(passage).toHaveCSS('font-size', '17px');
     await page.addStyleTag({ content: 'html { font-size: 20px }' });
-    await expect(passage).toHaveCSS('font-size', '22.5px');
+    await expect(passage).toHaveCSS('font-size', '21.25px');
   });
 });
 

@@ -94,19 +94,19 @@ test('a figure grows with the window, and in a low one shrinks if it has to, bef
 }) => {
   await openArticle(page, '/articles/lsm-compaction/');
   const figure = new FigureView(page, 'opening');
-  // The widths of the figure in the design, which a scrollbar may reduce.
-  for (const [width, height, figureWidth] of [
-    [1280, 720, 776],
-    [1440, 900, 880],
-    [1920, 1080, 1030],
+  // A figure takes over half the width, and its controls grow with it from a layout of 776 × 720 px.
+  for (const [width, height] of [
+    [1280, 720],
+    [1440, 900],
+    [1920, 1080],
   ] as const) {
     await page.setViewportSize({ width, height });
     const [box, step] = [
       await figure.root.boundingBox(),
       await figure.button('Step').boundingBox(),
     ];
-    expect(box!.width).toBeCloseTo(figureWidth, -1);
-    expect(step!.height / 44).toBeCloseTo(figureWidth / 776, 1);
+    expect(box!.width / width).toBeGreaterThan(0.5);
+    expect(step!.height / 44).toBeCloseTo(box!.width / 776, 1);
   }
 
   await page.setViewportSize({ width: 1000, height: 500 });

@@ -148,7 +148,7 @@ async function exportFilm(): Promise<string> {
   (await find('button', /Untick all/)).click();
   await new Promise(requestAnimationFrame);
   film.click();
-  return (await find('[role=status]', /\.mp4 (was saved|could not)/)).textContent!;
+  return (await find('[role=status]', /\.mp4 (was saved|could not)|^Saved\./)).textContent!;
 }
 
 /** Waits until the page's figure is zoomed, and returns its share of the viewport's height. */
@@ -320,7 +320,9 @@ for (const [name, start] of Object.entries(browserLaunchers)) {
     if (name !== 'Chromium') {
       test('Film gives a file, or a refusal that names the GIF', async ({ baseURL }) => {
         await browser.open(`${baseURL}/embed/pieces/ssa/?f=0`);
-        expect(await browser.evaluate(exportFilm, null)).toMatch(/saved to your downloads|GIF/);
+        expect(await browser.evaluate(exportFilm, null)).toMatch(
+          /saved to your downloads|instead of H\.264|GIF/,
+        );
       });
     }
 

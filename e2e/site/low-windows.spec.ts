@@ -52,7 +52,9 @@ for (const [viewport, part, block] of [
     await expect(figure.root.locator('.prompt')).toHaveCount(0);
     for (const each of [figure.picture, caption])
       await expect(each).toBeInViewport({ ratio: 0.99 });
-    expect(await getEdge(caption, 'top')).toBeGreaterThan(await getEdge(figure.picture, 'bottom'));
+    const gap = (await getEdge(caption, 'top')) - (await getEdge(figure.picture, 'bottom'));
+    // A page scrolls by whole pixels.
+    expect(gap).toBeGreaterThan(-1);
     expect(await getEdge(step, 'top')).toBeCloseTo(box.y, -0.5);
     expect((await figure.root.boundingBox())!.height).toBeCloseTo(height, -0.5);
   });

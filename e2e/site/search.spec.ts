@@ -47,7 +47,7 @@ test('results are definitions, the exact title, other pages, and at most four fi
     /^(term )+pieces (articles )*(pieces )*(articles )*embed( embed){0,3}$/,
   );
   await page.goto('/search/#q=tombstone');
-  await page.locator('.places a[href*="causal-trees"]', { hasText: /^Going further/ }).click();
+  await page.locator('.places a[href*="causal-trees"]', { hasText: /^Tombstones/ }).click();
   await expect(page).toHaveURL(/causal-trees-vs-fugue\/#/);
 });
 

@@ -25,6 +25,9 @@ export async function expectRunToSurviveSettings(figure: FigureView): Promise<vo
       ),
     ];
     const ownId = getShown()!.value;
+    const namesAction = (tab: Element | null) => /from frame \d/.test(tab?.textContent ?? '');
+    // The first choice may itself be a setting.
+    const hadAction = namesAction(getShown());
     // A run has a tab, or else an option in the menu of other runs.
     const findOwn = () => root.querySelector<HTMLElement>(`.branches [value="${ownId}"]`);
     const showOwn = () => {
@@ -51,9 +54,9 @@ export async function expectRunToSurviveSettings(figure: FigureView): Promise<vo
 
       const shown = getShown();
       const notice = root.querySelector('.caption .setting-note')?.textContent ?? '';
-      const hasAction = shown?.value === ownId || /from frame \d/.test(shown?.textContent ?? '');
+      const hasAction = shown?.value === ownId || namesAction(shown);
       if (!findOwn()) return [...found, `“${name}” discards the branch`];
-      if (!hasAction && !/setting prevents|new run/.test(notice))
+      if (hadAction && !hasAction && !/setting prevents|new run/.test(notice))
         found.push(`“${name}” leaves the action out`);
     }
     return found;

@@ -13,12 +13,12 @@ test.describe('a reader’s pair of concurrent edits', () => {
     await figure.press('Merge your edits');
     await goToEnd(figure);
     await expect(figure.caption).toHaveText(mentions('“iced the”'));
-    // Other edits keep the step of the merge, and share the branch of the first ones.
+    // Other edits keep the step of the merge, and the watched ones stay for Compare.
     await figure.press('Back');
     await figure.root.getByRole('textbox', { name: 'Ada' }).fill('hot tea');
     await figure.press('Merge your edits');
     await figure.expectFrame(4);
-    await expect(figure.tabs).toHaveCount(2);
+    await expect(figure.tabs).toHaveCount(3);
   });
 
   test('travels with a link, and an impossible history is refused', async ({ page }) => {

@@ -38,12 +38,16 @@ test.describe('the network', () => {
       await locateNatMenu(figure, 'A').selectOption('restricted-cone');
       await goToEnd(figure);
       await expect(figure.caption).toContainText('peer-reflexive');
-      // Successive settings share a branch, which can be set beside the original run.
-      await expect(figure.tabs).toHaveText(['Original run', mentions('A', 'restricted cone')]);
+      // The watched run stays, and is set beside the new one.
+      await expect(figure.tabs).toHaveText([
+        'Original run',
+        mentions('B', 'symmetric'),
+        mentions('A', 'restricted cone'),
+      ]);
       await figure.press('Compare');
-      await expect(figure.root.locator('.headings')).toContainText('B behind: symmetric');
+      await expect(figure.root.locator('.headings')).toContainText('A behind: restricted cone');
       await locateNatMenu(figure, 'A').selectOption('port-restricted-cone');
-      await expect(figure.tabs).toHaveCount(2);
+      await expect(figure.tabs).toHaveCount(3);
       await expect(figure.tabs.nth(1)).toHaveAttribute('aria-selected', 'true');
     });
 
