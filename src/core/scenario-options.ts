@@ -49,6 +49,11 @@ export interface ScenarioSettings<Config, State, Action, Event> {
    * leaves the earlier run open for Compare.
    */
   isLiveSetting?(action: Action): boolean;
+  /**
+   * Present in a live scenario (`live.ts`). Returns the configuration of the run that takes over once
+   * this one can take no further action; until then `null`.
+   */
+  getSuccessor?(state: State): Config | null;
   /** Whether `config` is a reader's, so that links have to store it. */
   readonly hasCustomConfig?: boolean;
   /**

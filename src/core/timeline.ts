@@ -7,6 +7,7 @@ import {
   type LabEvent,
   type Scenario,
 } from './engine.ts';
+import { isLive } from './live.ts';
 import { runToEnd, type SlicedTask } from './slices.ts';
 
 /** Action that a reader took at frame index `at`, instead of the course's. */
@@ -285,8 +286,13 @@ export function* openRunSliced(
 ): SlicedTask<void, Timeline> {
   let opened = timeline;
   let parent = root;
-  for (const deviation of deviations) {
+  const { scenario } = timeline;
+  for (const [i, deviation] of deviations.entries()) {
     const { at } = deviation;
+    // A live run goes on for long after each action, and the next action would discard that.
+    const end = (isLive(scenario) && deviations[i + 1]?.at) || Infinity;
+    const maxFrames = Math.min(scenario.maxFrames, end + 1);
+    opened = { ...opened, scenario: { ...scenario, maxFrames } };
     const branch = getBranch(opened, parent);
     const length = branch.frames.length;
     if (at >= length) {
@@ -302,7 +308,7 @@ export function* openRunSliced(
       parent = opened.nextId - 1;
     }
   }
-  return opened;
+  return { ...opened, scenario };
 }
 
 /** Closes a branch and those that were forked from it. The main line cannot be closed. */

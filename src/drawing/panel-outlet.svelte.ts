@@ -31,6 +31,8 @@ export interface StageParts {
   readonly hasClock?: boolean | undefined;
   /** Text that replaces the frame's caption, such as a hint. */
   readonly remark?: string | undefined;
+  /** Whether the caption reports a good or a bad result, which gives it a colour. */
+  readonly captionTone?: 'good' | 'bad' | undefined;
   /** Whether the captions state a violation themselves, so that the figure adds no notice. */
   readonly statesViolations?: boolean | undefined;
 }

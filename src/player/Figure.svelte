@@ -122,6 +122,7 @@ $effect(() => {
   class:simulator={props.simulator}
   class:on-page={isOnPage}
   class:teaching={figure.isTeaching}
+  class:hands-on={spec.isHandsOn}
   class:own-run={player.isOwnRun}
   class:headless={controls !== 'full'}
   class:barless={!hasBar && !stageBar}
@@ -158,6 +159,7 @@ $effect(() => {
   <StageFrame
     stage={isSlide ? figure.exportedStage : spec.stage}
     {speed}
+    isRunning={player.playback === 'play'}
     {figureHolds}
     isBrief={figure.isTeaching}
     {...source}
@@ -179,6 +181,7 @@ $effect(() => {
     prompt={props.invitation?.prompt}
     compared={figure.comparedCaption}
     remark={outlet.parts.remark}
+    tone={outlet.parts.captionTone}
     statesViolations={outlet.parts.statesViolations}
     hasStepBy={hasBar && controls === 'full' && !figure.isTeaching}
   />

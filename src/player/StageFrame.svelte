@@ -1,6 +1,7 @@
 <script lang="ts">
 import { type Component, onMount, type Snippet, untrack } from 'svelte';
 import { on } from 'svelte/events';
+import { isLive } from '#core/live.ts';
 import { continuesGroup } from '#core/timeline.ts';
 import { PictureDescription, setPictureDescription } from '#drawing/description.svelte.ts';
 import { type Holds, provideHolds } from './motion/hold.svelte.ts';
@@ -13,6 +14,8 @@ interface Props extends StageSource {
   stage: Component;
   /** Playback rate of a step's motion; 0 disables it. */
   speed?: number;
+  /** Whether Play is on. */
+  isRunning?: boolean;
   /** Content below the picture, which an export includes. */
   children?: Snippet;
   /** Whether the frame is only drawn, for print or a file, so that it needs no description. */
@@ -25,6 +28,7 @@ interface Props extends StageSource {
 const {
   stage: Stage,
   speed = 1,
+  isRunning = false,
   children,
   isStill = false,
   isBrief = false,
@@ -49,6 +53,7 @@ $effect.pre(() => {
   if (from.frame === next.frame && from.scenario === next.scenario) return;
   last = next;
   untrack(() => {
+    const { progress } = interpolation;
     motion?.finish();
     const [first, last] = [from.frame.index, next.frame.index].toSorted((a, b) => a - b);
     // A follow-up scenario has the same picture, which is animated back to where the runs diverge.
@@ -64,7 +69,9 @@ $effect.pre(() => {
     const isOneMove =
       isFollowUp || isContinuous || scenario.planBeat?.(frames, first!)?.next === last;
     if ((steps > MAX_ANIMATED_STEPS && !isOneMove) || speed === 0) return;
-    motion?.prepare({ speed, isReverse: next.frame.index < from.frame.index, isContinuous });
+    const isReverse = next.frame.index < from.frame.index;
+    const flowsFrom = isRunning && !isReverse && isLive(scenario) ? progress : undefined;
+    motion?.prepare({ speed, isReverse, isContinuous, flowsFrom });
   });
 });
 $effect(() => {

@@ -128,6 +128,11 @@ export class Narrator {
     else this.advanceStory();
   }
 
+  /** Plays without the reader's request, and therefore without speaking to a screen reader. */
+  playUnannounced(): void {
+    this.#player.sendForStage({ type: 'PLAY' }, { isUnannounced: true });
+  }
+
   /** Plays on, from the last frame by taking the scenario's continuation. */
   #playOn(): void {
     const player = this.#player;

@@ -1,4 +1,5 @@
 import { listOwnFrames } from '#core/line-of-play.ts';
+import { isLive } from '#core/live.ts';
 import { prepareAction } from '#core/pending.ts';
 import { isSettingAction } from '#core/setting-actions.ts';
 import type { Player } from './player.svelte.ts';
@@ -30,9 +31,24 @@ export function keepClockRunning(player: Player, change: () => void): void {
   else if (isContinuous) player.narrator.playConsequences(playEnd);
 }
 
+/** Takes an action in a live scenario, on a new run if this one is at its limit, and plays on. */
+function operate(player: Player, action: unknown): void {
+  const successor = player.scenario.getSuccessor!(player.frame.state);
+  if (successor) {
+    player.configure(successor, { startsNewRun: true });
+    player.sendForStage({ type: 'FIRST' });
+  }
+  player.act(action);
+  if (!player.refusedAction) player.sendForStage({ type: 'PLAY' });
+}
+
 /** Takes an action that the reader has chosen, or changes the setting for which it stands. */
 export function chooseAction(player: Player, action: unknown): void {
   const { scenario, frame } = player;
+  if (isLive(scenario)) {
+    operate(player, action);
+    return;
+  }
   const { engine, settingActions } = scenario;
   const isSetting = isSettingAction(scenario, action) && !settingActions!.isStep?.(action);
   const prepared = isSetting ? prepareAction(scenario, frame.state, action) : null;

@@ -1,5 +1,6 @@
 import { type AnyScenario, loadConfig } from '#core/engine.ts';
 import { capitalize } from '#core/format.ts';
+import { isLive } from '#core/live.ts';
 import { runInSlices, yieldToEventLoop } from '#core/slices.ts';
 import { resolveFrame, type Timeline } from '#core/timeline.ts';
 import { planCatchUp } from './catch-up.ts';
@@ -156,6 +157,11 @@ export class TextFollower {
     const index = isOpening ? (opening ?? named) : isLeadIn ? before : named;
     this.#target = { timeline, index };
     [this.#marks, this.#markedDisplay] = [marks, player.display.values];
+    if (isLive(timeline.scenario) && frame === undefined) {
+      // It plays by itself, and the text names no frame of it.
+      if (!isSameRun && !isMotionOff()) player.narrator.playUnannounced();
+      return;
+    }
     const remarks = { notice, isUntouched: Boolean(isOpening), isUnannounced: cause === 'scroll' };
     if (isSameRun && index > player.index && !isOpening && !isMotionOff()) {
       const { isContinuous = false } = timeline.scenario.engine;

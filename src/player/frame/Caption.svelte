@@ -1,4 +1,5 @@
 <script lang="ts">
+import { isLive } from '#core/live.ts';
 import type { Player } from '../player.svelte.ts';
 import { listKeyCaptions } from './key-captions.ts';
 import { listLongestCaptions } from './longest-captions.ts';
@@ -11,6 +12,7 @@ interface Props {
   prompt?: string | undefined;
   /** Text of the stage that replaces the caption. */
   remark?: string | undefined;
+  tone?: 'good' | 'bad' | undefined;
   /** Whether the captions state a violation themselves. */
   statesViolations?: boolean | undefined;
   /** Caption of the compared branch, for the right half of a wide figure. */
@@ -18,12 +20,15 @@ interface Props {
   /** Whether a wide figure has the “Step by” menu beside the text. */
   hasStepBy: boolean;
 }
-const { player, prompt, remark, statesViolations, compared, hasStepBy }: Props = $props();
+const { player, prompt, remark, tone, statesViolations, compared, hasStepBy }: Props = $props();
 
 /** Debounce of the live region, so that scrubbing or typing announces only the final frame. */
 const SCRUB_DEBOUNCE_MS = 600;
 const STEP_DEBOUNCE_MS = 80;
+/** Time after an action in a live scenario at which its result is announced. */
+const RESULT_DELAY_MS = 3000;
 let announcement = $state('');
+let liveResult = $state('');
 let isFirstRun = true;
 /** First frame of the action or passage that is being played, until its outcome is announced. */
 let actionStart: number | null = null;
@@ -74,6 +79,17 @@ $effect(() => {
   }, delay);
   return () => clearTimeout(timer);
 });
+
+// A live scenario plays on after an action, and so would never be announced.
+const operatedRun = $derived(
+  isLive(scenario) && player.hasActed && player.playback === 'play' ? branch.run : null,
+);
+$effect(() => {
+  liveResult = '';
+  if (!operatedRun) return;
+  const timer = setTimeout(() => (liveResult = player.caption), RESULT_DELAY_MS);
+  return () => clearTimeout(timer);
+});
 </script>
 
 <div
@@ -81,6 +97,7 @@ $effect(() => {
   class:has-notice={notice || player.refusedAction}
   class:refused={player.refusedAction}
   class:prompting={isPrompting}
+  data-tone={tone}
 >
   <div class="text">
     <!-- The visible caption changes after the motion; the live region does not wait for it. -->
@@ -105,7 +122,7 @@ $effect(() => {
   {:else if hasStepBy}
     <StepBy {player} />
   {/if}
-  <p class="visually-hidden" aria-live="polite">{announcement}</p>
+  <p class="visually-hidden" aria-live="polite">{announcement || liveResult}</p>
 </div>
 
 <style>
@@ -182,6 +199,12 @@ $effect(() => {
   visibility: hidden;
   font-style: normal;
   white-space: pre-line;
+}
+.caption[data-tone='good'] .words {
+  color: var(--fresh-ink);
+}
+.caption[data-tone='bad'] .words {
+  color: var(--danger-ink);
 }
 .setting-note {
   font-size: 0.85em;

@@ -21,7 +21,9 @@ interface Props {
 const { figure, number, title, tools }: Props = $props();
 const { player, follower, fullScreen, isTeaching, views } = $derived(figure);
 const { simulator, hasSimulatorLink, text, onleave } = $derived(figure.options);
-const isAway = $derived(isTeaching && (player.isOwnRun || onleave));
+/** The text of a hands-on figure asks for the reader's own run, so that run is no departure from it. */
+const { isHandsOn } = $derived(figure.spec);
+const isAway = $derived(isTeaching && ((player.isOwnRun && !isHandsOn) || onleave));
 const hasTabs = $derived(views.names.length > 0 && !tools);
 /** Whether a phone has the tabs in a row of their own. Articles and embeds have no height to spare. */
 const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive));
@@ -73,6 +75,9 @@ const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive))
 {/snippet}
 
 {#snippet teachingTools()}
+  {#if isHandsOn && player.isOwnRun}
+    <button type="button" onclick={() => follower.followText()}>Reset</button>
+  {/if}
   {#if hasSimulatorLink}<SimulatorLink {figure} />{/if}
   {@render embedButton()}
   {@render allControls(false)}

@@ -1,9 +1,11 @@
 import { tick } from 'svelte';
 import type { AnyScenario } from '#core/engine.ts';
+import { isLive } from '#core/live.ts';
 import { replayEarlyInput } from '../early-input.ts';
 import { onFigureRequest } from '../figure-events.ts';
 import { loadAssistance } from '../load-assistance.ts';
-import { pauseWhileHidden } from '../pause-while-hidden.ts';
+import { isMotionOff } from '../motion/preference.ts';
+import { playWhileVisible } from '../play-while-visible.ts';
 import type { FigureState } from './figure-state.svelte.ts';
 import { hasSavedRun, restoreFromHistory } from './follow-run.svelte.ts';
 import { moveCaptionOnAction } from './move-caption.ts';
@@ -24,7 +26,13 @@ export function connectFigure(figure: FigureState, page: PageConnection): () => 
   const { player, root, id } = figure;
   const initialized = initialize(figure, page);
   const stopRequests = onFigureRequest(id, (request) => figure.handleRequest(request, initialized));
-  const stopPausing = pauseWhileHidden(player, root);
+  const resumes = figure.options.text === 'article';
+  const isUnlinked = resumes && !page.link && !hasSavedRun(figure);
+  const starts = initialized.then(
+    () => isUnlinked && isLive(player.scenario) && player.isUntouched && !isMotionOff(),
+    () => false,
+  );
+  const stopPausing = playWhileVisible(player, root, { resumes, starts });
   const pagePlayer = figure.isAlone || root.closest('.piece .figure-place') ? player : undefined;
   const stopAssisting = loadAssistance({ root, pagePlayer }, initialized);
   const stopUncovering = uncoverAfterPresses(root);

@@ -25,7 +25,7 @@ export function uncoverAfterPresses(root: HTMLElement): () => void {
   const onPress = (event: Event): void => {
     const target = event.target as Element;
     const isKey = event.type === 'keydown';
-    if (!root.matches('.on-page')) return;
+    if (!root.matches('.on-page:not(.teaching.hands-on)')) return;
     if (!isKey && target.closest('.figure > header, .settings, .view')) return;
     const { frame } = root.dataset;
     const control = isKey ? null : target.closest('button, input');

@@ -16,10 +16,14 @@ export class Interpolation {
   /** Fraction of the transition that has elapsed, from 0 to 1. */
   progress = $state(1);
 
-  /** Starts a transition from the current values. Call before the frame changes. */
-  begin(): void {
+  /**
+   * Starts a transition from the current values, or from where the previous transition was at the
+   * fraction `reached`. Call before the frame changes.
+   */
+  begin(reached = 1): void {
     if (this.tweens.size === 0) return;
-    for (const tween of this.tweens) tween.from = tween.to;
+    for (const tween of this.tweens)
+      tween.from = tween.to - (tween.to - tween.from) * (1 - reached);
     this.progress = 0;
   }
 

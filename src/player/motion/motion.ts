@@ -1,3 +1,4 @@
+import { TICK_MS } from '#core/live.ts';
 import { STEP_START } from '#drawing/step-start.ts';
 import { FRAMES_PER_SECOND } from '../machine.ts';
 import { STEP_MS } from '../story.ts';
@@ -17,7 +18,15 @@ export interface StepPlayback {
   readonly isReverse: boolean;
   /** Whether interpolated values change linearly, until the next step of playback is due. */
   readonly isContinuous?: boolean;
+  /**
+   * Present while a live scenario plays: the fraction at which the previous step was interrupted. The
+   * values flow on from there, and the caption changes at once.
+   */
+  readonly flowsFrom?: number | undefined;
 }
+
+/** A flowing step outlasts its tick, so that a late timer does not make the picture stand still. */
+const FLOW_MS = 1.3 * TICK_MS;
 
 /** Tests whether a figure is visible and motion is enabled. */
 export function shouldAnimate(figure: Element): boolean {
@@ -84,9 +93,10 @@ export class Motion {
     this.#stage.dispatchEvent(new Event(STEP_START));
     // In the exit layer, the old caption would cost every step a second layout.
     const words = figure.querySelector<HTMLElement>(':scope > .caption .words');
-    this.#caption = words?.offsetParent ? words.closest<HTMLElement>('.caption') : null;
+    const swapsCaption = playback.flowsFrom === undefined && words?.offsetParent;
+    this.#caption = swapsCaption ? words.closest<HTMLElement>('.caption') : null;
     this.#caption?.setAttribute('data-leaving', words!.textContent);
-    this.#interpolation.begin();
+    this.#interpolation.begin(playback.flowsFrom);
     this.#holds.begin();
     this.#isHolding = true;
   }
@@ -171,9 +181,10 @@ export class Motion {
 
   /** Starts the other animations together, since a running one would make a measurement slow. */
   #start({ effects, schedule }: StepPlan, hasTravel: boolean): void {
-    const { isReverse, isContinuous } = this.#playback;
+    const { isReverse, isContinuous, flowsFrom } = this.#playback;
     const { arrival, duration } = schedule;
-    const speed = this.#playback.speed * (isContinuous ? (STEP_MS * FRAMES_PER_SECOND) / 1000 : 1);
+    const continuousMs = flowsFrom === undefined ? 1000 / FRAMES_PER_SECOND : FLOW_MS;
+    const speed = this.#playback.speed * (isContinuous ? STEP_MS / continuousMs : 1);
     const timing = this.#getTiming(schedule);
     for (const [target, frames] of effects)
       if (target instanceof Element) this.#animations.push(target.animate(frames, timing));
@@ -188,6 +199,8 @@ export class Motion {
       if (!isReverse && !hasTravel) animation.currentTime = arrival;
       animation.playbackRate = speed * (isReverse ? 2 : 1);
     }
+    // Otherwise the clock would start with the next display frame, and lose one in each tick.
+    if (flowsFrom !== undefined) clock.startTime = document.timeline.currentTime;
     const isInterpolating = this.#interpolation.progress < 1;
     if (isInterpolating || this.#holds.savers.size > 0)
       this.#follow(clock, schedule, isInterpolating);

@@ -61,7 +61,7 @@ const SCHEMA = createObject({
     text,
     v.maxLength(160, ({ received }) => `It has ${received} characters, and the limit is 160`),
   ),
-  standfirst: optionalText,
+  standfirst: v.optional(v.lazy((value) => (value === false ? v.literal(false) : text))),
   searchTitle: optionalText,
   tagline: optionalText,
   words: v.optional(v.string(), ''),

@@ -177,11 +177,11 @@ export function createLecture(
   const end = allSections.findIndex(({ title }) => title === APPENDIX);
   const sections = end < 0 ? allSections : allSections.slice(0, end);
   checkHeadings(sections, article);
-  const { title, description, standfirst = description, lecture } = article.data;
+  const { title, description, standfirst, lecture } = article.data;
   const story = sections.flatMap((section) => createSectionSlides(section, article, findFigure));
   checkFlaws([...story, ...sections.flatMap(({ paragraphs }) => paragraphs)], article);
   const summary = lecture.summary ?? findSummary(sections, article);
-  const { subtitle = standfirst } = lecture;
+  const { subtitle = standfirst || description } = lecture;
   const points = lecture.summary ? [subtitle] : [subtitle, GENERATED_NOTE];
   const slides: Slide[] = [
     { title, section: title, points, notes: description },

@@ -1,0 +1,80 @@
+import type { Beat } from './engine.ts';
+
+/**
+ * The clock of a live scenario, which runs while the reader operates it. Each frame is one tick. An
+ * action takes a tick too, so that dragging a slider does not stop the clock.
+ */
+
+/** Time for which Play shows a tick. */
+export const TICK_MS = 250;
+/** A run goes on for 40 seconds after its last action. */
+export const FOLLOW_UP_TICKS = 160;
+/** A run takes actions for four minutes, and no more of them than fit a link. */
+export const LAST_ACTION_TICK = 960;
+export const MAX_ACTIONS = 150;
+/** Number of ticks for which a run says that it continues another. */
+const NOTICE_TICKS = 12;
+
+export interface LiveClock {
+  readonly tick: number;
+  /** Tick at which the latest action was taken; 0 before the first. */
+  readonly actedAt: number;
+  readonly actionCount: number;
+}
+
+export interface LiveState {
+  /** `isSuccessor`: whether the run continues one that has reached its limit. */
+  readonly config: { readonly isSuccessor?: boolean | undefined };
+  readonly clock: LiveClock;
+}
+
+export const START_CLOCK: LiveClock = { tick: 0, actedAt: 0, actionCount: 0 };
+
+/** Advances a clock by a tick without an action. */
+export const wait = (clock: LiveClock): LiveClock => ({ ...clock, tick: clock.tick + 1 });
+
+/** Advances a clock by the tick of an action. */
+export const countAction = ({ tick, actionCount }: LiveClock): LiveClock => ({
+  tick: tick + 1,
+  actedAt: tick,
+  actionCount: actionCount + 1,
+});
+
+export const refuseWait = ({ clock }: LiveState): string | null =>
+  clock.tick < clock.actedAt + FOLLOW_UP_TICKS ? null : 'The run has ended. An action extends it.';
+
+export const refuseAction = ({ clock }: LiveState): string | null =>
+  clock.tick <= LAST_ACTION_TICK && clock.actionCount < MAX_ACTIONS
+    ? null
+    : 'This run has reached its limit.';
+
+/** Returns the caption with which a successor starts; `null` at any other frame. */
+export const describeSuccession = ({ config, clock }: LiveState): string | null =>
+  config.isSuccessor && clock.tick < NOTICE_TICKS
+    ? 'The run reached its limit. A new one continues with your settings.'
+    : null;
+
+interface LiveOptions<Config, State> {
+  readonly maxFrames: number;
+  readonly hidesLength: true;
+  course(state: State): { readonly type: 'wait' } | null;
+  planBeat(frames: unknown, index: number): Beat;
+  getSuccessor(state: State): Config | null;
+}
+
+/** Creates the fields of a live scenario. `getSettings` returns a configuration that starts like a state. */
+export function createLiveOptions<Config, State extends LiveState>(
+  getSettings: (state: State) => Config,
+): LiveOptions<Config, State> {
+  return {
+    maxFrames: LAST_ACTION_TICK + FOLLOW_UP_TICKS + 1,
+    hidesLength: true,
+    course: (state) => (refuseWait(state) ? null : { type: 'wait' }),
+    planBeat: (_, index) => ({ durationMs: TICK_MS, next: index + 1 }),
+    getSuccessor: (state) =>
+      refuseAction(state) ? { ...getSettings(state), isSuccessor: true } : null,
+  };
+}
+
+export const isLive = (scenario: { readonly getSuccessor?: unknown }): boolean =>
+  scenario.getSuccessor !== undefined;
