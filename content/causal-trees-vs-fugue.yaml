@@ -119,20 +119,25 @@ formerIds:
   in-practice-diagnosing-a-bad-merge: diagnosing-a-bad-merge
 
 lecture:
+  subtitle: Both algorithms make every replica converge. Only Fugue also keeps lines together when you add them at the top.
   broken:
     by-index: operations use plain indexes
   sections:
     Introduction:
       slides:
-        - at: two-lists/start
-          title: Ada and Ben share a shopping list, and edit it while Ada is offline.
+        - at: shopping-list/0
+          title: Ada and Ben share a shopping list, and edit it while they are offline.
           text: Each phone has a **replica**, its own copy. Edits made without seeing each other are **concurrent**.
-        - at: two-lists/apart
+        - at: shopping-list/6
           title: Each adds two items at the top, and then a heading above them.
           notes: Let the class say which merged lists they would accept. Either section may come first, but each item should stay under its heading.
-        - at: two-lists/merged
+        - at: shopping-list/merged
           title: After the merge both phones agree, but the apples are under “BAKERY”.
           text: This mixing of concurrent text is called **interleaving**.
+          notes: Press W to edit the lists. Change Ben’s “cake” to “chocolate cake”, and it lands under “FRUIT”. An edit counts as if the line had been typed that way originally.
+        - at: shopping-list-fugue/merged
+          from: merged
+          title: Fugue keeps both lists whole, whatever their lines are.
         - title: What a text CRDT guarantees
           points:
             - A **conflict-free replicated data type** merges concurrent edits without a server.

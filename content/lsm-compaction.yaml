@@ -16,6 +16,9 @@ decisions:
   - topic: Sizes
     system: A memtable of 4 MiB, files of 2 MiB, 10 MiB in level 1, ten times as much in each level below.
     ours: The figures of key ranges and write amplification keep LevelDB’s counts and ratios, divide all sizes by 128, and make the memtable as large as one SSTable.
+  - topic: The running store
+    system: Reads, writes and other programs compete for a disk whose speed varies.
+    ours: LevelDB’s default sizes and triggers, with 75 MB of random records of 1 KB, written in batches of 16. The disk writes 100 MB per second, and reads cost nothing. One entry stands for 128 records, a sample of the entries is drawn, and time passes at 40% of its real speed. Deletes wait until the store is idle.
   - topic: The small stores
     system: L0 is compacted at four SSTables, and a flush that overlaps nothing may skip L0.
     ours: The small stores of the main story and the simulator’s empty store count entries instead of bytes, and always flush to L0. Except in the figure on lookups, they compact L0 at two SSTables. Their level ratio is 2 to 4.
@@ -191,14 +194,19 @@ formerIds:
   term-flushed: term-flush
 
 lecture:
+  subtitle: LevelDB, RocksDB and Cassandra never modify a data file. They merge old files into new ones, so each write is copied several times.
   sections:
     Introduction:
       slides:
-        - title: Three puzzles from one storage engine
-          points:
-            - A service writes 10 MB per second to LevelDB or RocksDB, but the disk reports 60.
-            - Now and then, writes stall.
-            - After half of the data is deleted, disk usage goes up.
+        - at: running-store/rewriting
+          from: rewriting
+          title: A service writes 10 MB per second to this store. Why does the disk write about 60?
+          notes: The store has LevelDB’s default settings, on a disk that can write 100 MB per second. Press W to operate it yourself.
+        - at: stall-and-delete/stalled
+          from: stalled
+          title: The service asks for 35 MB per second, and its writes stall.
+        - at: stall-and-delete/deleted
+          title: It stops and deletes half the keys, but gets no space back. Disk usage can even go up.
     How an LSM tree stores data:
       slides:
         - title: How would you store keys and values?
@@ -282,7 +290,7 @@ lecture:
     Deletes and tombstones:
       slides:
         - at: one-key/deleted
-          title: A delete adds an entry and removes nothing, which is why disk usage can rise.
+          title: A delete adds an entry and removes nothing, which is why disk usage can even go up.
           text: We follow the same delete again. The picture repeats the column of key d after each change.
         - at: one-key/in-level-1
           title: Space returns only as compaction carries the tombstone down to the values that it hides.

@@ -1,12 +1,11 @@
 terms:
   "Address translation and STUN": mapping, public address
-  "Filtering: which inbound packets are accepted": stateful firewall, keepalive
-  "Hole punching through two NATs": signalling, probes
+  "Hole punching through two NATs": filtering, signalling, probes, keepalive
   "Symmetric NATs": endpoint-independent mapping
   "Relays: TURN": allocation, relayed address, permission
   "ICE: testing every candidate pair": candidates, checks, WebRTC
-  "In practice: fixing a failed connection": coturn
-  "Going further": port forwarding, ICE restart, NAT types, static port, port guessing, CGNAT, UPnP, IPv6, DERP
+  "In practice: fixing a failed connection": TURN in WebRTC
+  "Going further": coturn, port forwarding, ICE restart, NAT types, static port, port guessing, CGNAT, UPnP, IPv6, DERP
 
 decisions:
   - topic: NAT types
@@ -14,7 +13,10 @@ decisions:
     ours: Each behaviour is a separate setting, and the older types and Linux are presets. Results come from simulating packets and tables, never from the type’s name.
   - topic: Timers
     system: RFC 4787 requires a timeout of at least two minutes. Linux keeps an idle UDP flow for 30 seconds, or 120 once traffic has flowed both ways for a while.
-    ours: 30 seconds, or 120 after the first reply; always 30 in the figure of two firewalls. Inbound packets refresh an entry only on Linux.
+    ours: 30 seconds, or 120 after the first reply; always 5 in the video call. Inbound packets refresh an entry only on Linux.
+  - topic: The video call
+    system: A packet crosses the internet in tens of milliseconds, and a change of network needs new signalling. Carriers differ, and some allow a direct path.
+    ours: Both home routers follow Linux’s rules, and the carrier’s NAT is symmetric. A packet needs about a second. STUN, signalling and the relay’s set-up take no time and are not drawn, and a change of route discards the packets in flight.
   - topic: Linux
     system: Preserves the source port if the resulting tuple is unused, reuses a port that the same socket already has, and otherwise picks a random port.
     ours: The same rules. We tested 49 pairs against the kernel, with real sockets in network namespaces and with each side sending first.
@@ -109,7 +111,9 @@ sources:
     note: In 4.4 million attempts, about 70% of hole punches succeeded, over both TCP and QUIC. IPFS uses its own protocol, not ICE.
 
 formerIds:
-  firewalls-why-does-the-answer-come-in: filtering-which-inbound-packets-are-accepted
+  filtering-which-inbound-packets-are-accepted: hole-punching-through-two-nats
+  doors: opening
+  firewalls-why-does-the-answer-come-in: hole-punching-through-two-nats
   stun-whose-address-do-i-give: address-translation-and-stun
   symmetric-nats-the-same-answer-another-fate: symmetric-nats
   which-nat-do-you-have: nat-types-which-pairs-connect
@@ -122,7 +126,7 @@ formerIds:
   ice-try-everything-at-once: ice-testing-every-candidate-pair
   if-you-build-it: in-practice-fixing-a-failed-connection
   what-is-built-on-it: in-practice-fixing-a-failed-connection
-  why-does-the-answer-come-in: filtering-which-inbound-packets-are-accepted
+  why-does-the-answer-come-in: hole-punching-through-two-nats
   whose-address-do-i-give: address-translation-and-stun
   the-same-answer-another-fate: symmetric-nats
   who-reaches-whom: nat-types-which-pairs-connect
@@ -140,15 +144,18 @@ formerIds:
   term-disco: derp-and-peer-relays
 
 lecture:
+  subtitle: How two hosts connect when each is behind a NAT that drops unsolicited packets.
   sections:
     Introduction:
       slides:
-        - at: call/0
-          title: Both phones can reach any server, so why can’t they call each other?
+        - at: video-call/8
+          title: Each router lets in only replies, so how can a call ever start?
           text: "Each wall is a **NAT**: a router that lets many devices share one public address, by network address translation."
-        - at: call/dropped
-          title: B’s carrier drops A’s packet, because it is not a reply to anything that B has sent.
-          text: So each phone has to send before it can receive. How can a call ever start?
+          notes: Collect suggestions. Then press W, and press Send on the friend’s phone.
+        - at: video-call-connected/8
+          title: If both phones send, each opens its own wall, and the other’s packets pass as replies.
+        - at: video-call-mobile/8
+          title: With this mobile carrier the call fails, although both phones can reach any server. Why?
     Address translation and STUN:
       slides:
         - at: stun/request
@@ -162,33 +169,22 @@ lecture:
         - at: stun/learned
           title: A STUN server puts the source that it saw into its response, so A learns its public address.
           text: "**STUN** only reports a mapping. It does not make the NAT accept packets from B."
-    "Filtering: which inbound packets are accepted":
-      title: Filtering
-      slides:
-        - at: two-doors/0
-          title: A stateful firewall accepts packets only from an address that its host has sent to.
-          text: It keeps an **entry** for each such address, drawn as a pipe. With two firewalls, the first packet cannot arrive.
-        - at: two-doors/dies
-          title: A sends anyway, and B’s firewall drops the packet. What happens if B sends now?
-          choices: [B’s firewall drops it, A’s firewall drops it, It reaches A]
-          notes: The answer is that it reaches A. On its way out, A’s packet created an entry for B in A’s firewall. Ask how that firewall could know that the packet was dropped.
-        - at: two-doors/enters
-          title: It reaches A, whose firewall never checked that the first packet arrived.
-        - at: two-doors/shut
-          title: After 30 idle seconds the entries expire, and both firewalls are closed again.
-          text: Programs therefore repeat their first packets, and send **keepalives** on an idle connection.
     Hole punching through two NATs:
       title: Hole punching
       slides:
         - at: two-cones/start
-          title: Does this also work between NATs, where neither host knows its public address?
-          text: "Both NATs are **port-restricted**: an entry accepts one source address and port."
+          title: A NAT accepts packets only from an address that its host has sent to.
+          text: "It keeps an **entry** for each, drawn as a pipe. These NATs are **port-restricted**: they also check the port."
         - at: two-cones/signalled
           title: Each host asks the STUN server, and sends the result to its peer through a server.
           text: This exchange is **signalling**. Even a peer-to-peer call needs a server to begin.
         - at: two-cones/dies
           title: B’s NAT drops A’s first probe, but A’s NAT now has an entry for B.
           text: A **probe** is a small test packet. It must leave from the socket that was used for STUN.
+        - at: two-cones/dies
+          title: What happens if B sends a probe now?
+          choices: [B’s NAT drops it, A’s NAT drops it, It reaches A]
+          notes: The answer is that it reaches A. On its way out, A’s probe created an entry for B in A’s NAT. Ask how that NAT could know that the probe was dropped.
         - at: two-cones/arrives
           title: B sends its own probe without waiting, and the entry in A’s NAT lets it through to A.
         - at: two-cones/connected
@@ -276,15 +272,12 @@ lecture:
     "In practice: fixing a failed connection":
       title: In practice
       slides:
-        - at: home-and-phone/start
-          title: "Back to our call: why does hole punching fail on mobile data?"
-          text: A is at home, behind a port-restricted router. B is behind its carrier’s symmetric NAT.
-        - at: home-and-phone/dies-too
-          from: a-sends
-          title: The carrier changes the port, and the home router checks it, so both probes are dropped.
-        - at: home-and-phone/end
+        - at: video-call-mobile/8
+          title: "Back to our call: the carrier changes the port, and your router checks it."
+          text: The carrier’s NAT is symmetric, and the home router is port-restricted.
+        - at: video-call-relayed/8
           title: With a relay, the call connects after all.
-          text: Here both hosts reach it over TCP. A TURN server is the fix that works behind every type of NAT.
+          text: A TURN server is the fix that works behind every type of NAT.
         - title: What a program has to do
           points:
             - Give ICE a **TURN server**, also over TLS on port 443 for networks that block UDP.

@@ -2,6 +2,7 @@ import type { Doc } from '#topics/crdt/engine/algorithm.ts';
 import type { ComplaintState } from '#topics/crdt/engine/complaints/types.ts';
 import type { DeletingState } from '#topics/crdt/engine/deleting/types.ts';
 import type { MergingState } from '#topics/crdt/engine/history/types.ts';
+import type { ListsState } from '#topics/crdt/engine/lists/engine.ts';
 import { type PositionState, toText } from '#topics/crdt/engine/positions/types.ts';
 import type { SessionState } from '#topics/crdt/engine/session/types.ts';
 import type { TraceState } from '#topics/crdt/engine/trace/engine.ts';
@@ -10,6 +11,7 @@ type State =
   | SessionState
   | DeletingState
   | ComplaintState
+  | ListsState
   | MergingState
   | PositionState
   | TraceState;
@@ -32,6 +34,8 @@ export function crdtFacts(state: State): unknown {
       online,
     };
   }
+  if ('typing' in state)
+    return { steps: state.stepCount, merged: state.merged.map(({ text }) => text) };
   if ('inFlight' in state) return { texts: state.texts.map(toText) };
   if ('replicas' in state) {
     return { rule: state.rule, texts: state.replicas.map(({ doc }) => textOf(doc)) };

@@ -2,6 +2,7 @@ import type { FilterState } from '#topics/lsm/engine/filter/engine.ts';
 import type { LargeStoreState } from '#topics/lsm/engine/large-store/engine.ts';
 import type { RaceState } from '#topics/lsm/engine/race/engine.ts';
 import type { ReplayState } from '#topics/lsm/engine/real/replay.ts';
+import type { RunningState } from '#topics/lsm/engine/running/engine.ts';
 import type { SimState } from '#topics/lsm/engine/sim/types.ts';
 import type { SpaceGrowthState } from '#topics/lsm/engine/space-growth/engine.ts';
 import type { StallState } from '#topics/lsm/engine/stalls/engine.ts';
@@ -16,6 +17,7 @@ type State =
   | LargeStoreState
   | RaceState
   | ReplayState
+  | RunningState
   | StallState;
 
 /** The tree's files by level, the memtables, the merge in progress the last read and any names. */
@@ -57,6 +59,11 @@ function largeStoreFacts({ leveled, tiered, times, index }: LargeStoreState) {
 
 export function lsmFacts(state: State): unknown {
   if ('tiered' in state) return largeStoreFacts(state);
+  if ('deletion' in state) {
+    const { version, counters } = state.run;
+    const files = version.levels.map((level) => level.length).join(' ');
+    return { rate: state.rate, files, written: counters.userBytes, live: counters.liveBytes };
+  }
   if ('memtable' in state) return storeFacts(state);
   if ('steps' in state) {
     const tableWrites = state.steps.slice(0, state.index + 1).flatMap((s) => s.tableWrite ?? []);

@@ -1,4 +1,4 @@
-import { articles, loadDefaultRun, scenarioPages } from '../support/runs.ts';
+import { loadDefaultRun, scenarioPages } from '../support/runs.ts';
 import { expect, FigureView, holdScripts, sharedPageTest as test } from '../support/site.ts';
 
 /** The story of a figure: its first caption, and the additional button that plays to its key frame. */
@@ -41,7 +41,7 @@ test('what is pressed before the scripts have come is answered when they have', 
   page,
 }) => {
   const arrive = await holdScripts(page);
-  await page.goto(articles[0]!, { waitUntil: 'commit' });
+  await page.goto('/articles/flp-bivalence/', { waitUntil: 'commit' });
   const opening = new FigureView(page, 'opening');
   await opening.storyButton.click();
   await expect(opening.root).not.toHaveAttribute('data-ready');

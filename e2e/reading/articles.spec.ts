@@ -141,7 +141,8 @@ for (const path of articles) {
         await page.setViewportSize(viewport!);
         const opening = await findOpening(page);
         await opening.waitUntilReady();
-        await expectReadableStory(opening);
+        if (await page.locator('#opening:not(.hands-on)').count())
+          await expectReadableStory(opening);
       });
 
       await test.step('figures keep their heights', () => expectSteadyHeights(page));

@@ -13,8 +13,8 @@ const scrollTo = (page: Page, top: number): Promise<unknown> =>
   }, top);
 
 for (const [path, id, viewport, top] of [
-  ['/articles/lsm-compaction/', 'opening', LAPTOP, 3000],
-  ['/articles/lsm-compaction/', 'opening', PHONE, 4000],
+  ['/articles/flp-bivalence/', 'opening', LAPTOP, 3000],
+  ['/articles/flp-bivalence/', 'opening', PHONE, 4000],
   ['/pieces/byzantine/', 'piece', PHONE, 3000],
   ['/', 'tea', LAPTOP, 1200],
 ] as const)

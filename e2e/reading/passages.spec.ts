@@ -174,19 +174,19 @@ for (const viewport of SIZES) {
       () => {
         test('scrolling never changes the reader’s own run', async ({ page }) => {
           await openArticle(page, ARTICLE);
-          const figure = new FigureView(page, 'doors');
-          const [dropped, accepted] = ['dies', 'enters'].map((name) =>
-            getPassage(page, 'doors', name),
+          const figure = new FigureView(page, 'punch');
+          const [dropped, accepted] = ['dies', 'arrives'].map((name) =>
+            getPassage(page, 'punch', name),
           );
           await read(dropped!);
           await figure.unfold();
-          await figure.press('Wait 10 s');
+          await figure.press('A sends');
           const own = await figure.serializePicture();
           await expect(figure.root.locator('header')).toContainText('Your run');
 
           await read(accepted!);
           await expect(accepted!).toHaveClass(/left/);
-          const other = getPassage(page, 'punch', 'dies');
+          const other = getPassage(page, 'turn', 'allocated');
           await read(other);
           expect(await look(other)).toEqual([]);
           await read(accepted!);
@@ -202,14 +202,14 @@ for (const viewport of SIZES) {
           await dropped!.getByRole('link').dispatchEvent('click');
           await expect.poll(() => look(dropped!)).toEqual([]);
           await expect(figure.button('Back to your run')).toBeVisible();
-          await page.waitForFunction(() => history.state?.figures.doors?.canUndo);
+          await page.waitForFunction(() => history.state?.figures.punch?.canUndo);
           await page.reload();
           await figure.waitUntilReady();
 
           await figure.unfold();
           await figure.press('Back to your run');
           const caption = await figure.caption.textContent();
-          await page.waitForFunction(() => history.state?.figures.doors?.position);
+          await page.waitForFunction(() => history.state?.figures.punch?.position);
           await page.reload();
           await figure.waitUntilReady();
           await expect(figure.root.locator('header')).toContainText('Your run');
@@ -286,8 +286,8 @@ test('a picture that is late says so, and a quick one does not', async ({ page }
       const { content, opacity } = getComputedStyle(stage, '::after');
       return content !== 'none' && opacity === '1';
     });
-  await read(page.locator('.passage[data-figure=opening]').last());
-  expect(await getNotice('opening')).toBe(false);
+  await read(page.locator('.passage[data-figure=first-writes]').last());
+  expect(await getNotice('first-writes')).toBe(false);
   await page.route('**/*.js', (route) => held.then(() => route.continue()));
   const passage = page.locator('.passage[data-figure=race]').first();
   await passage.evaluate((each) => scrollBy(0, each.getBoundingClientRect().top - 200));

@@ -55,7 +55,7 @@ test('the text that the figure has not reached is muted, or masked after a quest
       'color',
       await item.evaluate((text) => getComputedStyle(text).fill),
     );
-    const phrase = 'Ben’s “BAKERY”.';
+    const phrase = 'lands under “BAKERY”,';
     const selected = await page.evaluate((text) => {
       (window as unknown as { find(text: string): boolean }).find(text);
       return String(getSelection());

@@ -93,7 +93,7 @@ test('a figure grows with the window, and in a low one shrinks if it has to, bef
   page,
 }) => {
   await openArticle(page, '/articles/lsm-compaction/');
-  const figure = new FigureView(page, 'opening');
+  const figure = new FigureView(page, 'first-writes');
   // A figure takes over half the width, and its controls grow with it from a layout of 776 × 720 px.
   for (const [width, height] of [
     [1280, 720],
@@ -120,16 +120,16 @@ test('a figure grows with the window, and in a low one shrinks if it has to, bef
     root.evaluate((each) => Number(getComputedStyle(each).scale));
   expect(await getScale(tall)).toBeCloseTo(0.85);
   await page.setViewportSize(LAPTOP);
-  await expect.poll(() => getScale(new FigureView(page, 'opening'))).toBe(1);
+  await expect.poll(() => getScale(new FigureView(page, 'translation'))).toBe(1);
 });
 
 test('on a phone, Step shows the caption under the picture without moving', async ({ page }) => {
   await page.setViewportSize(PHONE);
   await openArticle(page, '/articles/lsm-compaction/');
-  const figure = new FigureView(page, 'opening');
+  const figure = new FigureView(page, 'first-writes');
+  await figure.root.evaluate((root) => root.scrollIntoView({ block: 'end' }));
   await figure.waitUntilReady();
   const [step, caption] = [figure.button('Step'), figure.root.locator('.caption')];
-  await figure.root.evaluate((root) => root.scrollIntoView({ block: 'end' }));
   const table = figure.root.getByLabel('Legend').getByText('SSTable');
   const expectStepInPlace = async () => {
     const { x, y } = (await step.boundingBox())!;
@@ -144,7 +144,7 @@ test('on a phone, Step shows the caption under the picture without moving', asyn
   const picture = (await figure.picture.boundingBox())!;
   expect(picture.y + picture.height).toBeLessThanOrEqual((await caption.boundingBox())!.y);
 
-  const passage = page.locator('.passage[data-figure=opening]').nth(2);
+  const passage = page.locator('.passage[data-figure=first-writes]').nth(2);
   await read(passage);
   expect(await look(passage)).toEqual([]);
   await expect(table).toBeVisible();

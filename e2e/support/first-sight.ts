@@ -166,7 +166,9 @@ export async function expectUncoveredAtRest(
       scrollTo(0, 0);
       const found = listCovering();
       const isAbove = getBox('.caption')!.bottom <= getBox('.picture')!.top + 1;
-      if (!isAbove && (getBox('.transport') ?? getBox('.caption')!).bottom > innerHeight + 1)
+      // A hands-on figure has its question in the text, and needs only its caption and Pause.
+      const bar = getBox(figure.matches('.hands-on') ? '.actions' : '.transport');
+      if (!isAbove && (bar ?? getBox('.caption')!).bottom > innerHeight + 1)
         found.push('the question is below the picture');
       scrollBy(0, Math.max(0, getBox('.picture')!.bottom - innerHeight));
       found.push(...listCovering());

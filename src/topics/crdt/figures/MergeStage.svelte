@@ -4,7 +4,6 @@ import { getText } from '../engine/algorithm.ts';
 import type { sessionEngine } from '../engine/session/engine.ts';
 import { getReplica } from '../engine/session/references.ts';
 import { splitIntoRuns } from '../engine/structure.ts';
-import PhoneLists from './PhoneLists.svelte';
 import AlgorithmSwitch from './session/AlgorithmSwitch.svelte';
 import { AlgorithmChoice } from './session/algorithm-choice.svelte.ts';
 import { createPanels } from './sideways/panels.ts';
@@ -35,33 +34,25 @@ const finalDoc = $derived.by(() => {
 const minRows = $derived(Math.min(MAX_ROWS, splitIntoRuns(finalDoc).length));
 /** Several lines that are short enough for a column beside the tree. */
 const LIST = /^(.{1,8}\n){2,}$/;
-/** A text that fits a phone of `PhoneLists`. */
-const SHORT_LIST = /^(.{1,8}\n){0,6}$/;
-const showsPhones = $derived(
-  config.hidesTrees &&
-    frame.state.networks[0]!.replicas.every(({ doc }) => SHORT_LIST.test(getText(doc))),
-);
 </script>
 
-{#if showsPhones}<PhoneLists {frame} />{:else}
-  <RunPicture
-    {panels}
-    height={choice.compared.length === 1 ? 250 : config.detail === 'edits' ? 280 : 320}
-    {minRows}
-    maxRows={MAX_ROWS}
-    text={LIST.test(getText(finalDoc)) ? 'list' : 'line'}
-    hasLink={!isUnused && panels.length === 2}
-    remark={choice.remark}
-    settings={hasSwitch ? settings : undefined}
-  >
-    {#snippet legend()}
-      <div class="footer">
-        <RunLegend {config} namesAuthors />
-        {#if hasSwitch}<AlgorithmSwitch {choice} label="Merge in" place="legend" {isUnused} />{/if}
-      </div>
-    {/snippet}
-  </RunPicture>
-{/if}
+<RunPicture
+  {panels}
+  height={choice.compared.length === 1 ? 250 : config.detail === 'edits' ? 280 : 320}
+  {minRows}
+  maxRows={MAX_ROWS}
+  text={LIST.test(getText(finalDoc)) ? 'list' : 'line'}
+  hasLink={!isUnused && panels.length === 2}
+  remark={choice.remark}
+  settings={hasSwitch ? settings : undefined}
+>
+  {#snippet legend()}
+    <div class="footer">
+      <RunLegend {config} namesAuthors />
+      {#if hasSwitch}<AlgorithmSwitch {choice} label="Merge in" place="legend" {isUnused} />{/if}
+    </div>
+  {/snippet}
+</RunPicture>
 
 {#snippet settings()}<AlgorithmSwitch
     {choice}

@@ -3,6 +3,7 @@ import { complaintScenarios } from './complaint.ts';
 import { deleteScenarios } from './delete.ts';
 import { historyScenarios } from './history.ts';
 import { lessonScenarios } from './lessons.ts';
+import { listScenarios } from './lists.ts';
 import { mergeScenarios } from './merge.ts';
 import { positionScenarios } from './positions.ts';
 import { sessionScenarios } from './session.ts';
@@ -12,6 +13,7 @@ import { wellKnownScenarios } from './well-known.ts';
 import { writingScenarios } from './writing.ts';
 
 export const scenarios: readonly AnyScenario[] = [
+  ...listScenarios,
   ...writingScenarios,
   ...positionScenarios,
   ...sessionScenarios,

@@ -86,7 +86,7 @@ test('text that is typed into another author’s received sentence is not interl
 
 test.each(writingScenarios.map(({ id }) => id))('no caption of %s has more than 20 words', (id) => {
   const captions = play(id).frames.flatMap(({ state, events }) =>
-    [0, 1].map((algorithm) => getCaption(state, events, algorithm)),
+    state.networks.slice(0, 2).map((_, algorithm) => getCaption(state, events, algorithm)),
   );
   expect(captions.filter((caption) => caption.split(' ').length > 20)).toEqual([]);
 });

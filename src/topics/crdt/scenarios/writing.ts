@@ -113,10 +113,10 @@ const tunnelFugue = defineScenario(sessionEngine, {
   poster: 'arrived',
 });
 
-/** `tunnel` as its authors see it. */
+/** `tunnel` in one algorithm. */
 const lists = defineScenario(sessionEngine, {
   ...tunnel,
-  config: { ...tunnel.config, algorithms: ['causal-tree'], hidesTrees: true },
+  config: { ...tunnel.config, algorithms: ['causal-tree'] },
   id: 'two-lists',
   title: 'Two lists, merged by a causal tree',
   summary: 'Both phones show the same list, but the apples are under “BAKERY”.',

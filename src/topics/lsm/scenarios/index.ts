@@ -4,12 +4,14 @@ import { knownCases } from './known-cases.ts';
 import { largeStoreScenarios } from './large-store.ts';
 import { raceScenarios } from './race.ts';
 import { sampleReplayScenario } from './replay.ts';
+import { runningScenarios } from './running.ts';
 import { simScenarios } from './sim.ts';
 import { spaceGrowthScenarios } from './space-growth.ts';
 import { stallScenario } from './stall.ts';
 import { writeCostScenarios } from './write-cost.ts';
 
 export const scenarios: readonly AnyScenario[] = [
+  ...runningScenarios,
   ...simScenarios,
   ...knownCases,
   sampleReplayScenario,

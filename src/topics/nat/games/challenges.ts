@@ -120,7 +120,7 @@ export const challenges: readonly AnyChallenge[] = [
         lesson: 'One lost packet does not prove that the path is blocked, so retry.',
         explanation:
           'A real network can lose any packet, so programs send several probes, a few hundred milliseconds apart.',
-        section: 'filtering-which-inbound-packets-are-accepted',
+        section: 'hole-punching-through-two-nats',
       },
     },
     { thief: true },

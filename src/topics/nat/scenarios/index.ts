@@ -1,5 +1,6 @@
 import type { AnyScenario } from '#core/engine.ts';
 import { birthdayScenarios } from './birthday.ts';
+import { callScenarios } from './call.ts';
 import { checklistScenarios } from './checklist.ts';
 import { customNetworkScenarios } from './custom-network.ts';
 import { discoveryScenarios } from './discovery.ts';
@@ -12,6 +13,7 @@ import { traversalScenarios } from './traversal.ts';
 
 /** Every named run of this topic, in the order of the article. */
 export const scenarios: readonly AnyScenario[] = [
+  ...callScenarios,
   ...manualScenarios,
   ...doorScenarios,
   ...traversalScenarios,

@@ -1,6 +1,5 @@
 import { capitalize, formatCount, formatList } from '#core/format.ts';
 import { isSameId, listVisible } from '../algorithm.ts';
-import { findIntrusion } from '../interleaving.ts';
 import { splitGraphemes } from '../script.ts';
 import { getTextByRefs } from './editing.ts';
 import { getFirstReceiver } from './facts.ts';
@@ -61,8 +60,6 @@ function describeFrame(
 ): string {
   const [event, last] = [events[0], events.at(-1)];
   if (!event) return state.config.start?.caption ?? describeInitialState(state);
-  const plain = state.config.hidesTrees && describeWithoutTrees(state, event);
-  if (plain) return plain;
   if (event.kind === 'delivered') return describeDelivery(state, event, algorithm, compared);
   if (last?.kind === 'delivered' && state.merging)
     return describeOutcome(state, last.from, compared);
@@ -96,20 +93,6 @@ function describeFrame(
     default:
       return describeArrival(state, event);
   }
-}
-
-function describeWithoutTrees(state: SessionState, event: SessionEvent): string | null {
-  const name = getAuthorName(state, state.focusedAuthor);
-  if (event.kind === 'edit' && event.how === 'typed' && event.removed === '')
-    return `${name} types ${quoteStart(event.text)}.`;
-  if (event.kind === 'online' && state.queue.length > 0)
-    return `${name} reconnects, and the phones start to exchange their edits.`;
-  if (event.kind !== 'delivered') return null;
-  if (!isFullySynced(state))
-    return `${name}’s phone merges ${getAuthorName(state, event.from)}’s edits into its list.`;
-  return findIntrusion(getReplica(state, 0, 0))
-    ? 'Both phones show the same list, but the two authors’ lines are mixed.'
-    : 'Both phones show the same list, and each author’s lines stay together.';
 }
 
 /**

@@ -34,8 +34,6 @@ export interface SessionConfig {
    * gets, and ends with a frame that compares the algorithms.
    */
   readonly playsMerge?: true;
-  /** Whether the run is about the authors' texts alone, so its captions and picture omit the trees. */
-  readonly hidesTrees?: true;
   /** Whether three authors each have an editor, and pass operations on while they are online. */
   readonly isTrio?: true;
 }

@@ -138,7 +138,7 @@ export function getFastResult(run: FastRun): FastResult {
 }
 
 /** Makes the memtable immutable, as `sim/background.ts` does. */
-function rotateMemTable(run: FastRun): void {
+export function rotateMemTable(run: FastRun): void {
   if (!hasBackgroundWork(run)) run.backgroundClock = Math.max(run.backgroundClock, run.clock);
   if (run.compaction !== null) catchUpCompaction(run, run.compaction);
   run.immutable = run.memtable;
@@ -182,7 +182,7 @@ function applyOperation(run: FastRun, operation: Operation): void {
   run.workload = state;
 }
 
-function write(run: FastRun, key: number, isPut: boolean, valueBytes: number): void {
+export function write(run: FastRun, key: number, isPut: boolean, valueBytes: number): void {
   const { config, counters, layout } = run;
   const { timing, options, rules } = config;
   if (run.version.levels[0]!.length >= options.level0Slowdown) {

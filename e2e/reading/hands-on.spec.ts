@@ -1,0 +1,86 @@
+import type { Page } from '@playwright/test';
+import { openArticle } from '../support/reading-probe.ts';
+import { expect, FigureView, test } from '../support/site.ts';
+import { LAPTOP, PHONE } from '../support/windows.ts';
+
+/** Opening figures that the reader operates. Their engines and the limits of a run are tested in Node. */
+
+async function open(page: Page, article: string): Promise<FigureView> {
+  await openArticle(page, `/articles/${article}/`);
+  const figure = new FigureView(page, 'opening');
+  await figure.waitUntilReady();
+  return figure;
+}
+const expectTone = ({ root }: FigureView, tone: 'good' | 'bad'): Promise<void> =>
+  expect(root.locator('.caption')).toHaveAttribute('data-tone', tone, { timeout: 20_000 });
+
+test('the call plays while it is seen, and the reader connects and breaks it', async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  const figure = await open(page, 'nat-traversal');
+  await figure.expectMode('playing');
+  await expectTone(figure, 'bad');
+  await expect(figure.liveRegion).toBeEmpty();
+
+  await test.step('it waits while it is out of sight, and after Pause', async () => {
+    for (const isPaused of [false, true]) {
+      if (isPaused) await figure.press('Pause');
+      await page.evaluate(() => scrollTo(0, 3000));
+      await expect(figure.root).not.toBeInViewport();
+      await figure.expectMode('paused');
+      await page.evaluate(() => scrollTo(0, 0));
+      await expect(figure.root).toBeInViewport();
+      await figure.expectMode(isPaused ? 'paused' : 'playing');
+    }
+  });
+
+  await figure.press('Send from your friend’s phone');
+  await expectTone(figure, 'good');
+  await expect(figure.liveRegion).toContainText('Connected');
+  await figure.press('Mobile data');
+  await expectTone(figure, 'bad');
+  await expect(figure.root.locator('.branches')).toHaveCount(0);
+
+  await test.step('a link opens paused', async () => {
+    await page.goto('/articles/nat-traversal/?figure=opening&scenario=video-call&v=1&f=9#opening');
+    await expect(page.locator('.narrative')).toHaveAttribute('data-ready');
+    await figure.waitUntilReady();
+    await page.waitForTimeout(600);
+    await expect(figure.root).toHaveAttribute('data-frame', '9');
+  });
+});
+
+test('on a phone, the store waits under reduced motion, stalls, and frees no space', async ({
+  page,
+}) => {
+  await page.setViewportSize(PHONE);
+  const figure = await open(page, 'lsm-compaction');
+  await figure.expectMode('paused');
+  await figure.root.getByLabel('Your service’s writes').press('End');
+  await expectTone(figure, 'bad');
+  await figure.press('Stop the service');
+  await figure.press('Delete half the keys');
+  await expect(figure.caption).toContainText(/held [\d.]+ MB/, { timeout: 20_000 });
+  await expect(figure.picture.getByText('38 live')).toBeVisible();
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+});
+
+test('the merged list follows each keystroke, and a reload keeps it', async ({ page }) => {
+  const figure = await open(page, 'causal-trees-vs-fugue');
+  await figure.root.getByLabel('Ben’s line 3').press('Home');
+  await page.keyboard.type('chocolate ');
+  await expect(figure.caption).toContainText(/chocolate cake.*FRUIT/);
+  await figure.root.getByLabel('Ada’s new line').pressSequentially('<b>figs');
+  await expect(figure.root.getByLabel('Ada’s line 1')).toBeFocused();
+  const added = figure.picture.getByText('<b>figs').filter({ visible: true });
+  await expect(added).toBeVisible();
+  await figure.press('Fugue');
+  await expectTone(figure, 'good');
+  await page.waitForFunction(() => history.state?.figures.opening?.position?.includes('fugue'));
+  await page.reload();
+  await expect(added).toBeVisible();
+  await figure.press('Reset');
+  await expect(figure.root.getByLabel('Ben’s line 3')).toHaveValue('cake');
+  await figure.press('Back to your run');
+  await expect(added).toBeVisible();
+});

@@ -1,0 +1,87 @@
+<script lang="ts">
+import { type ControlPlace, type Layout, placeControl } from '#drawing/fitted.ts';
+import { AUTHORS, MAX_LINE_LENGTH, MAX_LINES } from '../../engine/lists/engine.ts';
+import { getRowY, type ListsLayout } from './layout.ts';
+
+/** Text fields over one author's lines. The field above them becomes a line with its first letter. */
+interface Props {
+  author: 0 | 1;
+  lines: readonly string[];
+  layouts: Readonly<Record<Layout, ListsLayout>>;
+  onchange: (lines: readonly string[]) => void;
+}
+const { author, lines, layouts, onchange }: Props = $props();
+
+const rows = $derived([...(lines.length < MAX_LINES ? [-1] : []), ...lines.keys()]);
+/** Fields by the number of older lines, which a new line does not change. */
+const fields: Record<number, HTMLInputElement> = $state({});
+const getAge = (row: number): number => lines.length - 1 - row;
+
+function getPlace(layout: Layout, row: number): ControlPlace {
+  const phone = layouts[layout].phones[author];
+  return [phone.x, getRowY(phone, row), phone.width];
+}
+
+/** Enter moves on to the field for a new line, or without one closes a phone's keyboard. */
+function onkeydown({ key, isComposing, target }: KeyboardEvent): void {
+  if (key !== 'Enter' || isComposing) return;
+  const next = fields[lines.length];
+  if (next?.checkVisibility()) next.focus();
+  else if (matchMedia('(pointer: coarse)').matches) (target as HTMLElement).blur();
+}
+</script>
+
+{#each rows as row (getAge(row))}
+  <input
+    bind:this={fields[getAge(row)]}
+    class={author ? 'b' : 'a'}
+    class:new={row < 0}
+    style={placeControl({ wide: getPlace('wide', row), narrow: getPlace('narrow', row) })}
+    aria-label="{AUTHORS[author]}’s {row < 0 ? 'new line' : `line ${row + 1}`}"
+    placeholder={row < 0 ? 'Type a line…' : undefined}
+    maxlength={MAX_LINE_LENGTH}
+    autocapitalize="off"
+    autocomplete="off"
+    spellcheck="false"
+    enterkeyhint="done"
+    value={lines[row] ?? ''}
+    oninput={({ currentTarget: { value } }) =>
+      onchange(row < 0 ? [value, ...lines] : lines.with(row, value))}
+    {onkeydown}
+  />
+{/each}
+
+<style>
+input {
+  padding: 0 4px 0 calc(14 * var(--unit) - 2px);
+  border: 2px solid transparent;
+  background: none;
+  font-weight: 650;
+  outline-offset: -2px;
+}
+.a {
+  border-radius: 22px;
+  color: var(--a-ink);
+}
+.b {
+  border-radius: 5px;
+  color: var(--b-ink);
+}
+input:hover {
+  border-color: var(--accent);
+}
+.new {
+  border: 2px dashed var(--accent);
+  font-weight: 500;
+  scale: 1 0.94;
+}
+.new::placeholder {
+  color: var(--accent);
+  opacity: 1;
+}
+@container (width < 560px) {
+  .new {
+    display: none;
+  }
+}
+</style>

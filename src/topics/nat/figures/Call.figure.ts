@@ -1,0 +1,12 @@
+import type { FigureSpec } from '#player/stage.ts';
+import { callScenarios } from '../scenarios/call.ts';
+import CallStage from './CallStage.svelte';
+
+export default {
+  title: 'A video call',
+  stage: CallStage,
+  scenarios: callScenarios,
+  pictureActions: ['phone', 'network', 'relay'],
+  isHandsOn: true,
+  hidesPresets: true,
+} satisfies FigureSpec;

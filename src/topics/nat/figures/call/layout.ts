@@ -1,0 +1,79 @@
+import { type ControlPlace, FITTED_WIDTH, type Layout } from '#drawing/fitted.ts';
+import type { PeerId } from '../../engine/pair.ts';
+
+export type Point = readonly [x: number, y: number];
+export type Box = readonly [x: number, y: number, width: number, height: number];
+type BySide<Value> = Readonly<Record<PeerId, Value>>;
+
+/** A call runs from left to right, or on a phone downwards. `along` and `across` follow it. */
+export interface CallLayout {
+  readonly isUpright: boolean;
+  readonly size: readonly [width: number, height: number];
+  /** Positions along the call. */
+  readonly walls: BySide<number>;
+  readonly phones: BySide<number>;
+  /** Positions across it: of the port that STUN has reported, of any other port, and of the relay. */
+  readonly lane: number;
+  readonly newLane: number;
+  readonly relayLane: number;
+  /** Inner width of a pipe, and the length by which it stands out from the middle of its wall. */
+  readonly bore: number;
+  readonly sleeve: number;
+  readonly homes: BySide<Box>;
+  readonly screens: BySide<Box>;
+  readonly names: BySide<Point>;
+  readonly controls: Readonly<Record<PeerId | 'network' | 'relay', ControlPlace>>;
+}
+
+export const LAYOUTS: Readonly<Record<Layout, CallLayout>> = {
+  wide: {
+    isUpright: false,
+    size: [FITTED_WIDTH.wide, 376],
+    walls: { a: 208, b: 536 },
+    phones: { a: 146, b: 598 },
+    lane: 190,
+    newLane: 272,
+    relayLane: 108,
+    bore: 42,
+    sleeve: 18,
+    homes: { a: [0, 52, 208, 324], b: [536, 52, 208, 324] },
+    screens: { a: [20, 88, 132, 224], b: [592, 88, 132, 224] },
+    names: { a: [86, 75], b: [658, 75] },
+    controls: {
+      a: [16, 346, 140],
+      b: [588, 346, 140],
+      network: [548, 23, 196],
+      relay: [287, 23, 170],
+    },
+  },
+  narrow: {
+    isUpright: true,
+    size: [FITTED_WIDTH.narrow, 424],
+    walls: { a: 110, b: 308 },
+    phones: { a: 84, b: 338 },
+    lane: 74,
+    newLane: 142,
+    relayLane: 212,
+    bore: 32,
+    sleeve: 12,
+    homes: { a: [0, 0, 366, 110], b: [0, 308, 366, 116] },
+    screens: { a: [12, 10, 158, 82], b: [12, 332, 158, 82] },
+    names: { a: [215, 56], b: [215, 349] },
+    controls: {
+      a: [254, 50, 104],
+      b: [254, 344, 104],
+      network: [182, 394, 176],
+      relay: [254, 209, 104],
+    },
+  },
+};
+
+/** Returns the point at a position along and across the call. */
+export const toPoint = ({ isUpright }: CallLayout, along: number, across: number): Point =>
+  isUpright ? [across, along] : [along, across];
+
+export const getRelayPoint = (layout: CallLayout): Point =>
+  toPoint(layout, (layout.walls.a + layout.walls.b) / 2, layout.relayLane);
+
+/** Direction along the call from a side's wall to the internet. */
+export const OUTWARDS: BySide<number> = { a: 1, b: -1 };

@@ -1,0 +1,52 @@
+import { type AnyScenario, defineScenario } from '#core/engine.ts';
+import { createLiveOptions } from '#core/live.ts';
+import { callConfigSchema, callEngine } from '../engine/call/engine.ts';
+import type { CallConfig, CallState } from '../engine/call/types.ts';
+
+const oneWay = defineScenario(callEngine, {
+  ...createLiveOptions<CallConfig, CallState>(({ config, settings }) => ({
+    ...config,
+    ...settings,
+  })),
+  id: 'video-call',
+  title: 'A video call that you operate',
+  summary: 'Your friend’s router drops your packets, until your friend sends too.',
+  config: { sends: { a: true, b: false }, isMobile: false, hasRelay: false, offersRelay: false },
+  configSchema: callConfigSchema,
+  describeConfig: () => ({
+    title: 'Your call, continued',
+    summary: 'A video call through two NATs, with your settings.',
+  }),
+  labels: { start: ({ index }) => index === 0 },
+  phases: {},
+  figures: ['Call'],
+  poster: 'start',
+});
+
+const connected = defineScenario(callEngine, {
+  ...oneWay,
+  id: 'video-call-connected',
+  title: 'A video call through two holes',
+  summary: 'Both phones send, so each router takes the other phone’s packets for replies.',
+  config: { ...oneWay.config, sends: { a: true, b: true } },
+  isVariant: true,
+});
+
+const onMobile = defineScenario(callEngine, {
+  ...connected,
+  id: 'video-call-mobile',
+  title: 'A video call that needs a relay',
+  summary:
+    'The carrier gives your friend’s packets a new port, and the call fails without a relay.',
+  config: { ...connected.config, isMobile: true, offersRelay: true },
+});
+
+const relayed = defineScenario(callEngine, {
+  ...onMobile,
+  id: 'video-call-relayed',
+  title: 'A video call through a relay',
+  summary: 'Both phones send to one server, so each NAT takes that server’s packets for replies.',
+  config: { ...onMobile.config, hasRelay: true },
+});
+
+export const callScenarios: readonly AnyScenario[] = [oneWay, connected, onMobile, relayed];
