@@ -1,5 +1,5 @@
 // Runs `npm start`, and checks that it serves the home page, an article and a bundled figure. Prints
-// the time until each. Plain JavaScript, because it runs before anything is installed.
+// the time until each.
 import { startSite } from './setup/start-site.mjs';
 
 /** A text that each page must contain, by the page's path. */

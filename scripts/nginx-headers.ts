@@ -1,7 +1,7 @@
 /**
  * Converts dist/_headers and dist/_redirects into the variables that deploy/nginx/lockstep.conf uses:
  *
- *     npm run build && npx node scripts/nginx-headers.ts --maps-only > lockstep-headers.conf
+ *     npm run build && node scripts/nginx-headers.ts --maps-only > lockstep-headers.conf
  */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -56,7 +56,7 @@ const forNode: InputOptions = {
   platform: 'browser',
   external: [/^node:/, ...builtinModules],
   // With `import.meta.env` defined, the catalogue finds its pieces by `import.meta.glob`.
-  transform: { target: 'node20', define: { 'import.meta.env': 'true' } },
+  transform: { target: 'node26', define: { 'import.meta.env': 'true' } },
   plugins: [workers, importGlobPlugin({ root })],
 };
 rmSync(folder, { recursive: true, force: true });

@@ -1,6 +1,5 @@
 // npm runs `prepare` before it packs this package or installs it from git, and also whenever it
-// installs the packages of a clone, where nothing needs the bundle. Plain JavaScript, because the
-// machine's Node runs it where the project's own is not installed.
+// installs the packages of a clone, where nothing needs the bundle.
 import { installPackages, isPartlyInstalled } from './setup/install.mjs';
 
 const { npm_command: command, npm_config_global: global, INIT_CWD: startedIn } = process.env;

@@ -1,6 +1,6 @@
 // Checks the version of Node, then runs the set-up. An old Node must be able to parse this file,
 // so it has no static import and no recent syntax.
-const OLDEST_NODE = 20;
+const OLDEST_NODE = 26;
 
 if (Number.parseInt(process.versions.node, 10) < OLDEST_NODE) {
   console.error(

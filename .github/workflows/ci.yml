@@ -22,7 +22,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm test
 
   # The first shard has the checks without a browser, and the others divide the browser tests.
@@ -36,7 +36,7 @@ jobs:
     timeout-minutes: 90
     # As root on Debian, the set-up installs Chromium, Firefox and WebKit, so no browser is skipped.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=2g
     steps:
       - uses: actions/checkout@v7
@@ -60,16 +60,16 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { os: windows-latest, node: 24, npm: 11, minutes: 45 }
-          - { os: macos-latest, node: 20, npm: 10, minutes: 20 }
-          - { os: ubuntu-latest, node: 24, npm: 12, minutes: 20 }
+          - { os: windows-latest, npm: 11, minutes: 45 }
+          - { os: macos-latest, npm: 11, minutes: 20 }
+          - { os: ubuntu-latest, npm: 12, minutes: 20 }
     runs-on: ${{ matrix.os }}
     timeout-minutes: ${{ matrix.minutes }}
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           check-latest: true
       - run: npm install --global npm@${{ matrix.npm }}
       - run: node scripts/check-start.mjs

@@ -36,9 +36,3 @@ test('every folder of recordings has a README, and a recorder unless it is a lis
     'add the recorder, or remove the exception that is no longer needed',
   ).toEqual(Object.keys(WITHOUT_RECORDER).sort());
 });
-
-test('the READMEs run TypeScript with `npx node`, because Node 20 cannot run it', () => {
-  const hasPlainNode = (path: string): boolean =>
-    /(?<!npx )\bnode (?:--\S+ )*\S+\.ts\b/.test(readFileSync(join(SOURCE, path), 'utf8'));
-  expect(globSync('**/README.md', { cwd: SOURCE }).filter(hasPlainNode)).toEqual([]);
-});

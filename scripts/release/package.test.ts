@@ -21,8 +21,7 @@ import { TEXT_KINDS } from '#catalog/text-kinds.ts';
 import { topics } from '#catalog/topics.ts';
 import { splitArguments } from '../../compat/invocations.ts';
 import { runCaptured } from '../../src/cli/testing/run-captured.ts';
-import { installAll, planInstall } from '../setup/install.mjs';
-import { getNodePath, npmCommand } from '../setup/programs.mjs';
+import { npmCommand } from '../setup/programs.mjs';
 import { listExamples, TYPE_CHECKS } from './package-examples.ts';
 import { addSite } from './package-site.ts';
 
@@ -30,10 +29,6 @@ import { addSite } from './package-site.ts';
 let project = '';
 const installed = () => join(project, 'node_modules', 'lockstep');
 const MAX_BYTES = 12e6;
-
-/** Package that pins the oldest supported Node. Only this test installs it. */
-const OLDEST_NODE_FOLDER = resolve('scripts/oldest-node');
-const OLDEST_NODE = getNodePath(join(OLDEST_NODE_FOLDER, 'node_modules'));
 
 const run = (program: string, ...args: string[]): string =>
   execFileSync(program, args, { cwd: project, encoding: 'utf8' });
@@ -50,7 +45,6 @@ function tsc(...args: string[]): string {
 }
 
 beforeAll(async () => {
-  if (planInstall(OLDEST_NODE_FOLDER, null) !== 'nothing') await installAll(OLDEST_NODE_FOLDER);
   project = mkdtempSync(join(tmpdir(), 'lockstep-package-'));
   mkdirSync(installed(), { recursive: true });
   // The test commands build the site first. A release in `dist` is too large, because of its images.
@@ -68,7 +62,7 @@ test('needs no other package, and runs a command', () => {
   const manifest = JSON.parse(readFileSync(join(installed(), 'package.json'), 'utf8'));
   expect(manifest.dependencies).toBeUndefined();
   const orders = run(
-    OLDEST_NODE,
+    process.execPath,
     join(installed(), manifest.bin.lockstep),
     'isolation',
     'orders',
@@ -117,18 +111,13 @@ const COMMAND_LINES: readonly string[] = [
 function runPacked(args: readonly string[], input: string = ''): unknown {
   const command = [join(installed(), 'lib', 'bin.js'), ...args];
   const options = { cwd: project, input, encoding: 'utf8', maxBuffer: 1 << 26 } as const;
-  const { stdout, stderr } = spawnSync(OLDEST_NODE, command, options);
+  const { stdout, stderr } = spawnSync(process.execPath, command, options);
   // A stack trace starts with a long line of minified source.
   expect(stderr.slice(-1000)).toBe('');
   return JSON.parse(stdout);
 }
 
-describe('on the oldest supported Node', () => {
-  test('its version is the lowest in `engines`', () => {
-    const { engines } = JSON.parse(readFileSync(join(installed(), 'package.json'), 'utf8'));
-    expect(run(OLDEST_NODE, '--version').trim()).toBe(`v${engines.node.replace('>=', '')}.0.0`);
-  });
-
+describe('the packed commands', () => {
   test('every command of a topic is called', async () => {
     const called = COMMAND_LINES.map((line) => line.split(' ', 2).join(' '));
     for (const { id, commands } of topics)
@@ -139,7 +128,7 @@ describe('on the oldest supported Node', () => {
     expect(runPacked(splitArguments(line))).toBeTypeOf('object');
   });
 
-  test.each(TEXT_KINDS)('the sample of $id is read as on the project’s Node', async (kind) => {
+  test.each(TEXT_KINDS)('the sample of $id is read as in the clone', async (kind) => {
     const path = join(project, `${kind.id}.txt`);
     writeFileSync(path, kind.sample);
     const output = runPacked(['read', '-'], kind.sample);
@@ -148,10 +137,10 @@ describe('on the oldest supported Node', () => {
   });
 });
 
-describe('the packed site, on the oldest supported Node', () => {
+describe('the packed site', () => {
   const getCommand = (...args: string[]) => [join(installed(), 'lib', 'bin.js'), ...args];
   const runRefused = (...args: string[]) => {
-    const { status, stderr } = spawnSync(OLDEST_NODE, getCommand(...args), { cwd: project });
+    const { status, stderr } = spawnSync(process.execPath, getCommand(...args), { cwd: project });
     expect(status).toBe(2);
     return String(stderr);
   };
@@ -159,7 +148,7 @@ describe('the packed site, on the oldest supported Node', () => {
   test('is served beside the user’s own build, also at labelled addresses', async () => {
     mkdirSync(join(project, 'dist'));
     writeFileSync(join(project, 'dist', '404.html'), 'mine');
-    const server = spawn(OLDEST_NODE, getCommand('serve', '--port', '0'), { cwd: project });
+    const server = spawn(process.execPath, getCommand('serve', '--port', '0'), { cwd: project });
     onTestFinished(() => void server.kill());
     const [home] = /http\S+/.exec(String(await once(server.stdout, 'data')))!;
     const get = (path: string) => fetch(new URL(path, home));
@@ -244,7 +233,7 @@ describe('in a strict TypeScript project without other types', () => {
   });
 
   test.each(examples)('example $name prints its documented output', ({ name, output }) => {
-    expect(run(OLDEST_NODE, `${name}.js`)).toBe(output);
+    expect(run(process.execPath, `${name}.js`)).toBe(output);
   });
 });
 
@@ -268,23 +257,3 @@ test.each(['lsm', 'paxos', 'nat', 'crdt', 'flp'])(
     expect(loaded.filter((other) => other !== id)).toEqual([]);
   },
 );
-
-test('the package uses nothing of JavaScript that Node 20 lacks', () => {
-  const config = {
-    extends: resolve('tsconfig.json'),
-    files: [
-      ...globSync('src/package/*.ts', { exclude: ['**/{element,reveal,*.test}.ts'] }),
-      'node_modules/vite/types/importMeta.d.ts',
-    ].map((path) => resolve(path)),
-    // Files that the bundle finds by a pattern, which the compiler does not follow.
-    include: ['src/pieces/*/*/piece.ts', 'src/{topics/*,pieces/*/*}/paste/kind.ts'].flatMap(
-      (pattern) => globSync(resolve(pattern)),
-    ),
-    compilerOptions: {
-      lib: ['ES2023', 'ES2024.String', 'DOM', 'DOM.Iterable'],
-      typeRoots: [resolve('node_modules/@types')],
-    },
-  };
-  writeFileSync(join(project, 'tsconfig.json'), JSON.stringify(config));
-  expect(tsc('-p', 'tsconfig.json')).toBe('');
-});

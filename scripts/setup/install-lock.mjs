@@ -1,4 +1,3 @@
-// Plain JavaScript, because the set-up imports it.
 import fs from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,10 +1,8 @@
-// Plain JavaScript, because setup.mjs imports it before the project's own Node is there.
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import { join } from 'node:path';
 import { isDevServerRunning, withInstallLock } from './install-lock.mjs';
 import { npmCommand, run } from './programs.mjs';
-import { explainMissingPackage, findNodeFault } from './project-node.mjs';
 
 const LOCKFILE = 'package-lock.json';
 
@@ -28,18 +26,10 @@ export function createStamp(folder, names) {
 /** Returns whether the last install in a folder left packages out. */
 export const isPartlyInstalled = (folder) => readOptional(getStampPath(folder)).startsWith('some');
 
-/** Returns why the Node that a folder depends on cannot be used, or `null`. */
-function checkNode(folder) {
-  const { dependencies, devDependencies } = readManifest(folder);
-  const isNeeded = 'node' in { ...dependencies, ...devDependencies };
-  return isNeeded ? findNodeFault(join(folder, 'node_modules')) : null;
-}
-
-/** Returns whether the last install is complete and usable. npm writes its hidden lockfile last. */
+/** Returns whether the last install is complete. npm writes its hidden lockfile last. */
 const isIntact = (folder) =>
   fs.existsSync(join(folder, 'node_modules', `.${LOCKFILE}`)) &&
-  !fs.existsSync(getBusyPath(folder)) &&
-  !checkNode(folder);
+  !fs.existsSync(getBusyPath(folder));
 
 /**
  * Returns what to install so that the named packages (`null`: all) are up to date: `'nothing'`,
@@ -84,14 +74,8 @@ export async function installAnew(folder, names) {
   remove(staging);
   fs.mkdirSync(staging, { recursive: true });
   writeProject(staging, folder, names);
-  if ((await runNpmInstall(staging)) !== 0) {
-    const advice =
-      explainMissingPackage(`${process.platform}-${process.arch}`) ??
-      'Fix the cause above, and run the same command again.';
-    throw new Error(`npm install failed. ${advice}`);
-  }
-  const fault = checkNode(staging);
-  if (fault) throw new Error(fault);
+  if ((await runNpmInstall(staging)) !== 0)
+    throw new Error('npm install failed. Fix the cause above, and run the same command again.');
   fs.writeFileSync(getStampPath(staging), createStamp(folder, names));
   const target = join(folder, 'node_modules');
   if (fs.existsSync(target)) fs.renameSync(target, join(staging, 'replaced'));
@@ -99,7 +83,7 @@ export async function installAnew(folder, names) {
   try {
     remove(staging);
   } catch {
-    // Windows cannot delete the old Node while it runs this script. The next install does.
+    // Windows cannot delete a program that a running server uses. The next install does.
   }
 }
 

@@ -15,10 +15,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
 import lockfile from '../../package-lock.json' with { type: 'json' };
 import { createStamp, installAll, installAnew, installPackages, planInstall } from './install.mjs';
-import { getNodePath } from './programs.mjs';
-import { explainMissingPackage } from './project-node.mjs';
 
-const IS_WINDOWS = process.platform === 'win32';
 const SITE = ['astro'];
 let folder: string;
 
@@ -70,88 +67,30 @@ test('the manifest decides on every install script, which npm 12 would otherwise
     .filter(([path, entry]) => path !== '' && 'hasInstallScript' in entry)
     .map(([path]) => path.split('node_modules/').at(-1));
   expect(Object.keys(manifest.allowScripts)).toEqual(expect.arrayContaining(withScripts));
-  expect(manifest.allowScripts.node).toBe(true);
 });
 
-test('no script runs Node in the shell that ran the set-up, which remembers the machine’s Node', () => {
-  const scripts = Object.values(manifest.scripts);
-  expect(scripts.filter((script) => /\bnode scripts\/setup\.mjs.*&& node /.test(script))).toEqual(
-    [],
-  );
-});
-
-describe('with a stand-in for npm 12', () => {
-  /** Like npm, it runs the script of `node` only if that is allowed and the package is new. */
+describe('with a stand-in for npm', () => {
   const NPM = `
     const fs = require('node:fs');
-    const { OUTCOME, NODE_BINARY } = process.env;
+    const { OUTCOME } = process.env;
     fs.appendFileSync(__dirname + '/calls', 'install;');
     if (OUTCOME === 'offline') process.exit(1);
-    const isNew = fs.mkdirSync('node_modules/node/bin', { recursive: true });
+    fs.mkdirSync('node_modules', { recursive: true });
     if (OUTCOME === 'interrupted') {
       fs.writeFileSync('node_modules/half-written', '');
       process.kill(process.ppid, 'SIGKILL');
       process.exit(1);
     }
-    const { allowScripts } = JSON.parse(fs.readFileSync('package.json'));
-    if (isNew && allowScripts?.node && OUTCOME !== 'no scripts')
-      fs.copyFileSync(NODE_BINARY, ${JSON.stringify(getNodePath('node_modules'))});
     fs.writeFileSync('node_modules/.package-lock.json', '{}');`;
   const SCRIPT = `(await import('${import.meta.resolve('./install.mjs')}')).installPackages('.', null, () => {})`;
   const INSTALL_ARGS = ['--input-type=module', '-e', SCRIPT];
-  const names = ['node'];
-  const locateNode = () => getNodePath(join(folder, 'node_modules'));
+  const names = SITE;
 
   beforeEach(() => {
-    const project = { devDependencies: { node: '24', vitest: '1' }, allowScripts: { node: true } };
-    writeFileSync(join(folder, 'package.json'), JSON.stringify(project));
     writeFileSync(join(folder, 'npm-cli.js'), NPM);
     vi.stubEnv('npm_execpath', join(folder, 'npm-cli.js'));
-    // A script is quicker to copy than Node, but Windows runs only real programs.
-    writeFileSync(join(folder, 'script'), '#!/bin/sh\n', { mode: 0o755 });
-    vi.stubEnv('NODE_BINARY', IS_WINDOWS ? process.execPath : join(folder, 'script'));
   });
   afterEach(() => vi.unstubAllEnvs());
-
-  test('an install without Node’s binary names the setting, and does not count', async () => {
-    vi.stubEnv('OUTCOME', 'no scripts');
-    await expect(installAnew(folder, names)).rejects.toThrow('ignore-scripts');
-    expect(planInstall(folder, names)).toBe('some');
-  });
-
-  test('a recorded install that lacks Node’s binary is repaired', async () => {
-    await installAll(folder);
-    rmSync(locateNode());
-    expect(planInstall(folder, null)).toBe('all');
-    await installAll(folder);
-    expect(existsSync(locateNode())).toBe(true);
-  });
-
-  /** A missing interpreter gives the same error as the missing loader of a binary for glibc. */
-  const WITHOUT_LOADER = '#!/lib/absent-loader.so\n';
-
-  test.for([
-    ['lacks its loader, as on musl', WITHOUT_LOADER, 0o755, /glibc.*musl/],
-    ['needs a newer library', '#!/bin/sh\necho no GLIBC_2.28 >&2; exit 1\n', 0o755, /GLIBC_2.28/],
-    ['may not be executed', '#!/bin/sh\n', 0o644, /noexec/],
-  ] as const)(
-    'a Node that %s is refused with the cause',
-    async ([, text, mode, cause], context) => {
-      context.skip(IS_WINDOWS, 'Windows has no such errors.');
-      writeFileSync(join(folder, 'binary'), text, { mode });
-      vi.stubEnv('NODE_BINARY', join(folder, 'binary'));
-      await expect(installAnew(folder, names)).rejects.toThrow(cause);
-      expect(planInstall(folder, names)).toBe('some');
-    },
-  );
-
-  test('a recorded install whose Node does not run, as from another system, is replaced', async () => {
-    await installAll(folder);
-    writeFileSync(locateNode(), WITHOUT_LOADER);
-    expect(planInstall(folder, null)).toBe('all');
-    await installAll(folder);
-    expect(spawnSync(locateNode(), ['--version']).status).toBe(0);
-  });
 
   test('the site still starts after the tools could not be downloaded', async () => {
     await installAnew(folder, names);
@@ -199,18 +138,13 @@ describe('with a stand-in for npm 12', () => {
   });
 });
 
-test('only a system without a known package of Node is named as a cause', () => {
-  expect(explainMissingPackage('darwin-arm64')).toBeNull();
-  expect(explainMissingPackage('freebsd-x64')).toMatch(/freebsd-x64.*linux-x64/);
-});
-
 test('a Node that is too old gets one line with both versions', () => {
-  const pretend = `Object.defineProperty(process.versions, 'node', { value: '18.19.0' })`;
+  const pretend = `Object.defineProperty(process.versions, 'node', { value: '24.18.1' })`;
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     ['--import', `data:text/javascript,${pretend}`, join(import.meta.dirname, '..', 'setup.mjs')],
     { encoding: 'utf8' },
   );
   expect({ status, stdout }).toEqual({ status: 1, stdout: '' });
-  expect(stderr).toMatch(/^[^\n]*Node 20[^\n]*18\.19\.0[^\n]*\n$/);
+  expect(stderr).toMatch(/^[^\n]*Node 26[^\n]*24\.18\.1[^\n]*\n$/);
 });

@@ -1,5 +1,5 @@
 // Finds and starts programs on any system. On Windows, npm and the files in `node_modules/.bin` are
-// batch files, which `spawn` cannot start. Plain JavaScript, because the set-up imports it.
+// batch files, which `spawn` cannot start.
 import { spawn } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
@@ -38,23 +38,16 @@ export function findProgram(name) {
  */
 export function npmCommand(...args) {
   const script = process.env.npm_execpath;
-  // Not `process.execPath`: it may be the project's own Node, which an install replaces.
-  if (script?.endsWith('npm-cli.js')) return ['node', [script, ...args]];
+  if (script?.endsWith('npm-cli.js')) return [process.execPath, [script, ...args]];
   return IS_WINDOWS ? ['cmd.exe', ['/d', '/c', 'npm', ...args]] : ['npm', args];
 }
 
 /**
- * Returns the path of the Node that the package `node` has installed in a folder of packages.
- * @type {(packages: string) => string}
- */
-export const getNodePath = (packages) => join(packages, 'node', 'bin', toExecutableName('node'));
-
-/**
- * Returns the command for the project's `node`, or for an installed tool such as `astro`.
+ * Returns the command for `node`, or for an installed tool such as `astro`.
  * @type {(tool: string, ...args: string[]) => Command}
  */
 export function toolCommand(tool, ...args) {
-  const node = getNodePath(PACKAGES);
+  const node = process.execPath;
   if (tool === 'node') return [node, args];
   if (tool === 'astro') return [node, [ASTRO, ...args]];
   const folder = join(PACKAGES, TOOL_PACKAGES[tool] ?? tool);

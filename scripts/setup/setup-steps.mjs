@@ -1,4 +1,3 @@
-// Plain JavaScript, because the machine's Node runs it before the project's own is installed.
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ensureBrowsers } from './browser.mjs';

@@ -1,4 +1,3 @@
-// Plain JavaScript, because `check-start.mjs` runs before anything is installed.
 import { spawn, spawnSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { npmCommand } from './programs.mjs';
