@@ -92,6 +92,7 @@ sources:
     note: Operational transformation between two parties, as in our simulation.
 
 formerIds:
+  opening-still: opening
   chain-still: chain
   rule-still: rule
   trace-still: trace
@@ -138,6 +139,7 @@ lecture:
         - at: shopping-list-fugue/merged
           from: merged
           title: Fugue keeps both lists whole, whatever their lines are.
+          notes: Press W, and let the class try to shuffle the lists again. The rest of the lecture explains why they cannot.
         - title: What a text CRDT guarantees
           points:
             - A **conflict-free replicated data type** merges concurrent edits without a server.

@@ -165,6 +165,7 @@ further:
     note: An LSM tree in C that adapts its compaction strategy while it runs.
 
 formerIds:
+  opening-still: opening
   writes-the-write-ahead-log: crash-recovery-the-write-ahead-log
   compaction-and-tombstones: compaction-merging-sstables
   a-log-and-an-index: how-an-lsm-tree-stores-data
@@ -205,8 +206,10 @@ lecture:
         - at: stall-and-delete/stalled
           from: stalled
           title: The service asks for 35 MB per second, and its writes stall.
+          notes: The disk is at its limit, so files pile up in L0. From eight files on, LevelDB delays each write by 1 ms. Ask at which rate the stalls would begin.
         - at: stall-and-delete/deleted
           title: It stops and deletes half the keys, but gets no space back. Disk usage can even go up.
+          notes: Live data has halved, but each delete is one more entry. All three surprises have one cause, which is that the store never changes a file that it has written.
     How an LSM tree stores data:
       slides:
         - title: How would you store keys and values?
@@ -369,8 +372,10 @@ lecture:
         - at: write-stall/stalled
           title: L0 is at its limit and the memtable is full, so the next put has to wait.
           text: This is a **write stall**. Reads still work.
+          notes: The full memtable waits for its flush while a new one takes the writes. When that fills up too, the store refuses to start another.
         - at: write-stall/end
           title: Only when compaction has made room in L0 does the put enter a new memtable.
+          notes: Raising the limit would absorb a longer burst, but would not make compaction any faster.
         - title: The three puzzles, solved
           table:
             - [Symptom, Cause, Remedy]

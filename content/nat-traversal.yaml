@@ -111,6 +111,8 @@ sources:
     note: In 4.4 million attempts, about 70% of hole punches succeeded, over both TCP and QUIC. IPFS uses its own protocol, not ICE.
 
 formerIds:
+  opening-still: opening
+  doors-still: opening
   filtering-which-inbound-packets-are-accepted: hole-punching-through-two-nats
   doors: opening
   firewalls-why-does-the-answer-come-in: hole-punching-through-two-nats
@@ -154,8 +156,10 @@ lecture:
           notes: Collect suggestions. Then press W, and press Send on the friend’s phone.
         - at: video-call-connected/8
           title: If both phones send, each opens its own wall, and the other’s packets pass as replies.
+          notes: This is hole punching. Press W and stop both phones, to show that idle holes close.
         - at: video-call-mobile/8
           title: With this mobile carrier the call fails, although both phones can reach any server. Why?
+          notes: Not every carrier behaves like this one. Leave the question open until the section on symmetric NATs.
     Address translation and STUN:
       slides:
         - at: stun/request
@@ -278,6 +282,7 @@ lecture:
         - at: video-call-relayed/8
           title: With a relay, the call connects after all.
           text: A TURN server is the fix that works behind every type of NAT.
+          notes: Both phones send to the same server, so each NAT takes that server’s packets for replies. Every packet takes a detour.
         - title: What a program has to do
           points:
             - Give ICE a **TURN server**, also over TLS on port 443 for networks that block UDP.

@@ -8,7 +8,7 @@ import { LAPTOP, PHONE } from '../support/windows.ts';
 async function open(page: Page, article: string): Promise<FigureView> {
   await openArticle(page, `/articles/${article}/`);
   const figure = new FigureView(page, 'opening');
-  await figure.waitUntilReady();
+  await expect(figure.root).toHaveAttribute('data-ready', 'true', { timeout: 30_000 });
   return figure;
 }
 const expectTone = ({ root }: FigureView, tone: 'good' | 'bad'): Promise<void> =>
@@ -44,7 +44,7 @@ test('the call plays while it is seen, and the reader connects and breaks it', a
   await test.step('a link opens paused', async () => {
     await page.goto('/articles/nat-traversal/?figure=opening&scenario=video-call&v=1&f=9#opening');
     await expect(page.locator('.narrative')).toHaveAttribute('data-ready');
-    await figure.waitUntilReady();
+    await expect(figure.root).toHaveAttribute('data-ready', 'true');
     await page.waitForTimeout(600);
     await expect(figure.root).toHaveAttribute('data-frame', '9');
   });

@@ -50,8 +50,8 @@ export function loadRun(topic: Topic, scenario: AnyScenario): Promise<ExpectedRu
 export function listPrerenderedFrames(run: ExpectedRun): readonly (readonly [string, number])[] {
   const { path, labels, last, scenario } = run;
   const labelled = Object.entries(labels).map(([label, at]) => [`${path}${label}/`, at] as const);
-  const { from } = createInvitation(scenario, last, (frame) => labels[frame] ?? Number(frame));
-  return [[path, from], ...labelled];
+  const { from, to } = createInvitation(scenario, last, (frame) => labels[frame] ?? Number(frame));
+  return [[path, scenario.isHandsOn ? to : from], ...labelled];
 }
 
 /** Every scenario's page, known without running an engine. */

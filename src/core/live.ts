@@ -57,6 +57,7 @@ export const describeSuccession = ({ config, clock }: LiveState): string | null 
 interface LiveOptions<Config, State> {
   readonly maxFrames: number;
   readonly hidesLength: true;
+  readonly isHandsOn: true;
   course(state: State): { readonly type: 'wait' } | null;
   planBeat(frames: unknown, index: number): Beat;
   getSuccessor(state: State): Config | null;
@@ -69,6 +70,7 @@ export function createLiveOptions<Config, State extends LiveState>(
   return {
     maxFrames: LAST_ACTION_TICK + FOLLOW_UP_TICKS + 1,
     hidesLength: true,
+    isHandsOn: true,
     course: (state) => (refuseWait(state) ? null : { type: 'wait' }),
     planBeat: (_, index) => ({ durationMs: TICK_MS, next: index + 1 }),
     getSuccessor: (state) =>

@@ -106,6 +106,11 @@ export interface ScenarioPresentation<State, Action, Event> {
    * Default: the labels.
    */
   readonly phases?: Readonly<Record<string, string | number>>;
+  /**
+   * Whether the reader causes the result with controls in the picture. The figure then opens at its
+   * poster without an invitation, and in an article its caption is large.
+   */
+  readonly isHandsOn?: true;
   /** Whether the bar counts moves without a total, as the reader determines the run's length. */
   readonly hidesLength?: true;
   /** Prediction questions for articles, by name. */

@@ -46,6 +46,12 @@ const { wide, narrow } = $derived(sizes);
 </div>
 
 <style>
+/* The picture shrinks by up to a quarter, after which its text is still 12 px high. */
+svg {
+  --stage-small: 16px;
+  --stage-label: 16px;
+  font-size: 16px;
+}
 .fitted {
   --unit: min(1px, 100cqw / var(--wide-width));
   --picture-height: calc(var(--wide-height) * var(--unit));

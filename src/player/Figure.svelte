@@ -122,7 +122,7 @@ $effect(() => {
   class:simulator={props.simulator}
   class:on-page={isOnPage}
   class:teaching={figure.isTeaching}
-  class:hands-on={spec.isHandsOn}
+  class:hands-on={player.scenario.isHandsOn}
   class:own-run={player.isOwnRun}
   class:headless={controls !== 'full'}
   class:barless={!hasBar && !stageBar}

@@ -130,11 +130,6 @@ export interface FigureSpec {
   readonly pictureName?: string;
   /** Whether the panel has the figure's actions, so that it stays with a view and beside a game's picture. */
   readonly keepsPanel?: boolean;
-  /**
-   * Whether the reader causes the result with controls in the picture. The figure then has no
-   * invitation, and in an article its caption is large.
-   */
-  readonly isHandsOn?: boolean;
   /** Whether the Preset menu is left out, because the panel’s controls reach every scenario. */
   readonly hidesPresets?: boolean;
   /** Each `type` of action that the picture or its panel offers in full. What if lists others first. */

@@ -22,7 +22,7 @@ const { figure, number, title, tools }: Props = $props();
 const { player, follower, fullScreen, isTeaching, views } = $derived(figure);
 const { simulator, hasSimulatorLink, text, onleave } = $derived(figure.options);
 /** The text of a hands-on figure asks for the reader's own run, so that run is no departure from it. */
-const { isHandsOn } = $derived(figure.spec);
+const { isHandsOn } = $derived(player.scenario);
 const isAway = $derived(isTeaching && ((player.isOwnRun && !isHandsOn) || onleave));
 const hasTabs = $derived(views.names.length > 0 && !tools);
 /** Whether a phone has the tabs in a row of their own. Articles and embeds have no height to spare. */

@@ -44,7 +44,7 @@ export async function describeFigure(attributes: FigureAttributes): Promise<Desc
   const keyFrame = frame === 'poster' ? scenario.poster : frame;
   // A run of one frame has nothing to play.
   const invitation =
-    still || resolved.spec.isHandsOn || last === 0
+    still || scenario.isHandsOn || last === 0
       ? undefined
       : createInvitation(scenario, last, resolve, { ...attributes, frame: keyFrame });
   const topics = await loadTopicsFor(topic, scenario.id);

@@ -6,6 +6,5 @@ export default {
   title: 'One list, edited on two phones',
   stage: ListsStage,
   scenarios: listScenarios,
-  isHandsOn: true,
   hidesPresets: true,
 } satisfies FigureSpec;

@@ -82,7 +82,6 @@ describePicture(() => ({
       {lists}
       steps={getSteps()}
       getMergedRow={(line) => rows.current[getSlot(line)]!}
-      hasFields={Boolean(controller)}
     />
   {/snippet}
 </FittedStage>
@@ -105,7 +104,10 @@ describePicture(() => ({
       <span class="suggestion">Try “{suggestion}”</span>
     </Button>
   {/if}
-  <span style={placeControl({ wide: wide.algorithms, narrow: narrow.algorithms })}>
+  <span
+    class="algorithms"
+    style={placeControl({ wide: wide.algorithms, narrow: narrow.algorithms })}
+  >
     <Switch
       label="Algorithm"
       labelPlace="hidden"
@@ -118,6 +120,9 @@ describePicture(() => ({
 {/snippet}
 
 <style>
+.algorithms {
+  background: var(--board);
+}
 .suggestion {
   font-size: min(1em, 16px);
 }

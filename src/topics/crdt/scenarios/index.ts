@@ -13,8 +13,8 @@ import { wellKnownScenarios } from './well-known.ts';
 import { writingScenarios } from './writing.ts';
 
 export const scenarios: readonly AnyScenario[] = [
-  ...listScenarios,
   ...writingScenarios,
+  ...listScenarios,
   ...positionScenarios,
   ...sessionScenarios,
   ...lessonScenarios,

@@ -29,6 +29,7 @@ const shoppingList = defineScenario(listsEngine, {
   maxFrames: 2 * MAX_LINES + 2,
   labels: { merged: ({ state }) => isMerged(state) },
   phases: {},
+  isHandsOn: true,
   figures: ['Lists'],
   poster: 'merged',
 });

@@ -8,6 +8,5 @@ export default {
   stage: RunningStage,
   scenarios: runningScenarios,
   pictureActions: ['rate', 'delete'],
-  isHandsOn: true,
   hidesPresets: true,
 } satisfies FigureSpec;

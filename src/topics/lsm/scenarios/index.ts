@@ -11,8 +11,8 @@ import { stallScenario } from './stall.ts';
 import { writeCostScenarios } from './write-cost.ts';
 
 export const scenarios: readonly AnyScenario[] = [
-  ...runningScenarios,
   ...simScenarios,
+  ...runningScenarios,
   ...knownCases,
   sampleReplayScenario,
   ...writeCostScenarios,

@@ -7,6 +7,5 @@ export default {
   stage: CallStage,
   scenarios: callScenarios,
   pictureActions: ['phone', 'network', 'relay'],
-  isHandsOn: true,
   hidesPresets: true,
 } satisfies FigureSpec;

@@ -13,8 +13,8 @@ import { traversalScenarios } from './traversal.ts';
 
 /** Every named run of this topic, in the order of the article. */
 export const scenarios: readonly AnyScenario[] = [
-  ...callScenarios,
   ...manualScenarios,
+  ...callScenarios,
   ...doorScenarios,
   ...traversalScenarios,
   ...inspectorScenarios,

@@ -52,28 +52,36 @@ function onkeydown({ key, isComposing, target }: KeyboardEvent): void {
 {/each}
 
 <style>
+/* A field is higher than the line that it covers, by a transparent border. */
 input {
-  padding: 0 4px 0 calc(14 * var(--unit) - 2px);
-  border: 2px solid transparent;
-  background: none;
+  padding: 0 4px 0 calc(14 * var(--unit));
+  border: solid transparent;
+  border-width: calc(22px - 21 * var(--unit)) 0;
+  background: var(--card) padding-box;
+  box-shadow: inset 0 0 0 1.5px var(--line);
   font-weight: 650;
   outline-offset: -2px;
 }
 .a {
+  --line: var(--a);
   border-radius: 22px;
   color: var(--a-ink);
 }
 .b {
+  --line: var(--b);
   border-radius: 5px;
   color: var(--b-ink);
 }
 input:hover {
-  border-color: var(--accent);
+  box-shadow: inset 0 0 0 2.5px var(--accent);
 }
 .new {
-  border: 2px dashed var(--accent);
+  box-shadow: none;
   font-weight: 500;
-  scale: 1 0.94;
+}
+.new:not(:focus-visible) {
+  outline: 2px dashed var(--accent);
+  outline-offset: -3px;
 }
 .new::placeholder {
   color: var(--accent);

@@ -10,11 +10,9 @@ interface Props {
   width: number;
   height: number;
   text: string;
-  /** Whether a text field lies over it, which shows the text. */
-  isField?: boolean;
   opacity?: number;
 }
-const { author, x, y, width, height, text, isField = false, opacity = 1 }: Props = $props();
+const { author, x, y, width, height, text, opacity = 1 }: Props = $props();
 
 const PADDING = 14;
 const fullSize = $derived(Math.min(18, height - 5));
@@ -23,13 +21,11 @@ const fontSize = $derived(Math.max(13, fullSize * Math.min(1, share)));
 </script>
 
 <g class={author ? 'b' : 'a'} transform="translate({x} {y - height / 2})" {opacity}>
-  <rect class:field={isField} {width} {height} rx={author ? 4 : height / 2} />
-  {#if !isField}
-    <!-- The nested element cuts off a text that is still too long. -->
-    <svg width={width - 4} {height}>
-      <text x={PADDING} y={height / 2 + 0.34 * fontSize} font-size={fontSize}>{text}</text>
-    </svg>
-  {/if}
+  <rect {width} {height} rx={author ? 4 : height / 2} />
+  <!-- The nested element cuts off a text that is still too long. -->
+  <svg width={width - 4} {height}>
+    <text x={PADDING} y={height / 2 + 0.34 * fontSize} font-size={fontSize}>{text}</text>
+  </svg>
 </g>
 
 <style>
@@ -47,9 +43,6 @@ rect {
   fill: var(--wash);
   stroke: var(--line);
   stroke-width: 1.5;
-}
-.field {
-  fill: var(--card);
 }
 svg {
   overflow: hidden;

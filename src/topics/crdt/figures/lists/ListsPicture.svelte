@@ -14,10 +14,8 @@ interface Props {
   steps: number;
   /** Row of a line in the merged list, with a fraction while it moves. */
   getMergedRow: (line: Line) => number;
-  /** Whether text fields lie over the phones' lines. */
-  hasFields: boolean;
 }
-const { name, layout, lists, steps, getMergedRow, hasFields }: Props = $props();
+const { name, layout, lists, steps, getMergedRow }: Props = $props();
 const { phones, merged } = $derived(layout);
 
 const clamp = (value: number, max: number): number => Math.max(0, Math.min(max, value));
@@ -50,12 +48,11 @@ function drawRibbon({ author, phone, y, copy }: (typeof lines)[number]): string 
     <tspan class="label soft" dx="3">offline</tspan>
   </text>
 {/each}
+<!-- The switch covers this name, and the text fields cover the phones' lines. -->
+<text class="strong" x={layout.size[0] / 2} y={layout.algorithms[1] + 6} text-anchor="middle">
+  {ALGORITHM_NAMES[lists.config.algorithm]}
+</text>
 {#if name === 'wide'}
-  {#if !hasFields}
-    <text class="strong" x="372" y="36" text-anchor="middle">
-      {ALGORITHM_NAMES[lists.config.algorithm]}
-    </text>
-  {/if}
   <text class="label soft" x="372" y="86" text-anchor="middle">When they reconnect, both get</text>
   {#each merging > 0 ? lines : [] as line (`${line.author} ${line.age}`)}
     <path class="ribbon author-{line.author}" d={drawRibbon(line)} opacity={0.3 * merging} />
@@ -66,17 +63,11 @@ function drawRibbon({ author, phone, y, copy }: (typeof lines)[number]): string 
   <path class="join author-0" d="M173 {y - 64}q10 0 10 12v38q0 14 12 14" />
   <path class="join author-1" d="M173 {y + 64}q10 0 10 -12v-38q0 -14 12 -14" />
   <path class="head" d="M193 {y - 7}l10 7l-10 7z" />
-  {#if !hasFields}
-    <text class="strong" x="183" y={layout.algorithms[1] + 6} text-anchor="middle">
-      {ALGORITHM_NAMES[lists.config.algorithm]}
-    </text>
-  {/if}
 {/if}
 {#each lines as { author, age, text, phone, y, copy, opacity } (`${author} ${age}`)}
   {#if opacity > 0}
-    {@const { x, width } = phone}
-    {@const isField = hasFields && steps >= lists.typing.length}
-    <LinePill {author} {text} {x} {y} {width} height={ROW - 6} {opacity} {isField} />
+    {@const [x, width] = [phone.x + 1, phone.width - 2]}
+    <LinePill {author} {text} {x} {y} {width} height={ROW - 6} {opacity} />
   {/if}
   {#if merging > 0}
     {@const height = merged.pitch - (merged.pitch < 34 ? 3 : 6)}

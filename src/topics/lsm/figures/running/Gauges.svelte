@@ -41,9 +41,9 @@ const [live, held] = $derived([Math.round(exact.live), Math.round(exact.held)]);
 
 {@render reading('Your service writes', exact.client, 'MB/s', isNarrow ? 230 : 0, serviceY)}
 {#if hasSlider}
-  <rect class="rail" {x} y={serviceY - 3} width={railEnd - x} height="6" rx="3" />
+  <rect class="rail by-hand" {x} y={serviceY - 3} width={railEnd - x} height="6" rx="3" />
   {#if !isNarrow && rate > 0}
-    <text class="label hint" x={railEnd + THUMB / 2 + 10} y={serviceY + 5}>
+    <text class="label hint by-hand" x={railEnd + THUMB / 2 + 10} y={serviceY + 5}>
       {exact.isInviting ? 'Drag it. How fast can you write?' : `You ask for ${rate} MB/s.`}
     </text>
   {/if}

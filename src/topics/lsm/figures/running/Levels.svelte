@@ -46,7 +46,7 @@ const funnel = $derived.by(() => {
 <text class="small" class:wrong={isFull} y={limitY + 4}>
   {level0Slowdown}{isNarrow ? '' : ' files:'}
 </text>
-<text class="small" class:wrong={isFull} y={limitY + 20}>
+<text class="small" class:wrong={isFull} y={limitY + 22}>
   {isNarrow ? 'files' : 'writes stall'}
 </text>
 {#if funnel}<path class="funnel" d={funnel} />{/if}

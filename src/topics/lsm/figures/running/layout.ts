@@ -30,7 +30,7 @@ export const LAYOUTS: Readonly<Record<Layout, StoreLayout>> = {
     serviceY: 22,
     diskY: 72,
     heldY: 408,
-    keys: [90, 734],
+    keys: [98, 734],
     memoryY: 118,
     levels: [
       [232, 100],
@@ -49,7 +49,7 @@ export const LAYOUTS: Readonly<Record<Layout, StoreLayout>> = {
     serviceY: 24,
     diskY: 84,
     heldY: 408,
-    keys: [44, 361],
+    keys: [46, 361],
     memoryY: 115,
     levels: [
       [244, 114],

@@ -115,7 +115,6 @@ function placePipeLabel({ side, lane }: Pipe) {
   text-anchor: middle;
 }
 .tag {
-  font-size: 15.5px;
   font-weight: 700;
 }
 .pipe {
