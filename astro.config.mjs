@@ -20,7 +20,7 @@ import { devServer } from './scripts/dev/plugin.ts';
 import { narrativePlugin } from './scripts/narrative/plugin.ts';
 import { withSyntaxHints } from './scripts/narrative/syntax-errors.ts';
 
-const UNWATCHED_FOLDERS = ['.cache', '.svelte-check', 'compat', 'docs', 'e2e', 'lib'];
+const UNWATCHED_FOLDERS = ['.cache', 'compat', 'docs', 'e2e', 'lib'];
 const resolveFolder = (name) => join(import.meta.dirname, name);
 
 /** URL of the home page. Canonical links, the feeds and the sitemap need it. */

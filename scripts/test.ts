@@ -20,8 +20,6 @@ const { steps, description } = readPlan();
 console.log(description);
 rmSync(REPORTS, { recursive: true, force: true });
 mkdirSync(REPORTS, { recursive: true });
-// Stale output of svelte-check for a deleted component would still be checked.
-rmSync('.svelte-check', { recursive: true, force: true });
 const results = await runSteps(steps, availableParallelism());
 console.log(`\n${description}\n${formatSummary(results, process.uptime())}`);
 process.exitCode = results.some(({ report }) => report.failed > 0) ? 1 : 0;

@@ -9,13 +9,7 @@ import type { MitigationsState } from '#topics/overload/scenarios/mitigation.ts'
 import { round } from './projection.ts';
 
 type State =
-  | LanesState
-  | LiveState
-  | MapState
-  | LoadState
-  | MitigationsState
-  | FanOutState
-  | FleetState;
+  LanesState | LiveState | MapState | LoadState | MitigationsState | FanOutState | FleetState;
 
 /** Numbers of attempts that were sent, and that were answered, up to a time. */
 const countAttempts = ({ attempts }: Trace, now: number) => ({

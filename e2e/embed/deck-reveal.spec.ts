@@ -330,7 +330,7 @@ test('a figure that becomes ready does not take the speaker’s preview back', a
     const afterReplay = countVisible();
     // A busy page handles the figure's first report later than the timeout of its `goto`.
     receive(current!, { type: 'ready', f: 1, last: 45 });
-    for (const end = Date.now() + 1100; Date.now() < end; );
+    for (const end = Date.now() + 1100; Date.now() < end;);
     receive(current!, { type: 'frame', f: 1, label: 'first-logged' });
     return [afterReplay, countVisible()];
   });

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Locator, Page } from '@playwright/test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseCommand } from '#player/embed/messages.ts';
 import { mentions } from '../support/facts.ts';
 import { type ExpectedRun, loadDefaultRun } from '../support/runs.ts';
@@ -184,7 +184,7 @@ test('other messages, and those of another window, change nothing and log nothin
     { weight: 1, arbitrary: fc.constant('x'.repeat(500_000)) },
   );
   const numRuns = shouldCheck('more examples of a feature') ? 10_000 : 1000;
-  const hostile = fc.sample(any, { numRuns, seed }).filter((m) => parseCommand(m) === null);
+  const hostile = (await fc.sample(any, { numRuns, seed })).filter((m) => parseCommand(m) === null);
   expect(hostile.length).toBeGreaterThan(0.8 * numRuns);
   await host.post(...hostile);
   // A later command is executed, so all earlier messages have arrived.

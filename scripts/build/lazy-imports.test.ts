@@ -7,7 +7,11 @@ test('a dynamic import loses its literal, and a static import keeps it', async (
   const code = `import a from './a.ts';\nexport const f = () => [import('./b.ts'), import("./c.ts")];`;
   const hidden = await hideDynamicImports(code, '/src/main.ts');
   expect(hidden).toContain('"/src/b.ts"');
-  expect(parse(hidden)[0].map(({ n }) => n)).toEqual(['./a.ts', undefined, undefined]);
+  expect(parse(hidden)[0].map(({ specifier }) => specifier)).toEqual([
+    './a.ts',
+    undefined,
+    undefined,
+  ]);
   expect(hidden.split('\n')).toHaveLength(2);
 });
 

@@ -12,12 +12,12 @@ function toAbsolute(specifier: string, importer: string): string {
 
 /** Wraps the literal of each `import('…')` in a call, which Vite does not resolve in advance. */
 export async function hideDynamicImports(code: string, importer: string): Promise<string> {
-  await init;
+  await init();
   const [imports] = parse(code);
-  return imports.reduceRight((text, { d, n, s, e }) => {
-    if (d < 0 || n === undefined) return text;
-    const target = JSON.stringify(toAbsolute(n, importer));
-    return `${text.slice(0, s)}/* @vite-ignore */ String(${target})${text.slice(e)}`;
+  return imports.reduceRight((text, entry) => {
+    if (entry.type !== 'dynamic' || entry.specifier === undefined || entry.glob) return text;
+    const target = JSON.stringify(toAbsolute(entry.specifier, importer));
+    return `${text.slice(0, entry.start)}/* @vite-ignore */ String(${target})${text.slice(entry.end)}`;
   }, code);
 }
 

@@ -90,8 +90,7 @@ test('each global rule of a figure names one of its containers', () => {
 });
 
 test('a page does not use the class of a container for another element', () => {
-  const classes =
-    /\bclass(?:Name|:list)?(?:=|: | = )(?:"(.*?)"|'(.*?)'|\{(.*?)\})|\bclass:([\w-]+)/gs;
+  const classes = /\bclass(?:Name|:list)?(?:=|: | = )(?:"(.*?)"|'(.*?)'|\{(.*?)\})/gs;
   const found = globSync('src/{site,pages}/**/*.{astro,svelte,ts}')
     .filter((path) => !path.endsWith('.test.ts'))
     .flatMap((path) =>

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { compile } from './svelte-scripts.ts';
 
 test('keeps the imports of both scripts and of the markup, and drops those of types', async () => {
-  await init;
+  await init();
   const { js } = compile(`<script module lang="ts">
 export { size } from './module.ts';
 </script>
@@ -15,7 +15,7 @@ const load = (props: Props) => import('./lazy.ts');
 </script>
 <Used />
 {#await import('./Late.svelte') then late}<late.default />{/await}`);
-  expect(parse(js.code)[0].map(({ n }) => n)).toEqual([
+  expect(parse(js.code)[0].map(({ specifier }) => specifier)).toEqual([
     './module.ts',
     './OnlyInMarkup.svelte',
     './lazy.ts',

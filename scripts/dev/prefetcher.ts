@@ -57,8 +57,9 @@ export class Prefetcher {
     const path = url.startsWith(`${this.#base}/src/`) ? url.slice(this.#base.length) : url;
     if (!path.startsWith('/src/') || this.#fetchedScripts.has(path)) return;
     this.#fetchedScripts.add(path);
-    await init;
+    await init();
     const [imports] = parse((await this.fetchText(path)) ?? '');
-    for (const { d, n } of imports) if (d === -1) await this.#fetchScript(n!);
+    for (const { type, specifier } of imports)
+      if (type === 'static' || type === 'reexport-star') await this.#fetchScript(specifier);
   }
 }

@@ -2,7 +2,6 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import {
   existsSync,
-  globSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -15,7 +14,7 @@ import {
 import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { ImportType, init, parse } from 'es-module-lexer';
+import { init, parse } from 'es-module-lexer';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { TEXT_KINDS } from '#catalog/text-kinds.ts';
 import { topics } from '#catalog/topics.ts';
@@ -203,11 +202,11 @@ describe('the packed site', () => {
 });
 
 test('runs in a browser, but for the command and its server', async () => {
-  await init;
+  await init();
   const names = readdirSync(join(installed(), 'lib')).filter((name) => name.endsWith('.js'));
   const forNode = names.filter((name) =>
     parse(readFileSync(join(installed(), 'lib', name), 'utf8'))[0].some(
-      ({ n: specifier, t: type }) => type === ImportType.Static && isBuiltin(specifier!),
+      ({ type, specifier }) => type === 'static' && isBuiltin(specifier),
     ),
   );
   expect(forNode.map((name) => name.replace(/-.{8}\.js$/, ''))).toEqual([
@@ -242,14 +241,14 @@ function readWithImports(name: string, seen: Set<string> = new Set()): string {
   if (seen.has(name)) return '';
   seen.add(name);
   const source = readFileSync(join(installed(), 'lib', name), 'utf8');
-  const imports = parse(source)[0].filter(({ t: type }) => type === ImportType.Static);
-  return source + imports.map(({ n: specifier }) => readWithImports(specifier!, seen)).join('');
+  const imports = parse(source)[0].filter(({ type }) => ['static', 'reexport-star'].includes(type));
+  return source + imports.map(({ specifier }) => readWithImports(specifier!, seen)).join('');
 }
 
 test.each(['lsm', 'paxos', 'nat', 'crdt', 'flp'])(
   'lockstep/%s loads no other topic',
   async (id) => {
-    await init;
+    await init();
     const listTopicsIn = (source: string) =>
       topics.filter(({ scenarios }) => scenarios.some(({ summary }) => source.includes(summary)));
     expect(listTopicsIn(readWithImports('./index.js'))).toHaveLength(topics.length);

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { type AnyScenario, withCustomConfig } from '#core/engine.ts';
@@ -97,7 +97,7 @@ const IN_FLIGHT: Readonly<Record<string, (state: AnyFrame['state']) => number>> 
 
 /** Field that belongs to a preset's script, and has no control. */
 const SCRIPT_FIELD = 'isCounter';
-const CHOICES = fc.sample(fc.array(fc.nat(), { minLength: 25, maxLength: 25 }), {
+const CHOICES = await fc.sample(fc.array(fc.nat(), { minLength: 25, maxLength: 25 }), {
   seed: 1,
   numRuns: 4,
 });

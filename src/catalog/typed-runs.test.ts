@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { runToEnd } from '#core/slices.ts';
 import { EVENT_WORDS } from '#paste/games/event-words.ts';
@@ -35,14 +35,14 @@ describe('two different spellings', () => {
   const writeRivals = (propose: (ballot: number) => string): string =>
     `members: A, B, C\nP1: prepare(1)\nA, B: promise(1)\nP1${propose(1)}\nA, B: accepted(1)\nP2: prepare(2)\nB, C: promise(2)\nP2${propose(2)}`;
 
-  test('never pass as one Paxos value', () => {
+  test('never pass as one Paxos value', async () => {
     const form = fc.constantFrom(
       (ballot: number, value: string) => `: accept(${ballot}, ${value})`,
       (ballot: number, value: string) => ` sends Accept(n=${ballot}, v=${value}) to all`,
       (ballot: number, value: string) => `: accept(${ballot}, "${value}") # phase 2`,
       (ballot: number, value: string) => ` proposes ${value} in ballot ${ballot}`,
     );
-    fc.assert(
+    await fc.assert(
       fc.property(spellings, form, (values, write) => {
         // After a blank, these marks start a comment, and after a word they end a clause.
         fc.pre(
@@ -71,9 +71,9 @@ describe('two different spellings', () => {
     expect(read(paxos, text).isClear).toBe(true);
   });
 
-  test('never pass as one Raft server', () => {
+  test('never pass as one Raft server', async () => {
     const mark = fc.constantFrom(..."'′″#*+!?²", "''");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom('B', 'Ben', 'S2'), mark, (name, suffix) => {
         const text = `members: A, ${name}, C\nA times out\nvote A: ${name}${suffix}\nA leads`;
         expect(read(raft, text).isClear, text).not.toBe(true);
@@ -148,13 +148,13 @@ describe('an English word that is no keyword', () => {
 
   const describeRun = ({ verdict, facts, lines }: Answer): unknown => [verdict, facts, lines];
 
-  test.each(RUNS)('is refused, changes nothing, or shows as a name (%#)', (grammar, run) => {
+  test.each(RUNS)('is refused, changes nothing, or shows as a name (%#)', async (grammar, run) => {
     const parts = run.split('\n').flatMap((line) => [...line.trim().split(' '), '\n']);
     const join = (all: readonly string[]): string => all.filter((part) => part !== '_').join(' ');
     const original = read(grammar, join(parts));
     expect(original.isClear).toBe(true);
     const word = fc.constantFrom(...WORDS, ...NO_NAMES);
-    fc.assert(
+    await fc.assert(
       fc.property(word, fc.nat(parts.length), (word, at) => {
         const text = join(parts.toSpliced(at, 0, word));
         const answer = read(grammar, text);

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatInteger, formatList } from './format.ts';
 
-test('whole numbers are written as Intl writes them', () => {
-  fc.assert(
+test('whole numbers are written as Intl writes them', async () => {
+  await fc.assert(
     fc.property(fc.maxSafeInteger(), (count) => {
       expect(formatInteger(count)).toBe(new Intl.NumberFormat('en').format(count));
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { shortenNames, splitCharacters } from './names.ts';
 
@@ -19,10 +19,10 @@ test('cuts no accent from its letter, and no emoji in two', () => {
   expect(shortenNames([`e\u0301${family}xyz`], atMost(3))).toEqual([`e\u0301${family}…`]);
 });
 
-test('gives different names different forms that fit', () => {
+test('gives different names different forms that fit', async () => {
   const name = fc.string({ unit: fc.constantFrom('a', 'b', '1', '键'), minLength: 1 });
   const names = fc.uniqueArray(name, { maxLength: 20 });
-  fc.assert(
+  await fc.assert(
     fc.property(names, fc.integer({ min: 3, max: 8 }), (list, length) => {
       const short = shortenNames(list, atMost(length));
       expect(new Set(short).size).toBe(list.length);

@@ -1,5 +1,5 @@
 import { deflateRawSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { packText, unpackText } from './packed-text.ts';
 
@@ -9,8 +9,8 @@ const repetitive = 'a'.repeat(SIZE);
 const packWithZlib = (text: string): string =>
   deflateRawSync(text, { level: 9, memLevel: 9 }).toString('base64url');
 
-test('any text is unpacked as it was', () => {
-  fc.assert(
+test('any text is unpacked as it was', async () => {
+  await fc.assert(
     fc.property(
       fc.string({ unit: 'grapheme' }),
       (text) => unpackText(packText(text), SIZE) === text,

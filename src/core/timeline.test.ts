@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { getLastDeviation, replaceLastAction } from './branch-edits.ts';
@@ -42,8 +42,8 @@ const run: fc.Arbitrary<Run<JugAction>> = fc
   }));
 
 describe('a run', () => {
-  test('gives identical frames each time it is computed', () => {
-    fc.assert(
+  test('gives identical frames each time it is computed', async () => {
+    await fc.assert(
       fc.property(run, (r) => {
         expect(computeFrames(jugsScenario, r)).toEqual(computeFrames(jugsScenario, r));
       }),
@@ -103,7 +103,7 @@ describe('a what-if', () => {
 describe('a link', () => {
   test('every run round-trips through its text', async () => {
     await fc.assert(
-      fc.asyncProperty(run, async (r) => {
+      fc.property(run, async (r) => {
         expect(await roundTripRun(jugsScenario, r)).toEqual(r);
       }),
     );
@@ -228,14 +228,10 @@ describe('a link', () => {
 
   test('no text at all can make it throw', async () => {
     await fc.assert(
-      fc.asyncProperty(
-        fc.string({ maxLength: 300 }),
-        fc.string({ maxLength: 20 }),
-        async (a, f) => {
-          const opened = await openLink(jugsScenario, new URLSearchParams({ a, f }));
-          expect(opened.frame).toBeGreaterThanOrEqual(0);
-        },
-      ),
+      fc.property(fc.string({ maxLength: 300 }), fc.string({ maxLength: 20 }), async (a, f) => {
+        const opened = await openLink(jugsScenario, new URLSearchParams({ a, f }));
+        expect(opened.frame).toBeGreaterThanOrEqual(0);
+      }),
     );
   });
 });

@@ -42,21 +42,20 @@ const isClipped = (text: string, x: string): boolean =>
 </script>
 
 {#if title}
-  {@const [left = 0, right = 1] = scale.range()}
+  {const [left = 0, right = 1] = $derived(scale.range())}
   <line x1={toPercent(left)} x2={toPercent(right)} y1={y} y2={y} stroke="var(--edge)" />
   <text class="small" x={toPercent((left + right) / 2)} y={y + 37} text-anchor="middle">
     {title}
   </text>
 {/if}
 {#each values as value, i (value)}
-  {@const position = scale(value)}
-  {@const text = formatTick(value)}
+  {const position = $derived(scale(value))}
+  {const text = $derived(formatTick(value))}
   {#if typeof position === 'string'}
     <svg x={position} {y} overflow="visible">
       <line class={gridHeight > 0 ? 'rule' : 'tick'} y1={-gridHeight} y2="6" />
       <text
-        class="small"
-        class:second={values.length > 5 && i % 2 === 1}
+        class={['small', { second: values.length > 5 && i % 2 === 1 }]}
         y="20"
         text-anchor={isClipped(text, position) ? 'end' : 'middle'}
       >

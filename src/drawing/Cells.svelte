@@ -106,12 +106,11 @@ describePicture((mark) => {
   />{/each}
 {#each slots as { cell, id, centre, x, top } (id)}
   {#if cell}
-    {@const colours = cell.tone === 'dashed' ? undefined : COLOURS[cell.tone]}
-    {@const middle = top + height / 2}
+    {const colours = $derived(cell.tone === 'dashed' ? undefined : COLOURS[cell.tone])}
+    {const middle = $derived(top + height / 2)}
     <g data-shared-id={id} style:--cell-ink={colours?.ink ?? 'var(--soft)'}>
       <rect
-        class="cell"
-        class:dashed={!colours}
+        class={['cell', { dashed: !colours }]}
         {x}
         y={top}
         {width}
@@ -120,9 +119,7 @@ describePicture((mark) => {
         fill={colours?.fill ?? 'var(--card)'}
       />
       <text
-        class="value"
-        class:bold={colours}
-        class:struck={cell.isStruck}
+        class={['value', { bold: colours, struck: cell.isStruck }]}
         x={centre}
         y={middle + (cell.note ? -3 : 4.5)}
       >

@@ -94,11 +94,11 @@ $effect(() => {
       {text}
     </span>{/each}{/snippet}
 
-<div class="editor" class:wrapping={wrapsLines} bind:this={box} bind:contentRect={boxSize}>
+<div class={['editor', { wrapping: wrapsLines }]} bind:this={box} bind:contentRect={boxSize}>
   <div class="sheet">
     <ol aria-hidden={editable}>
       {#each lineDiffs as [start, inserted, end], i (i)}
-        <li class:acting={activeLines.includes(i + 1)} class:wrong={errorLine === i + 1}>
+        <li class={{ acting: activeLines.includes(i + 1), wrong: errorLine === i + 1 }}>
           {@render highlightedLine(start)}{#if inserted}<mark>
               {@render highlightedLine(inserted)}
             </mark>{/if}{@render highlightedLine(end)}

@@ -56,11 +56,11 @@ describePicture(() => {
   rx="4"
 />
 {#each lines as { text, result = '', tone, id, isDeleted }, index (id ?? index)}
-  {@const top = y + index * lineHeight}
-  {@const baseline = top + lineHeight / 2 + 5}
+  {const top = $derived(y + index * lineHeight)}
+  {const baseline = $derived(top + lineHeight / 2 + 5)}
   <g class="listing-line is-{tone}" data-shared-id="{name} {id ?? index}">
     <rect x={toPercent(left)} y={top} width={toPercent(width)} height={lineHeight} rx="4" />
-    <text class="mono" class:deleted={isDeleted} x={toPercent(left)} dx="7" y={baseline}>
+    <text class={['mono', { deleted: isDeleted }]} x={toPercent(left)} dx="7" y={baseline}>
       {text}
     </text>
     {#if result !== ''}

@@ -25,19 +25,17 @@ const full = $derived(Math.max(max, ...bars.map(({ value }) => value)) || 1);
 </script>
 
 <div
-  class="compare-bars"
-  class:compact={isCompact}
-  class:not-yet={isPending}
+  class={['compare-bars', { compact: isCompact, 'not-yet': isPending }]}
   role="group"
   aria-label={title}
 >
   <strong aria-hidden="true">{title}</strong>
   {#each bars as { name, value, text, isCurrent } (name)}
-    <div class:current={isCurrent} aria-current={isCurrent}>
+    <div class={{ current: isCurrent }} aria-current={isCurrent}>
       <span>{name}</span>
       <span>{isPending ? '?' : (text ?? format(value))}</span>
       <i
-        class:empty={isPending || value === 0}
+        class={{ empty: isPending || value === 0 }}
         style:width={toPercent(isPending ? 0 : value / full)}
       ></i>
     </div>

@@ -14,7 +14,7 @@ const direction = $derived(opensTo === 'right' ? 1 : -1);
 const end = $derived(open ? `${direction * height * 0.92} ${height * 0.32}` : `0 ${height - 4}`);
 </script>
 
-<path class:open data-shared-id={name} data-motion-phase="2" d="M0 2L{end}" />
+<path class={{ open }} data-shared-id={name} data-motion-phase="2" d="M0 2L{end}" />
 
 <style>
 path {

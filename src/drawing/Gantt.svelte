@@ -66,8 +66,8 @@ describePicture((mark) => {
 </script>
 
 {#each lanes as { name, note, isNoteWrong, planned = [], bars }, lane (lane)}
-  {@const top = y + lane * pitch}
-  {@const middle = top + barHeight / 2}
+  {const top = $derived(y + lane * pitch)}
+  {const middle = $derived(top + barHeight / 2)}
   <text y={middle + 4.5}>{name}</text>
   <rect
     class="well"
@@ -78,8 +78,8 @@ describePicture((mark) => {
     rx="3"
   />
   {#each bars.filter(({ from }) => from < end) as { from, to, tone, text, labelId }, i (i)}
-    {@const left = scale(from)}
-    {@const right = scale(Math.min(to, end))}
+    {const left = $derived(scale(from))}
+    {const right = $derived(scale(Math.min(to, end)))}
     {#if tone === 'hatched'}
       <line
         class="hatched"
@@ -123,11 +123,11 @@ describePicture((mark) => {
     />
   {/each}
   {#if note}
-    <text class="note" class:wrong={isNoteWrong} x="100%" y={middle + 4.5}>{note}</text>
+    <text class={['note', { wrong: isNoteWrong }]} x="100%" y={middle + 4.5}>{note}</text>
   {/if}
 {/each}
 {#if now !== undefined}
-  {@const x = toPercent(scale(now))}
+  {const x = $derived(toPercent(scale(now)))}
   <line class="now" x1={x} x2={x} y1={y - GAP_PX} y2={y + height} />
 {/if}
 

@@ -123,10 +123,10 @@ describePicture(() => ({
   <div data-arrows="" {@attach attachArrowKeys(columns.length)}>
     {#each rows as { name, cells }, row (row)}
       {#each cells as { choices, fallbackAction }, column (column)}
-        {@const fallback = {
+        {const fallback = $derived({
           action: fallbackAction,
           label: `${name}, ${columns[column]!.title}: why nothing can be done`,
-        }}
+        })}
         {#each choices.length > 0 ? choices : [fallback] as { action, label: choiceLabel }, part (choiceLabel)}
           <button
             type="button"

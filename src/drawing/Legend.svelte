@@ -15,7 +15,7 @@ interface Props {
 const { colours = [], outlines = [], children, isCompact }: Props = $props();
 </script>
 
-<ul aria-label="Legend" class:compact={isCompact}>
+<ul aria-label="Legend" class={{ compact: isCompact }}>
   {#each colours as [token, meaning, drawnAs] (token)}
     <li data-drawn-as={drawnAs}>
       <i data-colour={token} style:background="var(--{token})"></i>{meaning}

@@ -34,16 +34,15 @@ describePicture((mark) => {
 </script>
 
 {#each cells as cell, i (i)}
-  {@const centre = toPercent(left + (i + 0.5) * pitch)}
-  {@const colours = cell && cell.tone !== 'dashed' ? TONES[cell.tone] : undefined}
+  {const centre = $derived(toPercent(left + (i + 0.5) * pitch))}
+  {const colours = $derived(cell && cell.tone !== 'dashed' ? TONES[cell.tone] : undefined)}
   {#if firstNumber !== undefined}
-    <text class="small" class:is-wide-only={(firstNumber + i) % 2 === 1} x={centre} y={y - 5}>
+    <text class={['small', { 'is-wide-only': (firstNumber + i) % 2 === 1 }]} x={centre} y={y - 5}>
       {firstNumber + i}
     </text>
   {/if}
   <rect
-    class={cell ? 'filled' : 'well'}
-    class:dashed={cell?.tone === 'dashed'}
+    class={[cell ? 'filled' : 'well', { dashed: cell?.tone === 'dashed' }]}
     x={toPercent(left + i * pitch + GAP / 2)}
     {y}
     width={toPercent(pitch - GAP)}

@@ -103,12 +103,13 @@ describePicture((mark) => {
 </script>
 
 {#each { length: capacity }, i (i)}
-  {@const { note, isNoteWrong, ...cell } = cells[i] ?? { tone: 'empty' }}
+  {const { note, isNoteWrong, ...cell }: Props['cells'][number] = $derived(
+    cells[i] ?? { tone: 'empty' },
+  )}
   <DataCell name="{name} {i}" left={getX(i) + gap / 2} width={pitch - gap} {y} {height} {...cell} />
   {#if note}
     <text
-      class="small log-note"
-      class:wrong={isNoteWrong}
+      class={['small log-note', { wrong: isNoteWrong }]}
       x={toPercent(getX(i + 0.5))}
       y={y + height + 16}
       text-anchor="middle"
@@ -119,12 +120,12 @@ describePicture((mark) => {
 {/each}
 
 {#each brackets.filter(({ from, to }) => from < to) as bracket, i (i)}
-  {@const isAbove = bracket.side === 'above'}
-  {@const near = getY(bracket)}
-  {@const far = near + (isAbove ? -6 : 6)}
-  {@const ends = [getX(bracket.from) + gap / 2, getX(bracket.to) - gap / 2].map(toPercent)}
-  {@const label = placeLabel(bracket.from, bracket.to)}
-  <g class="mark" class:wrong={bracket.isWrong}>
+  {const isAbove = $derived(bracket.side === 'above')}
+  {const near = $derived(getY(bracket))}
+  {const far = $derived(near + (isAbove ? -6 : 6))}
+  {const ends = $derived([getX(bracket.from) + gap / 2, getX(bracket.to) - gap / 2].map(toPercent))}
+  {const label = $derived(placeLabel(bracket.from, bracket.to))}
+  <g class={['mark', { wrong: bracket.isWrong }]}>
     <line x1={ends[0]} x2={ends[1]} y1={far} y2={far} />
     {#each ends as x, end (end)}<line x1={x} x2={x} y1={near} y2={far} />{/each}
     <text
@@ -139,11 +140,11 @@ describePicture((mark) => {
 {/each}
 
 {#each pointers as pointer (pointer.name)}
-  {@const isAbove = pointer.side === 'above'}
-  {@const isLabelLeft = pointer.at > capacity / 2}
+  {const isAbove = $derived(pointer.side === 'above')}
+  {const isLabelLeft = $derived(pointer.at > capacity / 2)}
   <SharedElement name="{name} {pointer.name}" x={toPercent(getX(pointer.at))} y={getY(pointer)}>
-    <g class="mark" class:wrong={pointer.isWrong}>
-      <path class:hollow={isAbove} d={isAbove ? 'M0 0-5-10H5Z' : 'M0 0-5 10H5Z'} />
+    <g class={['mark', { wrong: pointer.isWrong }]}>
+      <path class={{ hollow: isAbove }} d={isAbove ? 'M0 0-5-10H5Z' : 'M0 0-5 10H5Z'} />
       <text
         x={isLabelLeft ? -9 : 9}
         y={isAbove ? -2 : 11}
@@ -156,8 +157,8 @@ describePicture((mark) => {
 {/each}
 
 {#each arrows as { x, from, to, text, isActive }, i (i)}
-  {@const barb = Math.sign(from - to) * 7}
-  <svg class="mark arrow" class:active={isActive} x={toPercent(x)} overflow="visible">
+  {const barb = $derived(Math.sign(from - to) * 7)}
+  <svg class={['mark arrow', { active: isActive }]} x={toPercent(x)} overflow="visible">
     <path d="M0 {from}V{to}m-5 {barb}L0 {to}l5 {barb}" />
     <text x={x > 0.5 ? -10 : 10} y={(from + to) / 2 + 4} text-anchor={x > 0.5 ? 'end' : 'start'}>
       {text}

@@ -37,8 +37,7 @@ const eye = $derived({ width: w * 0.125, height: w * 0.215, y: dividerY * 0.53 }
 </script>
 
 <g
-  class="machine"
-  class:silent={isSilent}
+  class={['machine', { silent: isSilent }]}
   transform="translate({-w / 2} {-height / 2 + (isSilent ? depth : 0)})"
 >
   {#if !isSilent}<rect class="side" y={depth} width={w} {height} rx={w * 0.1} />{/if}

@@ -75,7 +75,7 @@ describePicture((mark) => {
   </marker>
 {/each}
 {#each links as { from, to, tone = 'plain', label } (`${from} ${to}`)}
-  {@const { x1, y1, x2, y2 } = getEnds(getNode(from), getNode(to))}
+  {const { x1, y1, x2, y2 } = $derived(getEnds(getNode(from), getNode(to)))}
   <line
     class="link-{tone}"
     x1={toPercent(x1)}

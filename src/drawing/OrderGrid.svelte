@@ -26,9 +26,9 @@ describePicture((mark) => ({
 
 <text class="small" y={y + 13}>{title}</text>
 {#each tiles as { text, tone, isCurrent }, i (text)}
-  {@const left = Math.floor(i / ROWS) / COLUMNS}
-  {@const top = y + 21 + (i % ROWS) * ROW_HEIGHT}
-  <g class={tone} class:current={isCurrent}>
+  {const left = $derived(Math.floor(i / ROWS) / COLUMNS)}
+  {const top = $derived(y + 21 + (i % ROWS) * ROW_HEIGHT)}
+  <g class={[tone, { current: isCurrent }]}>
     <rect x={toPercent(left + 0.004)} y={top} width="24.2%" height={ROW_HEIGHT - 3} rx="3" />
     <text x={toPercent(left + 0.5 / COLUMNS)} y={top + 13}>{text}</text>
   </g>

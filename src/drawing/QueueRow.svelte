@@ -48,7 +48,7 @@ describePicture((mark) => {
   <rect class="well" x={toPercent(getLeft(place))} {y} {width} {height} rx="3" />
 {/each}
 {#each items.slice(0, capacity) as { name, text, tone = 'data', level = 1 }, i (name ?? i)}
-  {@const x = getLeft(Math.min(capacity - 1, i + lag))}
+  {const x = $derived(getLeft(Math.min(capacity - 1, i + lag)))}
   <g data-shared-id={name}>
     <rect
       class="item"

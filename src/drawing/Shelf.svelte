@@ -57,8 +57,7 @@ describePicture((mark) => {
 </script>
 
 <rect
-  class="shelf"
-  class:crashed={isCrashed}
+  class={['shelf', { crashed: isCrashed }]}
   x={toPercent(left)}
   {y}
   width={toPercent(width)}
@@ -75,9 +74,9 @@ describePicture((mark) => {
   <line x1={end} x2={start} y1={y + LABEL_HEIGHT} y2={y + height - GAP} />
 {/if}
 {#each blocks as { id, text, tone, from }, i (id)}
-  {@const x = left + GAP_WIDTH + (i % columns) * pitchX}
-  {@const top = y + LABEL_HEIGHT + Math.floor(i / columns) * pitchY}
-  <g class="block" class:crashed={isCrashed} data-shared-id={id} data-from={from}>
+  {const x = $derived(left + GAP_WIDTH + (i % columns) * pitchX)}
+  {const top = $derived(y + LABEL_HEIGHT + Math.floor(i / columns) * pitchY)}
+  <g class={['block', { crashed: isCrashed }]} data-shared-id={id} data-from={from}>
     <rect
       x={toPercent(x)}
       y={top}

@@ -48,11 +48,15 @@ if (outlet) onDestroy(outlet.register(parts));
 </script>
 
 <div
-  class="sheet sized"
-  class:cut={slideHeight !== undefined}
-  class:low={slideHeight !== undefined && slideHeight <= MAX_LOW_HEIGHT_PX}
-  class:has-narrow-height={narrowHeight !== undefined}
-  class:names={hasLaneNames}
+  class={[
+    'sheet sized',
+    {
+      cut: slideHeight !== undefined,
+      low: slideHeight !== undefined && slideHeight <= MAX_LOW_HEIGHT_PX,
+      'has-narrow-height': narrowHeight !== undefined,
+      names: hasLaneNames,
+    },
+  ]}
   style:height="var(--picture-height, {height}px)"
   style:--narrow-size={narrowHeight && `${narrowHeight}px`}
   style:--slide-height={slideHeight && `${slideHeight}px`}

@@ -34,17 +34,16 @@ describePicture(() =>
 </script>
 
 {#each threads as { name, role, left, width, y, code, next, isBlocked }, thread (thread)}
-  {@const [x, right] = [toPercent(left), toPercent(left + width)]}
-  {@const box = { x, width: toPercent(width), rx: 4 }}
-  {@const trace = traceThread(steps, thread)}
+  {const [x, right] = $derived([toPercent(left), toPercent(left + width)])}
+  {const box = $derived({ x, width: toPercent(width), rx: 4 })}
+  {const trace = $derived(traceThread(steps, thread))}
   <svg {x} y={y + 15}>
     <g transform="translate(13)"><Machine width={26} isHeadOnly isSilent={!!isBlocked} /></g>
   </svg>
   <text class="name" {x} dx="33" y={y + 13}>{name}</text>
   <text
     data-shared-id="thread {thread} role"
-    class="small"
-    class:blocked={isBlocked}
+    class={['small', { blocked: isBlocked }]}
     {x}
     dx="33"
     y={y + 30}
@@ -53,15 +52,19 @@ describePicture(() =>
   </text>
   <rect class="code-card" {...box} y={y + HEADER_PX} height={code.length * lineHeight} />
   {#each code as text, line (line)}
-    {@const top = y + HEADER_PX + line * lineHeight}
-    {@const baseline = top + lineHeight / 2 + 4.5}
-    {@const run = trace[line]}
+    {const top = $derived(y + HEADER_PX + line * lineHeight)}
+    {const baseline = $derived(top + lineHeight / 2 + 4.5)}
+    {const run = $derived(trace[line])}
     <g
-      class="code-line"
-      class:two-rows={lineHeight >= TWO_ROWS_PX}
-      class:unrun={!run}
-      class:active={run?.last === steps.length}
-      class:failed={run?.isWrong}
+      class={[
+        'code-line',
+        {
+          'two-rows': lineHeight >= TWO_ROWS_PX,
+          unrun: !run,
+          active: run?.last === steps.length,
+          failed: run?.isWrong,
+        },
+      ]}
       data-shared-id="thread {thread} line {line}"
     >
       <rect {...box} y={top} height={lineHeight} />

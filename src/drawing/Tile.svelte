@@ -15,9 +15,7 @@ const DEPTH_PX = 4;
 
 <rect class="side {tone}" y={DEPTH_PX} {width} height={height - DEPTH_PX} rx="5" />
 <rect
-  class="face {tone}"
-  class:selected={isSelected}
-  class:filled={isFilled}
+  class={['face', tone, { selected: isSelected, filled: isFilled }]}
   {width}
   height={height - DEPTH_PX}
   rx="5"

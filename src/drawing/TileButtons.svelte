@@ -12,7 +12,7 @@ const { choices, onselect }: Props = $props();
 
 <div class="by-hand">
   {#each choices.tiles as { label, isSelected }, index (index)}
-    {@const { left, width, top, height } = placeTile(choices, index)}
+    {const { left, width, top, height } = $derived(placeTile(choices, index))}
     <button
       type="button"
       aria-label={label}

@@ -8,11 +8,11 @@ const { choices }: { choices: TileChoices } = $props();
 </script>
 
 {#each choices.tiles as { text, tone, isFilled, isSelected }, index (index)}
-  {@const { left, width, top, height } = placeTile(choices, index)}
+  {const { left, width, top, height } = $derived(placeTile(choices, index))}
   <svg x={toPercent(left)} y={top} width={toPercent(width)} {height} overflow="visible">
     <Tile width="100%" {height} {tone} {isFilled} />
     {#if isSelected}<rect class="chosen" y="-1" width="100%" height={height + 1} rx="5" />{/if}
-    <text class="is-{tone}" class:filled={isFilled} x="50%" y="16">{text}</text>
+    <text class={[`is-${tone}`, { filled: isFilled }]} x="50%" y="16">{text}</text>
   </svg>
 {/each}
 

@@ -54,7 +54,7 @@ async function copy(text: string): Promise<void> {
     />
   {/await}
 {/if}
-<div class="answer" class:stale={isStale} role="status" aria-busy={isStale}>
+<div class={['answer', { stale: isStale }]} role="status" aria-busy={isStale}>
   <h2>{heading.replaceAll(/(?<=\d) (?=m?s\b|%)/g, '\u00a0')}</h2>
   {#if isAllClear(answer)}
     <ul class="scope" aria-label="Checked">
@@ -75,12 +75,12 @@ async function copy(text: string): Promise<void> {
   {#if answer.advice.length > 0}
     <ul>
       {#each answer.advice as advice (advice)}
-        {@const [prose, ...code] = advice.split('\n')}
-        {@const [lead = ''] = LEAD.exec(prose!) ?? []}
+        {const [prose, ...code] = $derived(advice.split('\n'))}
+        {const [lead = ''] = $derived(LEAD.exec(prose!) ?? [])}
         <li>
           {#if lead}<b>{lead}</b>{/if}{prose!.slice(lead.length)}
           {#if code.length > 0}
-            {@const text = code.join('\n')}
+            {const text = $derived(code.join('\n'))}
             <code>
               {text}<span class="copy tiny-controls">
                 <Button onclick={() => copy(text)}>

@@ -37,10 +37,10 @@ function suggest(suggestion: string): void {
 <span
   bind:this={root}
   tabindex="-1"
-  class="control small-controls"
-  class:stacked={suggestions.length > 0}
-  class:guess={isGuess}
-  class:invalid={isInvalid}
+  class={[
+    'control small-controls',
+    { stacked: suggestions.length > 0, guess: isGuess, invalid: isInvalid },
+  ]}
 >
   {#if input.type === 'fixed'}
     <span class="fixed">{value}</span>

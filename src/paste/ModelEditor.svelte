@@ -55,14 +55,14 @@ function confirm(): void {
 </script>
 
 <div class="model" role="group" aria-label={model.title}>
-  <p class="verdict" class:stale={isStale}>
+  <p class={['verdict', { stale: isStale }]}>
     <b>{verdict}</b>
     <button type="button" onclick={() => end.scrollIntoView()}>Go to the answer</button>
   </p>
   <p class="title"><b>{model.title}.</b> The answer is about this model. Correct what is wrong.</p>
   <div class="fields">
     {#each model.fields as field (field.key)}
-      <div class="field" class:wide={field.type === 'list' || field.type === 'code'}>
+      <div class={['field', { wide: field.type === 'list' || field.type === 'code' }]}>
         {#if model.fields.length > 1}<span class="label">{field.label}</span>{/if}
         {#if field.type === 'list'}
           <ModelList

@@ -40,8 +40,8 @@ function move(from: number, by: -1 | 1): void {
 </script>
 
 <div bind:this={root} class="list" tabindex="-1">
-  <table aria-label={field.label} class:ordered={field.isOrdered}>
-    <thead class:empty={rows.length === 0}>
+  <table aria-label={field.label} class={{ ordered: field.isOrdered }}>
+    <thead class={{ empty: rows.length === 0 }}>
       <tr>
         {#if field.isOrdered}<td></td>{/if}
         {#each field.columns as { key, label } (key)}<th scope="col">{label}</th>{/each}
@@ -49,12 +49,12 @@ function move(from: number, by: -1 | 1): void {
     </thead>
     <tbody>
       {#each rows as row, i (i)}
-        {@const name = `${field.rowName} ${i + 1}`}
+        {const name = $derived(`${field.rowName} ${i + 1}`)}
         <tr>
           {#if field.isOrdered}<th scope="row">{i + 1}</th>{/if}
           {#each field.columns as column (column.key)}
-            {@const value = getCell(row, column)}
-            <td class={column.type} class:empty={value === undefined} data-label={column.label}>
+            {const value = $derived(getCell(row, column))}
+            <td class={[column.type, { empty: value === undefined }]} data-label={column.label}>
               {#if value !== undefined}
                 <ModelControl
                   input={column}

@@ -36,8 +36,7 @@ onMount(() => {
 
 <textarea
   bind:this={field}
-  class="paste"
-  class:over={isDragOver}
+  class={['paste', { over: isDragOver }]}
   {rows}
   value={input.displayedText}
   aria-label={label}

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { collectTrigrams, getPrefilter } from './prefilter.ts';
 
@@ -10,9 +10,9 @@ test.each([
   /colou?rs* of+ (a|the){0,2}end/,
   /error\[E0502\]: [a-z|)(\]]{1,3}borrow\.\d+?x/,
   /one(?:|two(?:three|4))five\x41\u0042six/,
-])('every line that matches %s passes its prefilter', (pattern) => {
+])('every line that matches %s passes its prefilter', async (pattern) => {
   const lines = fc.stringMatching(new RegExp(pattern.source.replaceAll(/\\b|(?<=\+)\?/g, '')));
-  fc.assert(fc.property(lines, (line) => passes(pattern, line)));
+  await fc.assert(fc.property(lines, (line) => passes(pattern, line)));
   expect(passes(pattern, 'compaction finished')).toBe(false);
 });
 

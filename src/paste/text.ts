@@ -63,7 +63,7 @@ const LINE_END = /\r\n|[\n\r\u0085\u2028\u2029]/;
 
 /** Parts of a text of about equal length, each of whole lines. */
 function* splitChunks(text: string): Generator<string> {
-  for (let from = 0; from < text.length; ) {
+  for (let from = 0; from < text.length;) {
     const end = text.indexOf('\n', from + CHUNK_LENGTH);
     const to = end < 0 ? text.length : end + 1;
     yield text.slice(from, to);

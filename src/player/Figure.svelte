@@ -118,22 +118,26 @@ $effect(() => {
 <section
   bind:this={figure.root}
   {id}
-  class="figure pale-sheet"
-  class:simulator={props.simulator}
-  class:on-page={isOnPage}
-  class:teaching={figure.isTeaching}
-  class:hands-on={player.scenario.isHandsOn}
-  class:own-run={player.isOwnRun}
-  class:headless={controls !== 'full'}
-  class:barless={!hasBar && !stageBar}
-  class:stage-bar={stageBar}
-  class:expanded={fullScreen.isActive}
-  class:comparing={figure.comparedBranch}
-  class:sharing={figure.drawer === 'share' || figure.drawer === 'type' || figure.isChoosing}
-  class:inviting={figure.invitation && player.isUntouched}
-  class:unplayed={player.isUntouched || player.isUnannounced}
-  class:mid-story={player.story}
-  class:computing={figure.isComputing}
+  class={[
+    'figure pale-sheet',
+    {
+      simulator: props.simulator,
+      'on-page': isOnPage,
+      teaching: figure.isTeaching,
+      'hands-on': player.scenario.isHandsOn,
+      'own-run': player.isOwnRun,
+      headless: controls !== 'full',
+      barless: !hasBar && !stageBar,
+      'stage-bar': stageBar,
+      expanded: fullScreen.isActive,
+      comparing: figure.comparedBranch,
+      sharing: figure.drawer === 'share' || figure.drawer === 'type' || figure.isChoosing,
+      inviting: figure.invitation && player.isUntouched,
+      unplayed: player.isUntouched || player.isUnannounced,
+      'mid-story': player.story,
+      computing: figure.isComputing,
+    },
+  ]}
   role="group"
   tabindex={figure.isTeaching ? -1 : 0}
   aria-label={number ? `Figure ${number}: ${title}` : title}
@@ -170,7 +174,7 @@ $effect(() => {
       />{/if}
   </StageFrame>
   {#if figure.comparedBranch}
-    {@const branch = figure.comparedBranch}
+    {const branch = $derived(figure.comparedBranch)}
     {#await retryLoad(() => import('./frame/ComparedBranch.svelte')) then { default: ComparedBranch }}
       <ComparedBranch {figure} {branch} stage={spec.stage} pane={Pane} />
     {/await}

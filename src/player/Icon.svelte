@@ -18,8 +18,7 @@ const { name }: { name: keyof typeof SHAPES } = $props();
 </script>
 
 <svg
-  class="icon"
-  class:filled={FILLED.has(name)}
+  class={['icon', { filled: FILLED.has(name) }]}
   viewBox="0 0 16 16"
   width="16"
   height="16"

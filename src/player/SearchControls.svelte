@@ -34,7 +34,7 @@ const { job, result, verdict, onsearch, children, extraButtons }: Props = $props
   {#if job.reports.length > 0 || result}
     <SearchMeter history={job.reports} {result} busy={job.busy} />
   {/if}
-  <p class="verdict when-set" class:bad={result?.violation} role="status">
+  <p class={['verdict when-set', { bad: result?.violation }]} role="status">
     {verdict ?? job.error?.message}
   </p>
 </div>

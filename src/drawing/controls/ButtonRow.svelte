@@ -13,8 +13,7 @@ const { label, columns, children }: Props = $props();
 </script>
 
 <div
-  class="button-row by-hand"
-  class:columns
+  class={['button-row by-hand', { columns }]}
   role={label && 'group'}
   aria-label={label}
   style:--columns={columns}

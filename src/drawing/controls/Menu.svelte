@@ -46,7 +46,7 @@ async function choose(menu: HTMLSelectElement): Promise<void> {
   >
     {#if selected === NO_OPTION}<option value={NO_OPTION} disabled>{placeholder}</option>{/if}
     {#each groups as group (group)}
-      {@const members = options.filter((option) => option[2] === group)}
+      {const members = $derived(options.filter((option) => option[2] === group))}
       {#if group}
         <optgroup label={group}>
           {#each members as [each, text] (each)}<option value={String(each)}>{text}</option>{/each}

@@ -34,7 +34,7 @@ const {
 let shown = $derived(value);
 </script>
 
-<label class:stacked={isStacked}>
+<label class={{ stacked: isStacked }}>
   {label}
   <input
     type="range"

@@ -40,7 +40,7 @@ if (untrack(() => isOnSlide))
       <tr data-part={name}>
         <th scope="row">{name}</th>
         {#each values as value, i (i)}
-          <td class:changed={value !== previous[row]?.[i + 1]}>{value}</td>
+          <td class={{ changed: value !== previous[row]?.[i + 1] }}>{value}</td>
         {/each}
       </tr>
     {/each}

@@ -24,7 +24,7 @@ const {
 }: Props = $props();
 </script>
 
-<div class="switch {labelPlace}" class:stretched={isStretched} role="group" aria-label={label}>
+<div class={['switch', labelPlace, { stretched: isStretched }]} role="group" aria-label={label}>
   {#if labelPlace !== 'hidden'}<span aria-hidden="true">{label}</span>{/if}
   <span class="options">
     {#each options as [option, text] (text)}

@@ -18,7 +18,7 @@ const { isOn, isOptional = false, ontoggle, children, ...attributes }: Props = $
 <button
   type="button"
   role="switch"
-  class:optional={isOptional}
+  class={{ optional: isOptional }}
   aria-checked={isOn}
   onclick={ontoggle}
   {...attributes}

@@ -53,12 +53,12 @@ const heads = $derived(
 {#snippet draw(parts: Scene)}
   {#each parts as part (part.key)}
     {#if part.type === 'arrow'}
-      {@const { from, via, to } = part}
-      {@const name = ['arrow', part.isBold && 'bold']}
-      {@const head = part.hasHead ? `url(#${getHead(part).name})` : undefined}
-      {@const stroke = toPaint(part.colour ?? 'ink')}
+      {const { from, via, to } = $derived(part)}
+      {const name = $derived(['arrow', part.isBold && 'bold'])}
+      {const head = $derived(part.hasHead ? `url(#${getHead(part).name})` : undefined)}
+      {const stroke = $derived(toPaint(part.colour ?? 'ink'))}
       {#if via}
-        {@const d = `M${from.x} ${from.y}Q${via.x} ${via.y} ${to.x} ${to.y}`}
+        {const d = $derived(`M${from.x} ${from.y}Q${via.x} ${via.y} ${to.x} ${to.y}`)}
         <path class={name} data-kind={part.kind} {d} marker-end={head} style:stroke />
       {:else}
         <line
@@ -87,7 +87,7 @@ const heads = $derived(
       {@render write(part, part.text, part.short ? 'wide' : undefined)}
       {#if part.short}{@render write(part, part.short, 'narrow')}{/if}
     {:else if part.type === 'line'}
-      {@const ends = { x1: part.from.x, y1: part.from.y, x2: part.to.x, y2: part.to.y }}
+      {const ends = $derived({ x1: part.from.x, y1: part.from.y, x2: part.to.x, y2: part.to.y })}
       {#if part.kind === 'held'}<line class="outline" {...ends} />{/if}
       <line data-kind={part.kind} {...ends} style:stroke={toPaint(part.colour)} />
     {:else if part.type === 'area'}

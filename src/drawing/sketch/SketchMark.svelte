@@ -18,7 +18,7 @@ const colours = $derived(PAINTS[mark.paint ?? 'plain']);
 </script>
 
 {#if mark.kind === 'machine'}
-  {@const { name, width = MACHINE.width, isSilent = false } = mark}
+  {const { name, width = MACHINE.width, isSilent = false } = $derived(mark)}
   <g style:--tile={colours.line}>
     <Machine
       {width}
@@ -37,7 +37,7 @@ const colours = $derived(PAINTS[mark.paint ?? 'plain']);
 {:else if mark.kind === 'dot'}
   <circle {...getStroke(mark)} r="3.5" style:fill={mark.outline ? colours.fill : colours.line} />
 {:else}
-  {@const outline = mark.outline ? PAINTS[mark.outline] : colours}
+  {const outline = $derived(mark.outline ? PAINTS[mark.outline] : colours)}
   <!-- In the dark theme, the line of `active` is invisible on its own fill. -->
   <path
     {...getStroke(mark)}

@@ -57,9 +57,9 @@ const heads = $derived.by(() => {
 </script>
 
 {#snippet draw(shape: Shape)}
-  {@const paint = shape.paint ?? 'plain'}
-  {@const colours = PAINTS[paint]}
-  {@const motion = { ...getMotion(shape), 'data-part': getPart(shape) }}
+  {const paint = $derived(shape.paint ?? 'plain')}
+  {const colours = $derived(PAINTS[paint])}
+  {const motion = $derived({ ...getMotion(shape), 'data-part': getPart(shape) })}
   {#if shape.kind === 'group'}
     <g {...motion}>
       {#each shape.shapes as part, i (i)}{@render draw(part)}{/each}
@@ -67,9 +67,9 @@ const heads = $derived.by(() => {
   {:else if shape.kind === 'label'}
     <g {...motion}><SketchText block={shape} {layout} colour={colours.label} /></g>
   {:else if shape.kind === 'card' || shape.kind === 'rectangle'}
-    {@const { x, y, width, height } = shape.box}
-    {@const rx = getRadius(height, shape.isRound)}
-    {@const rect = { ...getStroke(shape), x: toX(x), y, width: toX(width), height, rx }}
+    {const { x, y, width, height } = $derived(shape.box)}
+    {const rx = $derived(getRadius(height, shape.isRound))}
+    {const rect = $derived({ ...getStroke(shape), x: toX(x), y, width: toX(width), height, rx })}
     {#if shape.kind === 'card'}
       <g {...motion}>
         <rect {...rect} style:fill={colours.fill} />

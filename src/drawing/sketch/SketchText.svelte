@@ -16,10 +16,7 @@ const { block, layout, colour }: Props = $props();
 
 {#each placeText(block, layout) as line, row (row)}
   <text
-    class:bold={line.isBold}
-    class:mono={line.isMono}
-    class:large={block.isLarge}
-    class:halo={block.hasHalo}
+    class={{ bold: line.isBold, mono: line.isMono, large: block.isLarge, halo: block.hasHalo }}
     x={stretch(line.x, layout)}
     y={centre(line.bounds)[1]}
     dy="0.35em"

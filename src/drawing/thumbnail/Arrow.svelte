@@ -11,7 +11,7 @@ const degrees = $derived(Math.round((Math.atan2(dy, dx) * 180) / Math.PI));
 </script>
 
 <path
-  class:red={isFailure}
+  class={{ red: isFailure }}
   transform="translate({to.join(' ')}) rotate({degrees})"
   d="M{-Math.round(Math.hypot(dx, dy))} 0H-6v-2.5L-1 0-6 2.5V0"
 />

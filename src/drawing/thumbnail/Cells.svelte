@@ -14,7 +14,7 @@ const { x, y, labels, tone = 'calm', width = 15, height = 20, gap = 0 }: Props =
 
 <g class={tone} transform="translate({x} {y})">
   {#each labels as label, i (i)}
-    {@const left = i * (width + gap)}
+    {const left = $derived(i * (width + gap))}
     <rect x={left} {width} {height} rx="2" />
     {#if label}<text x={left + width / 2} y={height / 2 + 4}>{label}</text>{/if}
   {/each}

@@ -122,6 +122,7 @@ $effect(() => {
   {/if}
   <RestoreButton draft={input} onrestore={() => (isEdited = true)} />
 </div>
+<!-- svelte-ignore a11y_no_static_element_interactions: the events come from the text area -->
 <div
   bind:this={editor}
   class="editor"

@@ -20,8 +20,8 @@ describePicture(() => ({
 </script>
 
 {#each { length: count }, column (column)}
-  {@const bit = count - 1 - column}
-  {@const { fill, ink } = TONES[getTone(bit)]}
+  {const bit = $derived(count - 1 - column)}
+  {const { fill, ink } = $derived(TONES[getTone(bit)])}
   <rect x={toPercent(column / count)} {y} width={toPercent(1 / count)} height="22" {fill} />
   <text x={toPercent((column + 0.5) / count)} y={y + 16} style:fill={ink}>
     {(value >>> bit) & 1}

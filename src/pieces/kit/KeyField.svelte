@@ -33,7 +33,7 @@ function submit(use: (key: Key) => void) {
 </script>
 
 <div class="key-field">
-  <label for={id} class:replaced={refusal}><b>{label}:</b> {format.limit}</label>
+  <label for={id} class={{ replaced: refusal }}><b>{label}:</b> {format.limit}</label>
   <span id="{id}-refusal" role="alert">{refusal || ''}</span>
   <div>
     {@render children?.()}

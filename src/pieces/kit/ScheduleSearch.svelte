@@ -38,7 +38,7 @@ async function search() {
     <Button disabled={!controller} onclick={search}>Find the shortest failing schedule</Button>
   </ButtonRow>
 </div>
-<p role="status" class:found={reports[key]}>
+<p role="status" class={{ found: reports[key] }}>
   {reports[key] ?? 'A schedule is one order of all steps. It fails if it violates an invariant.'}
 </p>
 

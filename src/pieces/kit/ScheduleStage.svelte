@@ -60,16 +60,16 @@ const steps = $derived(
     <Moves {actions} {columns} />
     <ConfigMenus {menus} />
     {#each Object.entries(invariants) as [name, statement] (name)}
-      {@const isViolated = scenario.engine.invariants[name]!(frame.state) !== null}
+      {const isViolated = $derived(scenario.engine.invariants[name]!(frame.state) !== null)}
       <p class="invariant">
         <span><b>Invariant:</b> {statement}</span>
-        <b class:violated={isViolated}>{isViolated ? 'violated' : 'holds'}</b>
+        <b class={{ violated: isViolated }}>{isViolated ? 'violated' : 'holds'}</b>
       </p>
     {/each}
     <ScheduleSearch />
   {/snippet}
   {#snippet legend()}
-    <div class:has-short-lines={lineHeight < TWO_ROWS_PX}>
+    <div class={{ 'has-short-lines': lineHeight < TWO_ROWS_PX }}>
       <Legend colours={[['active', 'this step'], ...colours]}>
         <LegendItem meaning="next line" drawnAs=".next" width={6}>
           <rect x="-2" y="-8" width="4" height="16" fill="var(--accent)" />

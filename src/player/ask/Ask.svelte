@@ -85,9 +85,13 @@ $effect(() => {
       {#each choices as choice, i (i)}
         <button
           type="button"
-          class="button"
-          class:right={isRevealed && i === answer}
-          class:wrong={isRevealed && i === chosen && answer !== null && i !== answer}
+          class={[
+            'button',
+            {
+              right: isRevealed && i === answer,
+              wrong: isRevealed && i === chosen && answer !== null && i !== answer,
+            },
+          ]}
           aria-pressed={i === chosen}
           aria-disabled={guess !== null || isRevealed}
           onclick={() => submit(i)}

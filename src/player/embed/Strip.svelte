@@ -14,7 +14,7 @@ const labelled = $derived(
 
 <div class="strip">
   {#each labelled as index (index)}
-    {@const frame = player.frames[index]!}
+    {const frame = $derived(player.frames[index]!)}
     <figure>
       <StaticStage {stage} {frame} frames={player.frames} scenario={player.scenario} />
       <figcaption>{index} of {player.last} &ensp; {player.getCaption(frame)}</figcaption>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseCommand } from './messages.ts';
 
@@ -44,7 +44,7 @@ describe('commands of a host page', () => {
   ])('%j is ignored', (message) => {
     expect(parseCommand(message)).toBeNull();
   });
-  test('arbitrary data is a known command or ignored', () => {
+  test('arbitrary data is a known command or ignored', async () => {
     const nearMisses = fc.record(
       {
         lockstep: fc.constantFrom(1, 1, 1, 2, '1', null),
@@ -62,7 +62,7 @@ describe('commands of a host page', () => {
       fc.string(),
       huge,
     );
-    fc.assert(
+    await fc.assert(
       fc.property(messages, (message) => {
         const command = parseCommand(message);
         if (command === null || typeof command === 'string') return;

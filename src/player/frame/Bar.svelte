@@ -71,16 +71,19 @@ const longestLabel = $derived(
 </script>
 
 <footer
-  class="control-band"
-  class:can-step={canStep(player)}
-  class:keeps-play={keepsPlay && !isTeaching}
-  class:offering={action ||
-    isOfferingReturn ||
-    ((next || nextPage || storyAction?.isMain) && isOffering)}
+  class={[
+    'control-band',
+    {
+      'can-step': canStep(player),
+      'keeps-play': keepsPlay && !isTeaching,
+      offering:
+        action || isOfferingReturn || ((next || nextPage || storyAction?.isMain) && isOffering),
+    },
+  ]}
   style:--digits={String(player.last).length}
 >
   <Transport {player} isBrief={isTeaching} {range} />
-  <div class="actions" class:empty={!hasWhatIf && !action && !hasButton}>
+  <div class={['actions', { empty: !hasWhatIf && !action && !hasButton }]}>
     {#if hasWhatIf && invitation}<WhatIfButton {player} />{/if}
     {#if action}
       <div class="action">{@render action()}</div>
@@ -97,9 +100,13 @@ const longestLabel = $derived(
         {:else if storyAction}
           <button
             type="button"
-            class="button story"
-            class:main={storyAction.isMain ||
-              (storyAction.label === REPLAY_LABEL && !canStep(player))}
+            class={[
+              'button story',
+              {
+                main:
+                  storyAction.isMain || (storyAction.label === REPLAY_LABEL && !canStep(player)),
+              },
+            ]}
             onclick={storyAction.run}
           >
             {storyAction.label}<WaitLine waitMs={player.narrator.waitMs} index={player.index} />

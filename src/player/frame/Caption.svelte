@@ -93,10 +93,14 @@ $effect(() => {
 </script>
 
 <div
-  class="caption control-band"
-  class:has-notice={notice || player.refusedAction}
-  class:refused={player.refusedAction}
-  class:prompting={isPrompting}
+  class={[
+    'caption control-band',
+    {
+      'has-notice': notice || player.refusedAction,
+      refused: player.refusedAction,
+      prompting: isPrompting,
+    },
+  ]}
   data-tone={tone}
 >
   <div class="text">

@@ -37,7 +37,7 @@ async function copy(): Promise<void> {
 }
 </script>
 
-<button type="button" class="copy" class:button={isInPanel} onclick={copy}>
+<button type="button" class={['copy', { button: isInPanel }]} onclick={copy}>
   <span>{isCopied ? 'Copied' : 'Copy link'}</span>
 </button>
 <span class="visually-hidden" aria-live="polite">{isCopied ? 'Copied the link.' : ''}</span>

@@ -65,9 +65,8 @@ const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive))
 {#snippet allControls(isNarrowOnly: boolean)}
   <button
     type="button"
-    class="all"
+    class={['all', { narrow: isNarrowOnly }]}
     aria-label="All controls"
-    class:narrow={isNarrowOnly}
     onclick={fullScreen.fillWindow}
   >
     {#if hasTabs}<Icon name="expand" />{/if}<span>All controls</span>
@@ -99,13 +98,13 @@ const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive))
     {@render typeButton()}
     <SimulatorTools {figure} articlePath={simulator.articlePath} />
   {:else}
-    <span class="wide menu" class:short={hasSimulatorLink}>{@render presetMenu()}</span>
+    <span class={['wide menu', { short: hasSimulatorLink }]}>{@render presetMenu()}</span>
     <!-- Beside tabs there is no room for this tool, which More has as well. -->
     {#if !hasTabs}<span class="wide">{@render typeButton()}</span>{/if}
     {#if hasSimulatorLink}<SimulatorLink {figure} />{/if}
   {/if}
   {#if canDownload()}{@render embedButton()}{/if}
-  <span class="sharing" class:wide={!simulator}><CopyLink {figure} /></span>
+  <span class={['sharing', { wide: !simulator }]}><CopyLink {figure} /></span>
   {#if text && fullScreen.isActive}
     <button type="button" onclick={fullScreen.toggle}>Close</button>
   {:else if canExpand()}
@@ -118,8 +117,7 @@ const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive))
   {/if}
   <button
     type="button"
-    class="more"
-    class:wide={text && !fullScreen.isActive}
+    class={['more', { wide: text && !fullScreen.isActive }]}
     aria-label="More"
     aria-expanded={figure.drawer === 'more'}
     onclick={() => figure.toggleDrawer('more')}
@@ -129,12 +127,14 @@ const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive))
 {/snippet}
 
 <header
-  class:quiet={text}
-  class:roomy={text === 'piece'}
-  class:wraps={simulator}
-  class:tabbed={hasTabs && !hasTabRow}
-  class:tab-row={hasTabRow}
-  class:with-field={simulator && figure.spec.loadRunField}
+  class={{
+    quiet: text,
+    roomy: text === 'piece',
+    wraps: simulator,
+    tabbed: hasTabs && !hasTabRow,
+    'tab-row': hasTabRow,
+    'with-field': simulator && figure.spec.loadRunField,
+  }}
 >
   {#if simulator}
     <p class="name presets"><strong>Preset</strong> {@render presetMenu()}</p>
@@ -144,7 +144,7 @@ const hasTabRow = $derived(hasTabs && Boolean(simulator || fullScreen.isActive))
       onfollow={onleave ?? follower.followText}
     />
   {:else}
-    <p class="name" class:replaced={follower.canReturn} aria-hidden={isTeaching || undefined}>
+    <p class={['name', { replaced: follower.canReturn }]} aria-hidden={isTeaching || undefined}>
       {#if number}<span class="number">Figure {number}</span>{/if}
       <strong>{title}</strong>
       {#if isTeaching && !follower.isInOpeningScenario && !figure.shows('presets')}

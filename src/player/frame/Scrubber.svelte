@@ -43,7 +43,7 @@ function undoTouch(): void {
   <div class="track">
     <i class="rail" style:--done="{getPercent(player.index)}%"></i>
     {#each phases as { name, start }, i (name)}
-      {@const next = phases[i + 1]}
+      {const next = $derived(phases[i + 1])}
       <span
         class="phase"
         aria-hidden="true"

@@ -25,17 +25,15 @@ const toPixels = (length: number | undefined): string | undefined =>
 </script>
 
 <div
-  class="side"
-  class:beside={!isTeaching && parts.panelPlace !== 'below' && hasColumn}
+  class={['side', { beside: !isTeaching && parts.panelPlace !== 'below' && hasColumn }]}
   style:--side-width={toPixels(parts.panelWidth)}
 >
   {#if parts.field}<div class="field by-hand"><Panel>{@render parts.field()}</Panel></div>{/if}
   {#if parts.panel}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex: a keyboard has to be able to scroll it -->
     <div
-      class="state"
+      class={['state', { brief: parts.isPanelBrief }]}
       tabindex={isTeaching ? 0 : undefined}
-      class:brief={parts.isPanelBrief}
       style:--wide-height={toPixels(parts.panelHeight?.wide)}
       style:--row-height={toPixels(parts.panelHeight?.row)}
       style:--narrow-height={toPixels(parts.panelHeight?.narrow)}
@@ -51,7 +49,7 @@ const toPixels = (length: number | undefined): string | undefined =>
       <Panel>{@render parts.settings()}</Panel>
     </details>
   {:else if parts.settings && settings !== 'hidden'}
-    <div class="settings unfolded" class:column={isInColumn} class:open={settings === 'requested'}>
+    <div class={['settings unfolded', { column: isInColumn, open: settings === 'requested' }]}>
       <Panel>{@render parts.settings()}</Panel>
     </div>
   {/if}

@@ -31,9 +31,9 @@ function showOther({ currentTarget: menu }: { currentTarget: HTMLSelectElement }
 <div class="branches control-band" bind:clientWidth={width}>
   <div class="tabs" role="tablist" aria-label="Runs" tabindex="-1" {onkeydown}>
     {#each tabs as { id } (id)}
-      {@const selected = id === player.branchId}
-      {@const { parts, details } = names.get(id)!}
-      {@const hasDetails = details !== '' && details !== parts.join()}
+      {const selected = $derived(id === player.branchId)}
+      {const { parts, details } = $derived(names.get(id)!)}
+      {const hasDetails = $derived(details !== '' && details !== parts.join())}
       <button
         type="button"
         role="tab"

@@ -12,7 +12,7 @@ interface Props {
 const { isLost, reason, returnMoves, onreturn }: Props = $props();
 </script>
 
-<div class="failure-note" class:lost={isLost} data-name="failure">
+<div class={['failure-note', { lost: isLost }]} data-name="failure">
   <p>
     {#if isLost}<strong>You can no longer win.</strong>{/if}
     {reason ?? (isLost ? '' : 'An earlier position could still be won.')}

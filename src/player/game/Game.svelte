@@ -123,11 +123,12 @@ onMount(async () => {
 </script>
 
 <!-- Clicks are deferred until the link is opened, which would undo them. -->
+<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
 <div
-  class="game"
-  class:over
-  class:two-columns={spec.keepsPanel && !host}
-  class:of-the-day={challenge.findDailyPositions}
+  class={[
+    'game',
+    { over, 'two-columns': spec.keepsPanel && !host, 'of-the-day': challenge.findDailyPositions },
+  ]}
   data-running={isHydrated || undefined}
   data-outcome={outcome}
   bind:this={root}
@@ -135,6 +136,7 @@ onMount(async () => {
 >
   {#if !host}<p class="rules"><strong>{challenge.goal}</strong> {challenge.rules}</p>{/if}
 
+  <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions: the events come from the board’s controls -->
   <section
     class="board pale-sheet"
     tabindex="-1"

@@ -83,8 +83,7 @@ function undo(): void {
     {:else}
       <button
         type="button"
-        class="button"
-        class:main={!won || !(resultButtons || onward)}
+        class={['button', { main: !won || !(resultButtons || onward) }]}
         onclick={onrestart}
       >
         {won && player.isHelped ? 'Now you try' : 'Try again'}

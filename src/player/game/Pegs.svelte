@@ -5,7 +5,7 @@ const holes = $derived(Array.from({ length: Math.max(par, moves) }, (_, i) => i)
 </script>
 
 <span class="pegs" aria-hidden="true">
-  {#each holes as hole (hole)}<i class:filled={hole < moves} class:over={hole >= par}></i>{/each}
+  {#each holes as hole (hole)}<i class={{ filled: hole < moves, over: hole >= par }}></i>{/each}
 </span>
 
 <style>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Box, getOverlap, growUpTo, joinRings, type Ring } from './geometry.ts';
 import { placeTag } from './place-tag.ts';
@@ -8,7 +8,7 @@ const TAG = { width: 120, height: 24 };
 const toRing = (box: Box): Ring => ({ ...box, radius: 6, angle: 0 });
 const RING = toRing({ x: 160, y: 110, width: 40, height: 30 });
 
-test('a tag is within the bounds, and covers no ring', () => {
+test('a tag is within the bounds, and covers no ring', async () => {
   const between = (min: number, max: number) => fc.integer({ min, max });
   const box = fc.record({
     x: between(0, 300),
@@ -16,7 +16,7 @@ test('a tag is within the bounds, and covers no ring', () => {
     width: between(12, 60),
     height: between(12, 40),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(box, { minLength: 1, maxLength: 3 }), (boxes) => {
       const rings = boxes.map(toRing);
       const place = placeTag([TAG], { rings, obstacles: [], bounds: BOUNDS })!;

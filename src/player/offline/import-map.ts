@@ -20,7 +20,7 @@ export async function collectScripts(
   read: (path: string) => Promise<string>,
   isWanted: (path: string) => boolean = () => true,
 ): Promise<ReadonlyMap<string, string>> {
-  await init;
+  await init();
   const sources = new Map<string, string>();
   const add = async (path: string): Promise<void> => {
     if (sources.has(path)) return;
@@ -29,14 +29,14 @@ export async function collectScripts(
     const pieces: string[] = [];
     const imported: string[] = [];
     let from = 0;
-    for (const { s, e } of parse(source)[0]) {
+    for (const { start, end } of parse(source)[0]) {
       // A dynamic import holds its quotes, and a static one does not.
-      const [, quote, file] = /^([`'"]?)(\.?\/[^`'"]+)\1$/.exec(source.slice(s, e)) ?? [];
+      const [, quote, file] = /^([`'"]?)(\.?\/[^`'"]+)\1$/.exec(source.slice(start, end)) ?? [];
       if (!file) continue;
       const target = new URL(file, new URL(path, 'file:///')).pathname;
       if (!isWanted(target)) continue;
-      pieces.push(source.slice(from, s), `${quote}${getSpecifier(target)}${quote}`);
-      from = e;
+      pieces.push(source.slice(from, start), `${quote}${getSpecifier(target)}${quote}`);
+      from = end;
       imported.push(target);
     }
     sources.set(path, pieces.join('') + source.slice(from));

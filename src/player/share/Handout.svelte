@@ -30,7 +30,7 @@ const clipPatterns = (svg: string): string =>
 </script>
 
 {#snippet picturePage(slide: RenderedSlide)}
-  {@const below = getTextBelow(slide)}
+  {const below = $derived(getTextBelow(slide))}
   <div class="heading" dir={getDirection(slide.title)}>
     <h2>{slide.title}</h2>
     {#if slide.flaw}<p class="flaw"><Isolated text={slide.flaw} /></p>{/if}
@@ -51,8 +51,8 @@ const clipPatterns = (svg: string): string =>
 {/snippet}
 
 {#snippet textPage({ title, points, table = [], address, isCover, speaker }: TextSlide)}
-  {@const [headings, ...rows] = table}
-  <div class="text" class:cover={isCover}>
+  {const [headings, ...rows] = $derived(table)}
+  <div class={['text', { cover: isCover }]}>
     <h2 dir={getDirection(title)}>{title}</h2>
     {#if headings}
       <table dir={getDirection(...table.flat())}>
@@ -73,7 +73,7 @@ const clipPatterns = (svg: string): string =>
         </tbody>
       </table>
     {/if}
-    <ul class:plain={isCover || points.length < 2}>
+    <ul class={{ plain: isCover || points.length < 2 }}>
       {#each points as runs, i (i)}<li dir={getDirection(joinRuns(runs))}>
           <Terms {runs} />
         </li>{/each}
@@ -85,7 +85,7 @@ const clipPatterns = (svg: string): string =>
 
 <div class="pages">
   {#each slides as slide, i (i)}
-    {@const link = 'link' in slide && slide.link}
+    {const link = $derived('link' in slide && slide.link)}
     <section
       class="page"
       style:background-color={colours?.backgroundColor}

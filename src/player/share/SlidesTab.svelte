@@ -44,8 +44,8 @@ const savePowerPoint = (): Promise<boolean> =>
     PowerPoint above, or “A file”.
   </p>
 {:else}
-  {@const tool = SLIDE_TOOLS[choices.tool]}
-  {@const name = nameSlideFile(run)}
+  {const tool = $derived(SLIDE_TOOLS[choices.tool])}
+  {const name = $derived(nameSlideFile(run))}
   <Steps
     {run}
     file={{

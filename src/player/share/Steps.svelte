@@ -67,7 +67,7 @@ async function copy(): Promise<void> {
 {/if}
 <div class="step">
   {#if file}<b>2</b>{/if}
-  <button type="button" class="button" class:main={!file} disabled={text === null} onclick={copy}>
+  <button type="button" class={['button', { main: !file }]} disabled={text === null} onclick={copy}>
     Copy the {subject}{#if copiedText === text}<span aria-hidden="true">{' ✓'}</span>{/if}
   </button>
   {@render children()}

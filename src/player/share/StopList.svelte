@@ -45,7 +45,7 @@ const questionFrames = $derived(listScenarioQuestions(player).map(({ at }) => at
     </div>
   {/if}
   {#each candidates as frame (frame)}
-    <div class:current={frame === player.index}>
+    <div class={{ current: frame === player.index }}>
       <label class="tick">
         <input
           type="checkbox"

@@ -75,7 +75,7 @@ function act(action: object): void {
     {#snippet picture()}
       <TwoLayouts>
         {#snippet children(layout)}
-          {@const { canvas, shapes } = layout === 'wide' ? wide : narrow}
+          {const { canvas, shapes } = $derived(layout === 'wide' ? wide : narrow)}
           {@render backdrop?.(canvas)}
           <SketchShapes {shapes} {layout} {symbol} />
         {/snippet}

@@ -13,9 +13,9 @@ const facts = $derived(
 </script>
 
 {#if outlet.factSources.length > 0}
-  <dl class="state-line" class:mentioned={facts.some(({ isMentioned }) => isMentioned)}>
+  <dl class={['state-line', { mentioned: facts.some(({ isMentioned }) => isMentioned) }]}>
     {#each facts as { name, value, isCurrent }, i (i)}
-      <div class:current={isCurrent}>
+      <div class={{ current: isCurrent }}>
         <dt>{name}:</dt>
         <dd>{value}</dd>
       </div>

@@ -15,9 +15,8 @@ const { runs, isNarrating }: Props = $props();
 
 {#if runs}
   <p
-    class="slide-text"
+    class={['slide-text', { yields: isNarrating && runs.length === 0 }]}
     dir={getDirection(joinRuns(runs))}
-    class:yields={isNarrating && runs.length === 0}
   >
     <Terms {runs} />
   </p>

@@ -13,7 +13,7 @@ const openView = hasViewOpener() ? getViewOpener() : undefined;
 </script>
 
 <div class="rules" data-name="rules">
-  <p class:off={off.length > 0}>
+  <p class={{ off: off.length > 0 }}>
     {#if off.length === 0}All {count} rules are on.
     {:else if off.length === 1}Rule off: {off[0]}
     {:else}{off.length} of {count} rules are off.{/if}

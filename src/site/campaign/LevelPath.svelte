@@ -12,11 +12,11 @@ const { current, done, getHref }: Props = $props();
 
 <ol aria-label="Levels">
   {#each LEVELS as level, index (level)}
-    {@const isWon = done.includes(level)}
+    {const isWon = $derived(done.includes(level))}
     <li>
       <a
         href={getHref(level)}
-        class:won={isWon}
+        class={{ won: isWon }}
         aria-current={level === current ? 'step' : undefined}
         aria-label="Level {index + 1}{isWon ? (isWinnable(level) ? ', won' : ', done') : ''}"
       >

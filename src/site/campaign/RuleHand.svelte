@@ -15,7 +15,7 @@ const position = $derived(LEVELS.indexOf(current));
   <ul aria-label="Rules so far">
     {#each LEVELS as { rule }, index (index)}
       {#if rule && (index < position || (index === position && isWon))}
-        <li class="dealt" class:new={index === position}>
+        <li class={['dealt', { new: index === position }]}>
           {rule.name}<span>{rule.text}</span>
         </li>
       {:else if rule}

@@ -30,9 +30,9 @@ onMount(async () => {
 <nav aria-label="Background">
   <b>{title}</b>
   {#each paths as path (path)}
-    {@const [url, anchor] = path.split('#')}
-    {@const page = [...pages, MERGE_FORM].find((each) => each.url === url)}
-    {@const section = page?.sections.find(({ id }) => id === anchor)}
+    {const [url, anchor] = $derived(path.split('#'))}
+    {const page = $derived([...pages, MERGE_FORM].find((each) => each.url === url))}
+    {const section = $derived(page?.sections.find(({ id }) => id === anchor))}
     <a href={getSiteUrl(path).href}>{page?.title ?? url}</a>
     <span>{section ? `Section “${section.title}”` : page?.description}</span>
   {/each}

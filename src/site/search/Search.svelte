@@ -79,9 +79,8 @@ onMount(() => {
   <!-- An input would join the lines of a pasted log. -->
   <!-- svelte-ignore a11y_autofocus -->
   <textarea
-    class="keeps-font-size"
+    class={['keeps-font-size', { pasted: rows > 1 }]}
     id="q"
-    class:pasted={rows > 1}
     {rows}
     wrap="off"
     enterkeyhint="search"
@@ -111,7 +110,7 @@ onMount(() => {
       <a href={withBase('/articles/')}>Topics</a> lists every page.
     </p>
   {:else if found}
-    {@const { diagnosis, unknownError, results } = found}
+    {const { diagnosis, unknownError, results } = $derived(found)}
     {#if diagnosis}<Diagnosis text={found.query} {...diagnosis} />{/if}
     {#if unknownError}<UnknownError error={unknownError} />{/if}
     {#if results}<ResultList {results} />{/if}

@@ -96,7 +96,7 @@ export async function download(format: TalkFormat): Promise<void> {
     {LABELS[format]}
   </button>
 {/each}
-<div class:busy={job}>
+<div class={{ busy: job }}>
   <span aria-live="polite">{status}</span>
   {#if job}
     {#each versions as { label, choose } (label)}

@@ -13,11 +13,11 @@ const { slides, current, onchoose }: Props = $props();
 </script>
 
 {#each slides as { title, section }, slide (slide)}
-  {@const startsSection = section !== slides[slide - 1]?.section}
+  {const startsSection = $derived(section !== slides[slide - 1]?.section)}
   {#if startsSection && section !== title}<p><Isolated text={section} /></p>{/if}
   <a
     href={formatHash({ slide, stop: 0 })}
-    class:heading={startsSection && section === title}
+    class={{ heading: startsSection && section === title }}
     aria-current={slide === current}
     onclick={onchoose}
   >

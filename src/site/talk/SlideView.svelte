@@ -67,8 +67,8 @@ function getCue(index: number): Cue {
     {formatSpokenSlide(slide)}
   </p>
   {#each loaded as scene (scene)}
-    {@const index = findSlide(scene)}
-    {@const isCurrent = index === position.slide}
+    {const index = $derived(findSlide(scene))}
+    {const isCurrent = $derived(index === position.slide)}
     <div class="scene" inert={!isCurrent}>
       <TalkFigure
         figure={slides[index]!.figure!}

@@ -36,12 +36,7 @@ function revealCurrent({ newState }: ToggleEvent): void {
 </script>
 
 <svelte:window onpointermove={() => (isPointing = true)} onkeydown={() => (isPointing = false)} />
-<nav
-  class="small-controls"
-  class:pointing={isPointing}
-  class:folded={!isUnfolded}
-  aria-label="Talk"
->
+<nav class={['small-controls', { pointing: isPointing, folded: !isUnfolded }]} aria-label="Talk">
   <button type="button" class="button section" title="Key: O" popovertarget="slide-list">
     <b>Slides</b>
     {#if slide.section !== slide.title}<span dir={getDirection(slide.section)}>
@@ -61,8 +56,7 @@ function revealCurrent({ newState }: ToggleEvent): void {
   </button>
   <button
     type="button"
-    class="button"
-    class:main={isTrying}
+    class={['button', { main: isTrying }]}
     disabled={!slide.figure}
     title="Key: W"
     onclick={press('w')}

@@ -76,7 +76,7 @@ async function copy() {
   {#if kind.id === 'stop' && record.tries.length > 0}
     <ol aria-label="Your stalls">
       {#each record.tries.slice(-MAX_SHOWN_TRIES) as { moves: tenths, isWon }}
-        <li class:fatal={isWon}>
+        <li class={{ fatal: isWon }}>
           {formatMoves(tenths)}<span class="visually-hidden">
             , it {isWon ? 'never recovered' : 'recovered'}
           </span>
@@ -96,7 +96,7 @@ async function copy() {
 {/snippet}
 
 {#snippet resultButtons()}
-  {#if result}<button type="button" class="button" class:main={outcome === 'won'} onclick={copy}>
+  {#if result}<button type="button" class={['button', { main: outcome === 'won' }]} onclick={copy}>
       {copyOutcome === 'copied' ? 'Copied' : 'Copy the result'}
     </button>{/if}
   {#if outcome === 'won'}<a class="button" href={withBase(debriefPath)}>Why?</a>{/if}
@@ -110,7 +110,7 @@ async function copy() {
   next={null}
   host={{ winCaption, score, resultButtons }}
 />
-<p class="status" class:visually-hidden={copyOutcome !== 'selected'} role="status">
+<p class={['status', { 'visually-hidden': copyOutcome !== 'selected' }]} role="status">
   {#if copyOutcome === 'copied'}Copied, with a link to this day.{:else if copyOutcome}Selected.
     Press Ctrl+C or ⌘C to copy it.{/if}
 </p>

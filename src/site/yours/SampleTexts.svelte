@@ -13,9 +13,9 @@ const kinds = TEXT_KINDS.toSorted(
   <p>These inputs are supported. Choose one to see its analysis.</p>
   <div>
     {#each kinds as { id, title, question, sample, highlight, wraps } (id)}
-      {@const [before, ...after] = sample.split(highlight)}
+      {const [before, ...after] = $derived(sample.split(highlight))}
       <button type="button" onclick={() => onselect(sample)}>
-        <code class:wraps>{before}<b>{highlight}</b>{after.join(highlight)}</code>
+        <code class={{ wraps }}>{before}<b>{highlight}</b>{after.join(highlight)}</code>
         <strong>{title}</strong>
         <span>{question}</span>
       </button>

@@ -139,7 +139,7 @@ onMount(async () => {
   }}
 >
   {#if replaced && replaced.text !== input.text}
-    {@const { text, as, fileName } = replaced}
+    {const { text, as, fileName } = $derived(replaced)}
     <p>
       <button type="button" class="button" onclick={() => replaceText(text, as, fileName)}>
         Back to the previous text
@@ -171,7 +171,7 @@ onMount(async () => {
       <ShareCase text={input.text} as={getForcedKind()} figure={answered.figure} />
     </div>
   {/if}
-  <h1 class:visually-hidden={answered}>Paste an error, a log or code</h1>
+  <h1 class={{ 'visually-hidden': answered }}>Paste an error, a log or code</h1>
   {#if isOpen}
     {#if !answered}<p>
         Get a diagnosis, and step through a simulation of the problem. The text stays in this
@@ -198,8 +198,8 @@ onMount(async () => {
     <PhraseMatches text={result.unknownError.query} maxPages={answered ? 1 : 3} />
   {/if}
   {#if answered}
-    {@const { kind, text, answer, figure } = answered}
-    {@const isSentence = isPlainSentence(body) && !answer.errors}
+    {const { kind, text, answer, figure } = $derived(answered)}
+    {const isSentence = $derived(isPlainSentence(body) && !answer.errors)}
     {#if isSentence && answer.summary === null}<PhraseMatches text={body} maxPages={1} />{/if}
     <div data-shown={kind?.id ?? 'error'}>
       <AnswerView {text} {answer} source={input.text} isStale={!input.result} onedit={revise}>
@@ -209,7 +209,7 @@ onMount(async () => {
       </AnswerView>
     </div>
     {#if kind && figure}
-      <div class:stale={!input.result}>
+      <div class={{ stale: !input.result }}>
         {#key figure}
           <Figure
             spec={figure.spec}

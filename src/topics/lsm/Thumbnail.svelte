@@ -20,7 +20,7 @@ const TABLES = [
     <text class="soft" x="29" {y} text-anchor="end">{name}</text>
   {/each}
   {#each TABLES as { y, keys, tone } (keys)}
-    {@const x = getX(keys[0]!)}
+    {const x = $derived(getX(keys[0]!))}
     <rect class="table" x={x - 2} {y} width={getX(keys.at(-1)!) - x + 20} height="24" rx="4" />
     {#each keys as key (key)}
       <Cells x={getX(key)} y={y + 3} labels={[key]} {tone} width={16} height={18} />

@@ -127,10 +127,10 @@ describePicture(() => ({
   ]}
 >
   {#each snapshots as { title, at, detail, placeholder }, i (i)}
-    {@const isNow = i === 2}
-    {@const fill = isNow ? 'var(--card)' : 'var(--well)'}
-    {@const common = { isTopChanged: isNow && isTopChanged }}
-    {@const x = toPercent(i * 0.337)}
+    {const isNow = $derived(i === 2)}
+    {const fill = $derived(isNow ? 'var(--card)' : 'var(--well)')}
+    {const common = $derived({ isTopChanged: isNow && isTopChanged })}
+    {const x = $derived(toPercent(i * 0.337))}
     <g class="is-wide-only">
       <rect {x} width="32.6%" height="130" rx="4" {fill} />
       <text {x} dx="10" y="22" font-weight="700">{title}</text>
@@ -146,8 +146,7 @@ describePicture(() => ({
         />
         <text
           data-shared-id="wide {i} note"
-          class="small"
-          class:wrong={isNow && failure}
+          class={['small', { wrong: isNow && failure }]}
           {x}
           dx="10"
           y="114"
@@ -195,7 +194,7 @@ describePicture(() => ({
       </g>
     {/each}
   {/each}
-  <text class="small" class:wrong={failure} y="336">
+  <text class={['small', { wrong: failure }]} y="336">
     {#if failure}
       T{findOwner(state, shared!) + 1} may free {shared}, which is still in the stack.
     {:else}

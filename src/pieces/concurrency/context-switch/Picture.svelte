@@ -125,9 +125,9 @@ describePicture(() => ({
     </tspan>
   </text>
   {#each SAVED_LEFTS as left, task (task)}
-    {@const isRunning = task === state.running}
-    {@const isSaved = isSwitch && task === previous.state.running}
-    {@const centre = toPercent(left + WIDTH / 2)}
+    {const isRunning = $derived(task === state.running)}
+    {const isSaved = $derived(isSwitch && task === previous.state.running)}
+    {const centre = $derived(toPercent(left + WIDTH / 2))}
     <text x={centre} y="214" text-anchor="middle">
       Saved <tspan class="is-wide-only">context of</tspan> task {task + 1}
     </text>

@@ -17,15 +17,12 @@ const pitch = $derived(height / Math.ceil(text.length / columns));
 </script>
 
 {#each text as character, i (i)}
-  {@const part = parts.find((items) => items.includes(i))}
-  {@const left = (i % columns) / columns}
-  {@const top = y + Math.floor(i / columns) * pitch}
-  {@const isTested = test?.candidate.includes(i)}
+  {const part = $derived(parts.find((items) => items.includes(i)))}
+  {const left = $derived((i % columns) / columns)}
+  {const top = $derived(y + Math.floor(i / columns) * pitch)}
+  {const isTested = $derived(test?.candidate.includes(i))}
   <g
-    class="character"
-    class:removed={!part}
-    class:tested={isTested}
-    class:crashing={isTested && test?.crashes}
+    class={['character', { removed: !part, tested: isTested, crashing: isTested && test?.crashes }]}
   >
     <rect
       x={toPercent(left + 0.001)}

@@ -103,7 +103,7 @@ describePicture(() => ({
 
 <Stage height={352}>
   {#snippet picture()}
-    <text class:wrong={test?.crashes} y="15" font-weight="700">
+    <text class={{ wrong: test?.crashes }} y="15" font-weight="700">
       {test
         ? `Test ${tests.length} ${describeCandidate(test)}: ${test.crashes ? 'crash' : 'no crash'}`
         : 'The input, in two parts'}
@@ -128,8 +128,8 @@ describePicture(() => ({
       </g>
       <rect class="well" y={HISTORY_Y} width="100%" height={HISTORY_HEIGHT} rx="2" />
       {#each tests as { candidate, crashes }, row (row)}
-        {@const y = HISTORY_Y + row * pitch}
-        <g class="row" class:crashes data-shared-id="test {row}">
+        {const y = $derived(HISTORY_Y + row * pitch)}
+        <g class={['row', { crashes }]} data-shared-id="test {row}">
           {#each listRuns(candidate) as { from, to } (from)}
             <rect
               x={toPercent(from / input.text.length)}
@@ -140,8 +140,7 @@ describePicture(() => ({
           {/each}
           {#each pitch >= 18 ? candidate : [] as item (item)}
             <text
-              class="mono"
-              class:is-wide-only={input.text.length > PHONE_COLUMNS}
+              class={['mono', { 'is-wide-only': input.text.length > PHONE_COLUMNS }]}
               x={toPercent((item + 0.5) / input.text.length)}
               y={y + pitch * 0.41 + 4.5}
             >
@@ -152,7 +151,7 @@ describePicture(() => ({
       {/each}
     </svg>
     {#each tests.length < 3 ? RULES : [] as [action, result], i (i)}
-      {@const y = HISTORY_Y + 84 + 48 * i}
+      {const y = $derived(HISTORY_Y + 84 + 48 * i)}
       <text x="53%" {y} text-anchor="middle" font-weight="700">{action}</text>
       <text class="small" x="53%" y={y + 18} text-anchor="middle">{result}</text>
     {/each}

@@ -66,11 +66,11 @@ describePicture(() => ({
 <Stage height={250} isPanelBrief>
   {#snippet picture()}
     {#each workers as held, worker (worker)}
-      {@const width = toPercent(0.97 / workers.length)}
+      {const width = $derived(toPercent(0.97 / workers.length))}
       <svg
         x={toPercent(worker / workers.length)}
         overflow="visible"
-        class:three={workers.length > 2}
+        class={{ three: workers.length > 2 }}
       >
         <g data-shared-id="worker {worker}">
           <rect class="card" {width} height="108" rx="4" />
@@ -89,7 +89,7 @@ describePicture(() => ({
         </g>
       </svg>
     {/each}
-    <g data-destructive class="record" class:down={isDown(race)}>
+    <g data-destructive class={['record', { down: isDown(race) }]}>
       <rect class="card" y="118" width="100%" height="48" rx="4" />
       <text class="small" x="50%" y="136">DNS record of DynamoDB in us-east-1</text>
       <text class="mono name" x="50%" y="157">
@@ -102,7 +102,7 @@ describePicture(() => ({
       </SharedElement>
     {/if}
     {#each { length: config.maxPlans }, i (i)}
-      {@const [status, text] = getPlanStatus(i + 1)}
+      {const [status, text] = $derived(getPlanStatus(i + 1))}
       <g class="plan {status}" data-shared-id="plan {i + 1}">
         <rect
           x={toPercent((i + 0.04) / config.maxPlans)}

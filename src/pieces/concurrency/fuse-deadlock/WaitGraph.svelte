@@ -61,7 +61,7 @@ const links = $derived(
 </script>
 
 <rect class="well" {y} width="100%" height="156" rx="4" />
-<text class:wrong={isStuck} x="1%" y={y + 18} font-weight="700">
+<text class={{ wrong: isStuck }} x="1%" y={y + 18} font-weight="700">
   {isStuck ? 'Deadlock: each waits for the next' : 'Wait-for graph of the directory’s lock'}
 </text>
 <NodeLink title="Wait-for graph" {nodes} {links} />

@@ -33,7 +33,7 @@ describePicture(() => ({
 <rect class="well" x={toPercent(left)} {y} width={toPercent(width)} height="126" rx="4" />
 <text x={toPercent(left)} dx="6" y={y + 18}>
   <tspan font-weight="700">{title}</tspan>
-  <tspan class:is-wide-only={width < 1}>(slot = counter mod {slots.length})</tspan>
+  <tspan class={{ 'is-wide-only': width < 1 }}>(slot = counter mod {slots.length})</tspan>
 </text>
 {#if write - read === slots.length}
   <text class="wrong" x={toPercent(left + width)} dx="-6" y={y + 18} text-anchor="end">full</text>
@@ -42,7 +42,7 @@ describePicture(() => ({
   write = {write} ▾
 </text>
 {#each slots as slot, i (i)}
-  {@const isChanged = slot !== previous.slots[i]}
+  {const isChanged = $derived(slot !== previous.slots[i])}
   <DataCell
     name="{title} {i}"
     left={left + PADDING + i * pitch}

@@ -11,8 +11,7 @@ export interface Message {
   readonly sentAt: number;
 }
 export type TestEvent =
-  | { readonly type: 'timeout' }
-  | { readonly type: 'deliver' | 'drop'; readonly message: Message };
+  { readonly type: 'timeout' } | { readonly type: 'deliver' | 'drop'; readonly message: Message };
 
 export interface Step {
   /** Random number from 0 up to 1, and the one of `events` that it picked. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createSketch } from '#drawing/sketch/canvas.ts';
 import { getStateAt } from '../../kit/testing/frames.ts';
@@ -54,11 +54,17 @@ async function book(scheduler: fc.Scheduler, dedupes: boolean): Promise<boolean>
 
 test('the scheduler of fast-check finds and replays the bug too', async () => {
   async function findFailure(dedupes: boolean): Promise<string[] | undefined> {
-    const { counterexample } = await fc.check(
-      fc.asyncProperty(fc.scheduler(), (scheduler) => book(scheduler, dedupes)),
-      { seed: 511 },
+    let events: string[] | undefined;
+    const keepEvents: fc.Plugin<[fc.Scheduler]> = () => ({
+      onAllRunsComplete({ counterexample }) {
+        events = counterexample?.[0].report().map(({ label }) => label);
+      },
+    });
+    await fc.assert(
+      fc.property(fc.scheduler(), (scheduler) => book(scheduler, dedupes)),
+      { seed: 511, noDefaultPlugins: true, plugins: [keepEvents] },
     );
-    return counterexample?.[0].report().map(({ label }) => label);
+    return events;
   }
   const events = (await findFailure(false))!;
   expect(events.filter((name) => name === 'request').length).toBeGreaterThan(1);

@@ -47,7 +47,7 @@ export default definePiece({
   check: {
     coverage: 'none',
     result:
-      'We also wrote the client and the server with promises, and ran them under the seeded scheduler of fast-check 4.10. It finds the double booking, repeats the same events from the same seed, and passes the fixed server.',
+      'We also wrote the client and the server with promises, and ran them under the seeded scheduler of fast-check 5.0. It finds the double booking, repeats the same events from the same seed, and passes the fixed server.',
     limits:
       'That program is our own, and fast-check’s seeds pick other events than the figure’s. The run with a real clock is one scripted outcome. The second figure’s phone matches the Replicache 15.3.0 client in three recorded runs; the bug is ours.',
   },

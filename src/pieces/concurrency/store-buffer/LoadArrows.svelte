@@ -11,7 +11,7 @@ const id = $props.id();
 </script>
 
 {#each [1, -1] as side, core (core)}
-  <g class:followed={load?.core === core}>
+  <g class={{ followed: load?.core === core }}>
     <marker
       id="{id}-{core}"
       markerUnits="userSpaceOnUse"

@@ -153,7 +153,7 @@ const nodes = $derived(
       drains
     </text>
   {/each}
-  <text class:wrong={areBothZero(state)} y="277">
+  <text class={{ wrong: areBothZero(state) }} y="277">
     {areBothZero(state)
       ? 'Outcome: each core missed the other’s store'
       : 'The four combinations of a and b'}

@@ -63,7 +63,7 @@ describePicture(() => ({
 
 <Stage height={280} isPanelBrief>
   {#snippet picture()}
-    <rect class="card" class:paused={isPaused(detector)} width="36%" height="70" rx="5" />
+    <rect class={['card', { paused: isPaused(detector) }]} width="36%" height="70" rx="5" />
     <g transform="translate(21 21)"><Machine width={26} isHeadOnly isSilent={hasCrashed} /></g>
     <text class="lane" x="42" y="27">Server</text>
     <text class="label" x="8" y="58">
@@ -71,13 +71,13 @@ describePicture(() => ({
     </text>
     <line class="wire" x1="37%" x2="43%" y1="35" y2="35" />
     <svg x="44%" width="56%" overflow="visible">
-      <rect class="card" class:wrong={isRemoved !== hasCrashed} width="100%" height="70" rx="5" />
+      <rect class={['card', { wrong: isRemoved !== hasCrashed }]} width="100%" height="70" rx="5" />
       <g transform="translate(21 21)"><Machine width={26} isHeadOnly /></g>
       <text class="lane" x="42" y="19">Registry</text>
       <text class="small" x="42" y="35">
         timer: {now - getLastHeartbeat(detector)} s of {timeout} s
       </text>
-      <text class="label" class:wrong={isRemoved !== hasCrashed} x="8" y="58">
+      <text class={['label', { wrong: isRemoved !== hasCrashed }]} x="8" y="58">
         {isRemoved ? 'removed' : 'lists'} a {hasCrashed ? 'crashed' : 'live'} server
       </text>
     </svg>

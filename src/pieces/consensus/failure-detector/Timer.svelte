@@ -45,7 +45,7 @@ const silences: readonly Silence[] = $derived([
     <text class="small" x="-7" y={getY(seconds) + 4} text-anchor="end">{seconds}</text>
   {/each}
   {#if pausedAt !== null}
-    {@const end = Math.min(pausedAt + PAUSE_S, crashedAt ?? Infinity)}
+    {const end = $derived(Math.min(pausedAt + PAUSE_S, crashedAt ?? Infinity))}
     <rect class="pause" x={x(pausedAt)} y={TOP} width={x(end - pausedAt)} height={HEIGHT} />
     <text class="small" x={x(pausedAt)} dx="4" y={TOP + 14}>pause</text>
   {/if}
@@ -68,14 +68,14 @@ const silences: readonly Silence[] = $derived([
     {/each}
   </svg>
   {#each silences as { start, end, timeout: limit }, i (start)}
-    {@const until = i === silences.length - 1 ? '100%' : x(end)}
+    {const until = $derived(i === silences.length - 1 ? '100%' : x(end))}
     <line class="timeout" x1={x(start)} x2={until} y1={getY(limit)} y2={getY(limit)} />
     <circle cx={x(start)} cy={BASE} r="2.5" />
   {/each}
   <text class="small limit" x="100%" dx="-4" y={getY(timeout) - 9} text-anchor="end">timeout</text>
   {#if crashedAt !== null}
-    {@const isLeft = crashedAt < 0.8 * duration}
-    {@const isNearPause = pausedAt !== null && crashedAt - pausedAt < 2 * PAUSE_S}
+    {const isLeft = $derived(crashedAt < 0.8 * duration)}
+    {const isNearPause = $derived(pausedAt !== null && crashedAt - pausedAt < 2 * PAUSE_S)}
     <line class="crash" x1={x(crashedAt)} x2={x(crashedAt)} y1={TOP} y2={BASE} />
     <text
       class="small"
@@ -88,7 +88,12 @@ const silences: readonly Silence[] = $derived([
     </text>
   {/if}
   {#if detector.isRemoved}
-    <circle class="expiry" class:wrong={crashedAt === null} cx={x(now)} cy={getY(timeout)} r="6" />
+    <circle
+      class={['expiry', { wrong: crashedAt === null }]}
+      cx={x(now)}
+      cy={getY(timeout)}
+      r="6"
+    />
   {/if}
   <Axis scale={x} y={BASE} ticks={listTicks(duration, 10)} />
   <text class="small" x="50%" y={BASE + 38} text-anchor="middle">Time (s)</text>

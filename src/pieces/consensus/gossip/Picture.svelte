@@ -95,7 +95,7 @@ describePicture(() =>
               height="33"
               rx="5"
             />{/if}
-          <g class:asleep={redundant === null}>
+          <g class={{ asleep: redundant === null }}>
             <Machine width={26} isHeadOnly isSilent={redundant === null} />
           </g>
           {#if action?.type !== 'pull' && isPushing(config, redundant)}{@render bubble()}{/if}

@@ -19,12 +19,15 @@ const labelStep = $derived(Math.ceil(slots / MAX_LABELS));
 <text class="small" y={BASE - 18}>Nodes</text>
 <text class="small" y={BASE + 15}>Round</text>
 {#each { length: slots }, round (round)}
-  {@const count = history[round]}
-  {@const box = { x: toPercent(LEFT + (round + 0.08) * pitch), width: toPercent(0.84 * pitch) }}
-  {@const centre = toPercent(LEFT + (round + 0.5) * pitch)}
+  {const count = $derived(history[round])}
+  {const box = $derived({
+    x: toPercent(LEFT + (round + 0.08) * pitch),
+    width: toPercent(0.84 * pitch),
+  })}
+  {const centre = $derived(toPercent(LEFT + (round + 0.5) * pitch))}
   <rect class="well" {...box} y={BASE - HEIGHT} height={HEIGHT} />
   {#if count}
-    {@const height = (HEIGHT * count) / config.machines}
+    {const height = $derived((HEIGHT * count) / config.machines)}
     <rect class="bar" data-shared-id="round {round}" {...box} y={BASE - height} {height} />
   {/if}
   {#if round % labelStep === 0}

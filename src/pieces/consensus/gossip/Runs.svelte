@@ -29,10 +29,10 @@ describePicture(() => ({
 </script>
 
 {#each SIDES as { mode, name, left } (mode)}
-  {@const runs = sampleRuns(config, mode, round)}
-  {@const average = mean(runs)!}
-  {@const doneCount = runs.filter((informed) => informed === config.machines).length}
-  {@const pitch = WIDTH / runs.length}
+  {const runs = $derived(sampleRuns(config, mode, round))}
+  {const average = $derived(mean(runs)!)}
+  {const doneCount = $derived(runs.filter((informed) => informed === config.machines).length)}
+  {const pitch = $derived(WIDTH / runs.length)}
   <text class="strong" x={toPercent(left)} y="15">{name}, round {round}</text>
   <text class="label" x={toPercent(left)} y="35">Average: {Math.round(average)} nodes</text>
   <rect
@@ -44,8 +44,7 @@ describePicture(() => ({
   />
   {#each runs as informed, run (run)}
     <rect
-      class="run"
-      class:done={informed === config.machines}
+      class={['run', { done: informed === config.machines }]}
       data-shared-id="{mode} run {run}"
       x={toPercent(left + (run + 0.12) * pitch)}
       y={BASE - getHeight(informed)}

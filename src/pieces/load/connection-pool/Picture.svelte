@@ -124,10 +124,10 @@ describePicture(() => ({
       rx="6"
     />
     {#each clients as client, i (i)}
-      {@const { last, server } = client}
-      {@const top = getClientTop(i)}
-      {@const middle = top + CLIENT_HEIGHT / 2}
-      {@const target = server ?? (served === i ? servedOn : null)}
+      {const { last, server } = $derived(client)}
+      {const top = $derived(getClientTop(i))}
+      {const middle = $derived(top + CLIENT_HEIGHT / 2)}
+      {const target = $derived(server ?? (served === i ? servedOn : null))}
       <line
         class="stub"
         x1={toPercent(X.client)}
@@ -137,8 +137,7 @@ describePicture(() => ({
       />
       {#if target !== null}
         <line
-          class="link"
-          class:released={server === null}
+          class={['link', { released: server === null }]}
           x1={toPercent(X.pooler)}
           x2={toPercent(X.poolerEnd)}
           y1={middle}
@@ -148,9 +147,7 @@ describePicture(() => ({
         <text class="line wrong" x={toPercent(X.pooler)} dx="8" y={middle + 5}>waits</text>
       {/if}
       <rect
-        class="card"
-        class:active={client !== previous.state.clients[i]}
-        class:failed={last?.isWrong}
+        class={['card', { active: client !== previous.state.clients[i], failed: last?.isWrong }]}
         x="0.2%"
         y={top}
         width={toPercent(X.client)}
@@ -164,7 +161,7 @@ describePicture(() => ({
         </tspan>
       </text>
       {#if last}
-        <text class="line" class:wrong={last.isWrong} x="9" y={top + 52}>
+        <text class={['line', { wrong: last.isWrong }]} x="9" y={top + 52}>
           {SHORT_SQL[last.statement]}{#if last.statement === 'show'}<tspan class="is-wide-only">
               {' '}timeout
             </tspan>{/if}{last.result === null ? '' : ` → ${formatResult(last.result)}`}
@@ -177,13 +174,12 @@ describePicture(() => ({
     {/each}
 
     {#each servers as session, i (i)}
-      {@const top = getServerTop(i)}
-      {@const middle = top + SERVER_HEIGHT / 2}
-      {@const x = toPercent(X.server)}
+      {const top = $derived(getServerTop(i))}
+      {const middle = $derived(top + SERVER_HEIGHT / 2)}
+      {const x = $derived(toPercent(X.server))}
       <line class="stub" x1={toPercent(X.poolerEnd)} x2={x} y1={middle} y2={middle} />
       <rect
-        class="card"
-        class:active={servedOn === i}
+        class={['card', { active: servedOn === i }]}
         {x}
         y={top}
         width={toPercent(0.998 - X.server)}
@@ -193,17 +189,17 @@ describePicture(() => ({
       <text class="lane" {x} dx="8" y={top + 23}>Connection {i + 1}</text>
       <text class="small" data-shared-id="use {i}" {x} dx="8" y={top + 41}>{describeUse(i)}</text>
       {#each [getTimeout(session), describeLocks(session)] as value, row (row)}
-        {@const isSet = value !== '0' && value !== 'no'}
-        {@const y = top + 51 + 38 * row}
-        <rect class="value" class:set={isSet} x="65.5%" {y} width="33%" height="32" rx="4" />
-        <text class="key" class:on-set={isSet} x="65.5%" dx="6" y={y + 21}>
+        {const isSet = $derived(value !== '0' && value !== 'no')}
+        {const y = $derived(top + 51 + 38 * row)}
+        <rect class={['value', { set: isSet }]} x="65.5%" {y} width="33%" height="32" rx="4" />
+        <text class={['key', { 'on-set': isSet }]} x="65.5%" dx="6" y={y + 21}>
           {#if row === 0}<tspan class="is-wide-only">statement_</tspan>timeout{:else}holds<tspan
               class="is-wide-only"
             >
               {' '}advisory
             </tspan> lock{/if}
         </text>
-        <text class="lane" class:on-set={isSet} x="98.5%" dx="-6" y={y + 21} text-anchor="end">
+        <text class={['lane', { 'on-set': isSet }]} x="98.5%" dx="-6" y={y + 21} text-anchor="end">
           {formatResult(value)}
         </text>
       {/each}

@@ -104,7 +104,7 @@ describePicture(() => ({
 <Stage height={366}>
   {#snippet picture()}
     {#each jobs as { name, pods: count, gpus }, job (name)}
-      {@const top = job * jobPitch}
+      {const top = $derived(job * jobPitch)}
       <text class="heading" y={top + 13}>
         Job {name}: {formatCount(count, 'pod')} with {formatCount(gpus, 'GPU')}{count > 1
           ? ' each'
@@ -137,14 +137,14 @@ describePicture(() => ({
       {scored ? `How they scored for ${jobs[scored.job]!.name}${scored.pod + 1}` : 'Score'}
     </text>
     {#each { length: NODES }, node (node)}
-      {@const middle = getNodeTop(node) + NODE_HEIGHT / 2}
+      {const middle = $derived(getNodeTop(node) + NODE_HEIGHT / 2)}
       <svg x="5.5%" y={middle - 1} overflow="visible">
         <Machine width={32}>
           <text class="heading" y="5" text-anchor="middle">{node + 1}</text>
         </Machine>
       </svg>
       {#each { length: GPUS_PER_NODE }, slot (slot)}
-        {@const left = NODE_LEFT + slot * PITCH}
+        {const left = $derived(NODE_LEFT + slot * PITCH)}
         <rect
           class="well"
           x={toPercent(left)}
@@ -176,7 +176,7 @@ describePicture(() => ({
       {/if}
     {/each}
     {#each pods as pod (pod.name)}<DataCell {...pod} />{/each}
-    <text class="heading" class:wrong={failure} x="50%" y="354" text-anchor="middle">
+    <text class={['heading', { wrong: failure }]} x="50%" y="354" text-anchor="middle">
       {failure || `${formatCount(allocated, 'GPU')} allocated, ${working} working`}
     </text>
   {/snippet}

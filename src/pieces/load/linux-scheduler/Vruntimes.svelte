@@ -52,8 +52,8 @@ describePicture(() => ({
 </script>
 
 {#each TASKS as letter, task (letter)}
-  {@const top = 19 + 52 * task}
-  {@const isNormal = normal.includes(task)}
+  {const top = $derived(19 + 52 * task)}
+  {const isNormal = $derived(normal.includes(task))}
   <text class="heading" y={top - 6}>
     Task {letter},
     {#if isNormal}
@@ -64,9 +64,9 @@ describePicture(() => ({
   </text>
   <rect class="well" y={top} width="100%" height="28" rx="3" />
   {#if isNormal}
-    {@const left = scale(vruntimes[task]!)}
-    {@const deadline = getDeadline(cpu, task)}
-    {@const tone = task === next ? 'active' : 'plain'}
+    {const left = $derived(scale(vruntimes[task]!))}
+    {const deadline = $derived(getDeadline(cpu, task))}
+    {const tone = $derived(task === next ? 'active' : 'plain')}
     <text class="small is-wide-only" x="50%" y={top - 6} text-anchor="middle">
       vruntime {vruntimes[task]!.toFixed(1)}
     </text>

@@ -91,13 +91,13 @@ const rows = $derived.by(() => {
     />
 
     <text class="name" y={POOL_Y - 8}>Shared pool</text>
-    <text class="sum" class:wrong={queue.length > 0} x="100%" y={POOL_Y - 8}>
+    <text class={['sum', { wrong: queue.length > 0 }]} x="100%" y={POOL_Y - 8}>
       {queue.length > 0 ? 'full: both tenants wait' : `${running.length} of ${SLOTS} slots in use`}
     </text>
     {#each { length: SLOTS }, slot (slot)}
-      {@const request = running.find((each) => each.slot === slot)}
-      {@const x = toPercent(slot / SLOTS + 0.004)}
-      {@const width = 1 / SLOTS - 0.008}
+      {const request = $derived(running.find((each) => each.slot === slot))}
+      {const x = $derived(toPercent(slot / SLOTS + 0.004))}
+      {const width = $derived(1 / SLOTS - 0.008)}
       <rect
         class="slot"
         {x}
@@ -122,7 +122,7 @@ const rows = $derived.by(() => {
     {/each}
 
     {#each slowdowns as at, i (i)}
-      {@const x = toPercent(scale(at))}
+      {const x = $derived(toPercent(scale(at)))}
       <line class="slowdown" x1={x} x2={x} y1={CHART.y} y2={CHART.y + CHART.height} />
     {/each}
     <LineChart

@@ -28,7 +28,7 @@ describePicture(() => ({
 </script>
 
 <rect class="card" x={toPercent(left)} y="0" width={toPercent(WIDTH)} height="102" rx="5" />
-<text class="name" class:wrong={demand > SLOTS} {x} y="18">
+<text class={['name', { wrong: demand > SLOTS }]} {x} y="18">
   Tenant {name} needs {demand}
   {demand === 1 ? 'slot' : 'slots'}
 </text>
@@ -44,7 +44,7 @@ describePicture(() => ({
 </text>
 <rect class="gauge" {x} y="64" width={toPercent(GAUGE_WIDTH)} height="12" rx="2" />
 <rect {x} y="64" width={toPercent(GAUGE_WIDTH * used)} height="12" rx="2" {fill} />
-<text class:wrong={rejected > 0} {x} y="94">
+<text class={{ wrong: rejected > 0 }} {x} y="94">
   {rejected > 0 ? `✕ ${rejected} rejected by the limit` : 'none rejected'}
 </text>
 

@@ -95,22 +95,21 @@ describePicture(() => ({
 >
   {#each queues as _, i (i)}
     <path
-      class="route"
-      class:chosen={latest?.server === i}
+      class={['route', { chosen: latest?.server === i }]}
       d="M0 {BALANCER_Y}C1 {BALANCER_Y} 2 {getY(i)} 3 {getY(i)}"
     />
   {/each}
 </svg>
 {#each queues as queue, i (i)}
-  {@const y = getY(i)}
-  {@const landed = listLanded(i)}
-  {@const received = sent.filter(({ server }) => server === i).length}
-  {@const tip = toPercent(landed.length > CELLS ? X.overflow : X.queue)}
-  {@const isChosen = latest?.server === i}
-  <line class="route" class:chosen={isChosen} x1={toPercent(X.seen)} x2={tip} y1={y} y2={y} />
+  {const y = $derived(getY(i))}
+  {const landed = $derived(listLanded(i))}
+  {const received = $derived(sent.filter(({ server }) => server === i).length)}
+  {const tip = $derived(toPercent(landed.length > CELLS ? X.overflow : X.queue))}
+  {const isChosen = $derived(latest?.server === i)}
+  <line class={['route', { chosen: isChosen }]} x1={toPercent(X.seen)} x2={tip} y1={y} y2={y} />
   {#if received > 0}
     <svg x={tip} {y} overflow="visible">
-      <path class="tip" class:latest={isChosen} d="M1 0l-9-5v10z" />
+      <path class={['tip', { latest: isChosen }]} d="M1 0l-9-5v10z" />
     </svg>
     <text class={isChosen ? 'heading' : 'small'} x={toPercent(X.wire + 0.016)} y={y - 7}>
       {received} sent
@@ -128,8 +127,7 @@ describePicture(() => ({
   />
   <svg x={toPercent(X.server)} {y} overflow="visible">
     <rect
-      class="server"
-      class:broken={i === 0 && isFailing}
+      class={['server', { broken: i === 0 && isFailing }]}
       x="-12"
       y="-16"
       width="24"
@@ -143,8 +141,7 @@ describePicture(() => ({
     <text class="number" y="12.5">{i + 1}</text>
   </svg>
   <text
-    class={queue.length > 0 ? 'strong' : 'small'}
-    class:wrong={queue.length > CELLS}
+    class={[queue.length > 0 ? 'strong' : 'small', { wrong: queue.length > CELLS }]}
     x="100%"
     y={y + 5}
     text-anchor="end"
@@ -153,8 +150,8 @@ describePicture(() => ({
   </text>
 {/each}
 {#each flying as request (request.at)}
-  {@const { x, y } = locateFlight(request)}
-  <circle class:failing={request.isFailed} cx={toPercent(x)} cy={y} r="7" />
+  {const { x, y } = $derived(locateFlight(request))}
+  <circle class={{ failing: request.isFailed }} cx={toPercent(x)} cy={y} r="7" />
 {/each}
 {#if isFailing && failed > 0 && listLanded(0).length === 0}
   <rect
@@ -178,7 +175,7 @@ describePicture(() => ({
     height={TOP + PITCH * SERVERS + 2}
     rx="4"
   />
-  {@const centre = toPercent((X.seen + X.wire) / 2)}
+  {const centre = $derived(toPercent((X.seen + X.wire) / 2))}
   <text class="heading" x={centre} y="17" text-anchor="middle">
     {copiedAt !== null ? 'Copied' : balancer ? 'Own' : 'Live'}<tspan class="is-wide-only">
       {' '}count
@@ -188,18 +185,21 @@ describePicture(() => ({
     {copiedAt === null ? 'now' : `at ${formatTime(copiedAt)}`}
   </text>
   {#each seen as count, i (i)}
-    {@const isChosen = latest?.server === i}
+    {const isChosen = $derived(latest?.server === i)}
     <rect
-      class="count"
-      class:compared={latest?.candidates.includes(i)}
-      class:picked={isChosen}
+      class={['count', { compared: latest?.candidates.includes(i), picked: isChosen }]}
       x={toPercent(X.seen - 0.005)}
       y={getY(i) - 14}
       width={toPercent(X.wire - X.seen + 0.01)}
       height="28"
       rx="4"
     />
-    <text class="label" class:on-picked={isChosen} x={centre} y={getY(i) + 5} text-anchor="middle">
+    <text
+      class={['label', { 'on-picked': isChosen }]}
+      x={centre}
+      y={getY(i) + 5}
+      text-anchor="middle"
+    >
       {count}{#if isLeast && isChosen}<tspan class="lowest" dx="4">lowest</tspan>{/if}
     </text>
   {/each}

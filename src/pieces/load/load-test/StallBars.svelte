@@ -71,12 +71,14 @@ describePicture(() => ({
       height={LANE.height}
     />
     {#each [0, 0.5, 1] as share (share)}
-      {@const y = LANE.base - share * LANE.height}
+      {const y = $derived(LANE.base - share * LANE.height)}
       <line class="rule" x2="100%" y1={y} y2={y} />
       {#if share > 0}<text class="small" y={y + 14}>{(share * stopMs) / 1000} s</text>{/if}
     {/each}
     {#each columns.slice(0, getEndColumn()) as latency, column (column)}
-      {@const height = latency && Math.max(LANE.minHeight, (LANE.height * latency) / stopMs)}
+      {const height = $derived(
+        latency && Math.max(LANE.minHeight, (LANE.height * latency) / stopMs),
+      )}
       <rect
         fill={latency > columns[0]! ? 'var(--danger)' : 'var(--fresh)'}
         x={toPercent(column / COLUMNS.all)}

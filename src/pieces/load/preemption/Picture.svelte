@@ -88,12 +88,12 @@ function toGanttLane({ name, at, work, latency, slices }: Lane, other: Lane) {
   {#snippet panel()}
     <Intervention />
     <ConfigMenus menus={MENUS} />
-    <p class:not-yet={isPending}>
+    <p class={{ 'not-yet': isPending }}>
       <strong>Separate test of {formatInteger(LONG_RUN)} requests</strong><br />
       {TEST_SIZES[config.workload]}
     </p>
     {#each MEASURES as [measure, name] (measure)}
-      {@const results = summaries[config.workload]}
+      {const results = $derived(summaries[config.workload])}
       <CompareBars
         title="{name} latency in that test"
         bars={[

@@ -73,11 +73,11 @@ describePicture(() => ({
       <text x="100%" y="13" text-anchor="end">Rejected</text>
     </g>
     {#each TIERS as { name }, tier (name)}
-      {@const y = BARS.top + BARS.pitch * tier}
-      {@const offered = offeredRates[tier]!}
-      {@const admitted = admittedRates[tier]!}
-      {@const loss = 1 - admitted / offered}
-      {@const x = toPercent(BARS.left)}
+      {const y = $derived(BARS.top + BARS.pitch * tier)}
+      {const offered = $derived(offeredRates[tier]!)}
+      {const admitted = $derived(admittedRates[tier]!)}
+      {const loss = $derived(1 - admitted / offered)}
+      {const x = $derived(toPercent(BARS.left))}
       <text class="tier" y={y + 16}>{name}</text>
       <rect class="well" {x} {y} width={toWidth(BARS.maxRate)} height="22" rx="3" />
       <rect class="rejected" {x} {y} width={toWidth(offered)} height="22" />
@@ -90,7 +90,7 @@ describePicture(() => ({
       >
         {Math.round(admitted)} of {Math.round(offered)}
       </text>
-      <text class="tier" class:wrong={loss >= 0.005} x="100%" y={y + 16} text-anchor="end">
+      <text class={['tier', { wrong: loss >= 0.005 }]} x="100%" y={y + 16} text-anchor="end">
         {formatRatio(loss)}
       </text>
     {/each}
@@ -101,7 +101,7 @@ describePicture(() => ({
           , capacity {formatInteger(CAPACITY)}
         </tspan>
       </text>
-      <text class:wrong={currentRatio >= 0.005} x="100%" y={TOTAL_Y} text-anchor="end">
+      <text class={{ wrong: currentRatio >= 0.005 }} x="100%" y={TOTAL_Y} text-anchor="end">
         {formatRatio(currentRatio)}
       </text>
     </g>

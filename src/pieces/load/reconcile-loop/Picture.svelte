@@ -52,7 +52,7 @@ describePicture(() => ({
 </script>
 
 {#snippet party(name: string, y: number, height: number, isUp: boolean)}
-  <rect class="box" class:down={!isUp} {y} width="100%" {height} rx="5" />
+  <rect class={['box', { down: !isUp }]} {y} width="100%" {height} rx="5" />
   <svg x="2.5%" y={y + 18} overflow="visible">
     <g transform="translate(11 0)"><Machine width={22} isHeadOnly isSilent={!isUp} /></g>
     <text class="name" x="29" y="6">{name}</text>
@@ -62,7 +62,7 @@ describePicture(() => ({
 <Stage height={366}>
   {#snippet picture()}
     {@render party('API server', 1, 106, true)}
-    <text class="heading" class:wrong={surplus !== 0} x="97.5%" y="24" text-anchor="end">
+    <text class={['heading', { wrong: surplus !== 0 }]} x="97.5%" y="24" text-anchor="end">
       {surplus === 0
         ? 'as desired'
         : `${formatCount(Math.abs(surplus), 'pod')} too ${surplus > 0 ? 'many' : 'few'}`}
@@ -73,7 +73,7 @@ describePicture(() => ({
     <Pods owner="server" store={server} previous={previous.server} y={55} />
 
     <svg x="3%" y="111" overflow="visible"><path d="M0 0V76m-5-8 5 8 5-8" /></svg>
-    <text class="heading" class:wrong={!cache && missed.length > 0} x="7%" y="127">
+    <text class={['heading', { wrong: !cache && missed.length > 0 }]} x="7%" y="127">
       {cache ? 'Watch events on their way' : 'Watch events missed'}: {shownEvents.length}
     </text>
     {#each { length: VISIBLE_EVENTS }, i (i)}
@@ -93,11 +93,11 @@ describePicture(() => ({
     {/each}
     <text class="small" x="95%" y="162" text-anchor="end">Writes</text>
     <svg x="97%" y="111" overflow="visible">
-      <path class:used={isWriting} d="M0 76V0m-5 8 5-8 5 8" />
+      <path class={{ used: isWriting }} d="M0 76V0m-5 8 5-8 5 8" />
     </svg>
 
     {@render party('Controller', 191, 174, cache !== null)}
-    <text class="heading" class:wrong={!cache} x="97.5%" y="214" text-anchor="end">
+    <text class={['heading', { wrong: !cache }]} x="97.5%" y="214" text-anchor="end">
       {!cache ? 'crashed' : events.length > 0 ? 'cache is stale' : 'cache is current'}
     </text>
     {#if cache}
@@ -106,7 +106,7 @@ describePicture(() => ({
       </text>
       <Pods owner="cache" store={cache} previous={previous.cache} y={245} />
       {#each [{ title: 'Work queue', text: config.controller === 'edge' ? 'not used' : isQueued ? 'ReplicaSet “web”' : 'empty', isActive: isQueued }, { title: config.controller === 'edge' ? 'Reaction' : 'Reconcile', text: result, isActive: decision !== null }] as { title, text, isActive }, i (title)}
-        {@const y = 298 + 32 * i}
+        {const y = $derived(298 + 32 * i)}
         <text class="small" x="2.5%" y={y + 18}>{title}</text>
         <rect
           class={isActive ? 'active' : 'inactive'}

@@ -74,7 +74,7 @@ describePicture(() => ({
     <text class="name" y="18">Bucket</text>
     <rect class="well" x="0.5%" y={BUCKET.y - 3} width="17%" height={BUCKET.height + 6} />
     {#each { length: Math.ceil(tokens) }, i (i)}
-      {@const share = Math.min(1, tokens - i)}
+      {const share = $derived(Math.min(1, tokens - i))}
       <rect
         class="token"
         x="2%"
@@ -104,7 +104,7 @@ describePicture(() => ({
       {now}
     />
     {#each [1, 2] as second (second)}
-      {@const x = getX(1000 * second)}
+      {const x = $derived(getX(1000 * second))}
       <line class="rule" x1={x} x2={x} y1={BUCKET.y} y2={BUCKET.y + BUCKET.height + 4} />
       <text class="small" {x} y={BUCKET.y + BUCKET.height + 17} text-anchor="middle">
         {second} s
@@ -116,8 +116,7 @@ describePicture(() => ({
     <rect class="well" x={getX(0)} y={CLIENT_Y} width={getWidth(0, axisEnd)} height="18" rx="3" />
     {#each run.bucket as { at } (at)}
       <rect
-        class="sent"
-        class:later={at > now}
+        class={['sent', { later: at > now }]}
         x={getX(at)}
         y={CLIENT_Y + 3}
         width="0.4%"
@@ -126,15 +125,15 @@ describePicture(() => ({
     {/each}
 
     {#each ROWS as { kind, name, y } (kind)}
-      {@const decisions = run[kind]}
-      {@const { from, count } = findBusiestSecond(decisions, now)}
+      {const decisions = $derived(run[kind])}
+      {const { from, count } = $derived(findBusiestSecond(decisions, now))}
       <text class="name" y={y + 14}>{name}</text>
       <rect class="well" x={getX(0)} {y} width={getWidth(0, axisEnd)} height="36" rx="3" />
       {#if kind === 'bucket'}
         <text class="small" y={y + 31}>{formatTokens(tokens)} tokens</text>
       {:else}
-        {@const start = WINDOW_STARTS[kind](now)}
-        {@const end = kind === 'fixed' ? start + WINDOW_MS : now}
+        {const start = $derived(WINDOW_STARTS[kind](now))}
+        {const end = $derived(kind === 'fixed' ? start + WINDOW_MS : now)}
         <text class="small" y={y + 31}>
           {sumCosts(listAdmitted(decisions, start, now))} of {LIMIT} used
         </text>

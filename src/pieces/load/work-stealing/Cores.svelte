@@ -73,8 +73,8 @@ describePicture(() => ({
   {isDone ? getEnd(runtime) : now} µs
 </text>
 {#each SHARDS as shard, core (shard)}
-  {@const idleFrom = getEnd(runtime, core)}
-  {@const hasRoom = getWidth(now - idleFrom) > IDLE_WIDTH}
+  {const idleFrom = $derived(getEnd(runtime, core))}
+  {const hasRoom = $derived(getWidth(now - idleFrom) > IDLE_WIDTH)}
   <text class="small" y={getTop(core) + 19}>Core {core + 1}</text>
   <rect
     class="well"
@@ -122,7 +122,7 @@ describePicture(() => ({
   {/each}
 </g>
 {#if steal}
-  {@const last = cells.findLast(({ core }) => core === steal.thief)!}
+  {const last = $derived(cells.findLast(({ core }) => core === steal.thief)!)}
   <g data-shared-id="steal">
     <text
       class="heading stolen"

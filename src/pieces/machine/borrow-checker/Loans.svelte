@@ -57,10 +57,10 @@ describePicture(() => ({
   lineHeight={LINE_HEIGHT}
 />
 {#each listLoans(state).toReversed() as { reference, kind, start, lastUse, end }, lane (reference)}
-  {@const left = listingEnd + lane * laneWidth + 0.015}
-  {@const box = { x: toPercent(left), width: toPercent(laneWidth - 0.015), rx: 4 }}
-  {@const centre = toPercent(left + (laneWidth - 0.015) / 2)}
-  {@const conflicts = errors.filter(({ loan }) => loan.reference === reference)}
+  {const left = $derived(listingEnd + lane * laneWidth + 0.015)}
+  {const box = $derived({ x: toPercent(left), width: toPercent(laneWidth - 0.015), rx: 4 })}
+  {const centre = $derived(toPercent(left + (laneWidth - 0.015) / 2))}
+  {const conflicts = $derived(errors.filter(({ loan }) => loan.reference === reference))}
   <text class="small" x={centre} y="14" text-anchor="middle">
     {isWide ? `${kind} loan` : kind === 'shared' ? '&' : '&mut'}
   </text>

@@ -52,7 +52,7 @@ const lines = $derived(
 {/each}
 <text class="small" x={toPercent(left)} y="13">eBPF instructions</text>
 <text class="small" x="100%" y="13" text-anchor="end">The verifier knows</text>
-<g class="code" class:wide={isWide}>
+<g class={['code', { wide: isWide }]}>
   {#if isWide}
     <text class="small" y="13">Source in C</text>
     <CodeListing

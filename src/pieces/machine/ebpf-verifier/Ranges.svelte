@@ -63,7 +63,7 @@ describePicture(() => ({
 {/snippet}
 
 {#each rows as { name, range }, i (i)}
-  {@const top = y + i * PITCH + 5}
+  {const top = $derived(y + i * PITCH + 5)}
   <text class="name" y={top - 5}>
     {name}: <tspan font-weight="700">{range ? formatRange(range) : 'not set yet'}</tspan>
   </text>
@@ -75,8 +75,8 @@ describePicture(() => ({
   {/if}
 {/each}
 {#each TICKS as [value, label, anchor] (label)}
-  {@const x = toPercent(toX(value))}
-  {@const top = y + 2 * PITCH + 5 + BAR_HEIGHT}
+  {const x = $derived(toPercent(toX(value)))}
+  {const top = $derived(y + 2 * PITCH + 5 + BAR_HEIGHT)}
   <line x1={x} x2={x} y1={top} y2={top + 4} />
   <text class="small" {x} y={top + 17} text-anchor={anchor}>
     {label}

@@ -37,12 +37,11 @@ function getCell(object: number | null) {
 </script>
 
 {#each pages as page, index (index)}
-  {@const { left, right, rowHeight } = place}
-  {@const y = place.y + index * rowHeight}
-  {@const hasChanged = page.join() !== pagesBefore[index]!.join()}
+  {const { left, right, rowHeight } = $derived(place)}
+  {const y = $derived(place.y + index * rowHeight)}
+  {const hasChanged = $derived(page.join() !== pagesBefore[index]!.join())}
   <rect
-    class:unused={!isInUse(page)}
-    class:changed={hasChanged && isInUse(page)}
+    class={{ unused: !isInUse(page), changed: hasChanged && isInUse(page) }}
     x={toPercent(left)}
     y={y - 1}
     width={toPercent(right - left)}

@@ -100,7 +100,7 @@ describePicture(() => ({
   { text, isWrong }: typeof slabResult,
   { left, y, rowHeight }: typeof PLACES.wide.old,
 )}
-  <text class="heap-result" class:wrong={isWrong} x={toPercent(left)} y={y + 8 * rowHeight + 12}>
+  <text class={['heap-result', { wrong: isWrong }]} x={toPercent(left)} y={y + 8 * rowHeight + 12}>
     {text}
   </text>
 {/snippet}
@@ -109,9 +109,9 @@ describePicture(() => ({
   {#snippet picture()}
     <TwoLayouts>
       {#snippet children(layout)}
-        {@const places = PLACES[layout]}
-        {@const x = toPercent(places.old.left)}
-        {@const shared = { state: frame.state, name: `${layout} collected` }}
+        {const places = $derived(PLACES[layout])}
+        {const x = $derived(toPercent(places.old.left))}
+        {const shared = $derived({ state: frame.state, name: `${layout} collected` })}
         {#if layout === 'wide'}
           <text class="lane" y={places.slabs.y - 26}>Slab allocator</text>
           <text class="small" y={places.slabs.y - 8}>

@@ -49,11 +49,11 @@ describePicture(() => ({
 <text class="small" x="5" y={TOP + 15}>user space</text>
 <text class="small" x="5" y={TOP + depth + 20}>kernel</text>
 {#each arrows as x, i (i)}
-  <svg x={toPercent(x)} class:latest={i >= arrows.length - newCalls}>
+  <svg x={toPercent(x)} class={{ latest: i >= arrows.length - newCalls }}>
     <path d="M-2 {TOP + 46}V{tip - 9}h-4l6 9 6-9h-4V{TOP + 46}z" />
   </svg>
   {#if isBatched}
-    <g class="branches" class:latest={i >= arrows.length - newCalls}>
+    <g class={['branches', { latest: i >= arrows.length - newCalls }]}>
       <rect x={toPercent(0.195 + 0.4 * i)} y={tip} width="39%" height="3" />
       {#each sockets as _, slot (slot)}
         <svg x={toPercent(0.19 + 0.4 * (i + (slot + 0.5) / sockets.length))} y={tip + 2}>

@@ -135,7 +135,7 @@ describePicture(() => ({
         <text class="small" x="5" y="95">shared</text>
         <text class="small" x="5" y="115">memory</text>
         {#each queues as { name, left, right, queue, note } (name)}
-          {@const x = toPercent((left + right) / 2)}
+          {const x = $derived(toPercent((left + right) / 2))}
           <text class="queue" {x} y="83">{name} queue</text>
           <Cells title={null} {name} rows={[toSlots(queue)]} {left} {right} y={89} rowHeight={31} />
           <text class="small" {x} y="130" text-anchor="middle">

@@ -69,7 +69,7 @@ const restingTone = $derived(target ? 'done' : 'plain');
 </g>
 <svg x={toPercent(index === 0 ? MARGIN : 1 - MARGIN)}>
   <path
-    class:followed={action === 'jump' || action === 'patch'}
+    class={{ followed: action === 'jump' || action === 'patch' }}
     transform="scale({index === 0 ? 1 : -1} 1)"
     d="M0 {SLOT_Y + 21}h-13V{targetY}h12m-6-5 6 5-6 5"
   />

@@ -135,7 +135,7 @@ describePicture(() => ({
     <line class="wire is-wide-only" x2="100%" y1="217" y2="217" />
     <TwoLayouts>
       {#snippet children(layout)}
-        {@const { tlb, loads: grid } = PLACES[layout]}
+        {const { tlb, loads: grid } = $derived(PLACES[layout])}
         <Walk state={frame.state} {layout} />
         <text class="small" y={tlb.y}>
           <tspan class="title">TLB</tspan> 4 entries, most recently used first

@@ -73,7 +73,7 @@ describePicture(() => ({
 </script>
 
 {#snippet arrow(from: number, y1: number, to: number, y2: number)}
-  {@const middle = toPercent(from + (to - from) / 3)}
+  {const middle = $derived(toPercent(from + (to - from) / 3))}
   <line x1={toPercent(from)} x2={middle} {y1} y2={y1} />
   <line x1={middle} x2={middle} {y1} {y2} />
   <line x1={middle} x2={toPercent(to - 0.006)} y1={y2} {y2} />
@@ -81,11 +81,11 @@ describePicture(() => ({
 {/snippet}
 
 {#if layout === 'wide'}
-  {@const width = pitch - GAP}
-  {@const last = levels.length}
+  {const width = $derived(pitch - GAP)}
+  {const last = $derived(levels.length)}
   {#each [...levels.map(({ field }) => field), offsetField] as field, level (level)}
-    {@const isUsed = level < last ? level < reads : isTranslated}
-    {@const x = toPercent(getLeft(level) + 0.03)}
+    {const isUsed = $derived(level < last ? level < reads : isTranslated)}
+    {const x = $derived(toPercent(getLeft(level) + 0.03))}
     <DataCell
       name="field {level}"
       left={getLeft(level) - GAP}
@@ -105,7 +105,7 @@ describePicture(() => ({
   <text class="small" y={TABLE_Y + 55}>pointer</text>
   {@render arrow(0.06, TABLE_Y + 12, ROOT_WIDTH, TABLE_Y + 12)}
   {#each levels as { table, lines, isRead, selectedY, target }, level (table)}
-    {@const left = getLeft(level)}
+    {const left = $derived(getLeft(level))}
     <text class="lane" x={toPercent(left + 0.055)} y={TABLE_Y - 7}>{table}</text>
     <text class="small" x={toPercent(left)} dx="7" y={TABLE_Y + 17}>index</text>
     <text class="small" x={toPercent(left + width)} dx="-7" y={TABLE_Y + 17} text-anchor="end">

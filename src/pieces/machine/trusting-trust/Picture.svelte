@@ -43,7 +43,7 @@ const MENUS = {
   y: number,
   lineHeight: number,
 )}
-  {@const { title, subtitle, lines } = cards[index]!}
+  {const { title, subtitle, lines } = $derived(cards[index]!)}
   <text data-shared-id="{id} title {index}" class="title" x={toPercent(left)} y={y + 13}>
     {title}
   </text>

@@ -15,14 +15,7 @@ export const configSchema = v.strictObject({
 export type NetworkConfig = v.InferOutput<typeof configSchema>;
 export type Flow = NetworkConfig['flow'];
 export type Place =
-  | 'remote'
-  | 'prerouting'
-  | 'input'
-  | 'forward'
-  | 'postrouting'
-  | 'bridge'
-  | 'a'
-  | 'b';
+  'remote' | 'prerouting' | 'input' | 'forward' | 'postrouting' | 'bridge' | 'a' | 'b';
 
 export const IPS = { remote: '192.0.2.99', host: '192.0.2.10', a: '172.17.0.2', b: '172.17.0.3' };
 const CLIENT_PORT = 5000;

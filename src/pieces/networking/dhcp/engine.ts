@@ -8,13 +8,7 @@ export const configSchema = v.strictObject({
 });
 type DhcpConfig = v.InferOutput<typeof configSchema>;
 export type Message =
-  | 'DISCOVER'
-  | 'OFFER'
-  | 'REQUEST'
-  | 'ACK'
-  | 'ARP probe'
-  | 'ARP reply'
-  | 'DECLINE';
+  'DISCOVER' | 'OFFER' | 'REQUEST' | 'ACK' | 'ARP probe' | 'ARP reply' | 'DECLINE';
 
 /** Addresses are the last byte in the network 10.0.0.0/24. */
 export interface DhcpState {

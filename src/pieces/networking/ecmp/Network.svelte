@@ -72,11 +72,11 @@ describePicture(() => ({
 </script>
 
 {#snippet link(from: number, fromY: number, to: number, toY: number, isUsed: boolean)}
-  <line class:used={isUsed} x1={toPercent(from)} y1={fromY} x2={toPercent(to)} y2={toY} />
+  <line class={{ used: isUsed }} x1={toPercent(from)} y1={fromY} x2={toPercent(to)} y2={toY} />
 {/snippet}
 
 {#each BACKENDS as name, backend (name)}
-  {@const isUsed = followed?.place === 'reply' && followed.backend === backend}
+  {const isUsed = $derived(followed?.place === 'reply' && followed.backend === backend)}
   {@render link(X.backend, getBackendY(backend), X.edge, getBackendY(backend), isUsed)}
   {@render link(X.edge, getBackendY(backend), X.edge, RETURN_Y, isUsed)}
 {/each}
@@ -87,19 +87,20 @@ describePicture(() => ({
 </text>
 
 {#each { length: BALANCERS }, balancer (balancer)}
-  {@const y = getBalancerY(balancer)}
-  {@const isGone = balancer === config.target && (isCrashed || isRouteRemoved)}
-  {@const isOnPath = followed?.balancer === balancer && followed.place !== 'reply'}
+  {const y = $derived(getBalancerY(balancer))}
+  {const isGone = $derived(balancer === config.target && (isCrashed || isRouteRemoved))}
+  {const isOnPath = $derived(followed?.balancer === balancer && followed.place !== 'reply')}
   {#if !(isGone && isRouteRemoved)}
     {@render link(X.router, ROUTER_Y, X.left, y, isOnPath)}
   {/if}
   {#each isGone ? [] : BACKENDS as name, backend (name)}
-    {@const isUsed = isOnPath && followed?.place === 'backend' && followed.backend === backend}
+    {const isUsed = $derived(
+      isOnPath && followed?.place === 'backend' && followed.backend === backend,
+    )}
     {@render link(X.right, y, X.backend, getBackendY(backend), isUsed)}
   {/each}
   <rect
-    class="box"
-    class:departed={isGone}
+    class={['box', { departed: isGone }]}
     x={toPercent(X.left)}
     y={y - 19}
     width={toPercent(X.right - X.left)}
@@ -137,7 +138,7 @@ describePicture(() => ({
 {/each}
 
 {#if followed}
-  {@const { fill, ink } = TONES[followed.place === 'lost' ? 'lost' : 'active']}
+  {const { fill, ink } = $derived(TONES[followed.place === 'lost' ? 'lost' : 'active'])}
   <SharedElement
     name="packet {followed.connection}"
     from="router"

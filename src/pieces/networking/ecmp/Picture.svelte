@@ -74,7 +74,7 @@ describePicture((mark) => ({
       firstNumber={1}
     />
     <text class="heading" y="72">Their balancer now</text>
-    <text class="heading" class:wrong={broken > 0} x="100%" y="72" text-anchor="end">
+    <text class={['heading', { wrong: broken > 0 }]} x="100%" y="72" text-anchor="end">
       {moved} moved{haveAllSent ? `, ${broken} ${isRouteRemoved ? 'reset' : 'lost'}` : ''}
     </text>
     <LetterRow

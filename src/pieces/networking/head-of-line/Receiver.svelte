@@ -74,13 +74,18 @@ describePicture((mark) => ({
   gap={0.005}
 />
 {#each STREAMS as stream, i (stream)}
-  {@const finish = getFinish(downloads, protocol, stream)}
-  {@const baseline = y + 30 + i * ROW_HEIGHT_PX}
+  {const finish = $derived(getFinish(downloads, protocol, stream))}
+  {const baseline = $derived(y + 30 + i * ROW_HEIGHT_PX)}
   <text class="heading" y={baseline}>{stream}</text>
   <text
-    class="heading"
-    class:late={finish <= downloads.now &&
-      finish > getFinish({ ...downloads, lost: [] }, protocol, stream)}
+    class={[
+      'heading',
+      {
+        late:
+          finish <= downloads.now &&
+          finish > getFinish({ ...downloads, lost: [] }, protocol, stream),
+      },
+    ]}
     data-shared-id="finish {protocol} {stream}"
     x="100%"
     y={baseline}

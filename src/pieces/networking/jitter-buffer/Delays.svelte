@@ -65,7 +65,7 @@ const audio = $derived(
   target delay
 </text>
 {#each PACKETS.slice(0, known) as packet (packet)}
-  {@const y = getY(EXTRA_DELAYS_MS[packet]!)}
+  {const y = $derived(getY(EXTRA_DELAYS_MS[packet]!))}
   {#if isLate(config.target, packet)}
     <svg x={getX(packet)} {y} overflow="visible"><path d="M-4-4 4 4M4-4-4 4" /></svg>
   {:else}<circle cx={getX(packet)} cy={y} r="3.5" />{/if}

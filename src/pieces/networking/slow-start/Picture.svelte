@@ -50,7 +50,7 @@ describePicture(() => ({
       format={String}
       {isPending}
     />
-    <div class:not-yet={isPending} style:margin-top="8px">
+    <div class={{ 'not-yet': isPending }} style:margin-top="8px">
       After the handshake, without loss, at 1,460 bytes per packet.
     </div>
   {/snippet}

@@ -32,8 +32,8 @@ const limit = $derived((config.k1 + 1).toFixed(1));
   <line class="limit" x1="3%" x2="97%" y1={TOP} y2={TOP} />
   <line x1="3%" x2="97%" y1={BOTTOM} y2={BOTTOM} />
   {#each { length: SEGMENTS } as _, i (i)}
-    {@const from = (i * MAX_FREQUENCY) / SEGMENTS}
-    {@const to = ((i + 1) * MAX_FREQUENCY) / SEGMENTS}
+    {const from = $derived((i * MAX_FREQUENCY) / SEGMENTS)}
+    {const to = $derived(((i + 1) * MAX_FREQUENCY) / SEGMENTS)}
     <line class="curve" x1={getX(from)} x2={getX(to)} y1={getY(from)} y2={getY(to)} />
   {/each}
   {#each [0, 1, MAX_FREQUENCY] as tick (tick)}

@@ -93,7 +93,7 @@ describePicture(() => ({
   {#snippet picture()}
     <text class="small" y="12">Index: the documents that contain each word</text>
     {#each words as word, term (word)}
-      {@const y = 19 + 32 * term}
+      {const y = $derived(19 + 32 * term)}
       <rect y={y + 1} width="16%" height="26" rx="4" fill={COLOURS[term]!.fill} />
       <text class="word" x="8%" y={y + 19} style:fill={COLOURS[term]!.ink}>
         {abbreviate(word, 7)}
@@ -102,12 +102,11 @@ describePicture(() => ({
         <text class="small" x="17%" y={y + 19}>in no document</text>
       {:else if opened.includes(word)}
         {#each getPostings(config, word) as posting, i (posting.id)}
-          {@const left = 0.17 + 0.15 * i}
-          {@const isCurrent = current?.word === word && current.id === posting.id}
+          {const left = $derived(0.17 + 0.15 * i)}
+          {const isCurrent = $derived(current?.word === word && current.id === posting.id)}
           <g data-shared-id="{word} in {posting.id}">
             <rect
-              class="card"
-              class:current={isCurrent}
+              class={['card', { current: isCurrent }]}
               x={toPercent(left)}
               {y}
               width="14%"
@@ -130,11 +129,10 @@ describePicture(() => ({
     </text>
     <text class="small" x="99%" y="100" text-anchor="end">Score</text>
     {#each results as { id, score }, place (id)}
-      {@const text = documents[id - 1]!}
+      {const text = $derived(documents[id - 1]!)}
       <SharedElement name="document {id}" x={0} y={106 + pitch * place}>
         <rect
-          class="card"
-          class:current={current?.id === id}
+          class={['card', { current: current?.id === id }]}
           x="0.2%"
           width="99.6%"
           height={pitch - 3}
@@ -144,14 +142,16 @@ describePicture(() => ({
         <text class="text" x="17%" y={pitch / 2 - 6}>
           {#if text.length > NARROW_WORDS}<tspan class="ellipsis">{'… '}</tspan>{/if}
           {#each text as word, i (i)}<tspan
-              class:match={words.includes(word)}
-              class:is-wide-only={text.length > NARROW_WORDS && i < text.length - 7}
+              class={{
+                match: words.includes(word),
+                'is-wide-only': text.length > NARROW_WORDS && i < text.length - 7,
+              }}
             >
               {`${word} `}
             </tspan>{/each}
         </text>
         {#each listSegments(id) as { word, left, width } (word)}
-          {@const { fill, ink } = COLOURS[words.indexOf(word)]!}
+          {const { fill, ink } = $derived(COLOURS[words.indexOf(word)]!)}
           <rect
             class="segment"
             x={toPercent(left)}

@@ -67,13 +67,14 @@ describePicture(() => ({
 <Stage height={316}>
   {#snippet picture()}
     {#each transfers as { name, y, blocks, rivalTotal } (y)}
-      {@const total = blocks.at(-1)!.to}
-      {@const hasFinished = getNow() >= total}
+      {const total = $derived(blocks.at(-1)!.to)}
+      {const hasFinished = $derived(getNow() >= total)}
       <text class="lane" {y}>{name}</text>
       <text
-        class="lane"
-        class:faster={hasFinished && total < rivalTotal}
-        class:slower={hasFinished && total > rivalTotal}
+        class={[
+          'lane',
+          { faster: hasFinished && total < rivalTotal, slower: hasFinished && total > rivalTotal },
+        ]}
         x="100%"
         {y}
         text-anchor="end"
@@ -82,7 +83,7 @@ describePicture(() => ({
       </text>
     {/each}
     {#each listLanes(frame.state, getNow()) as lane, i (i)}
-      {@const y = LANE_TOPS[i]!}
+      {const y = $derived(LANE_TOPS[i]!)}
       <text class="small" y={y - 7}>
         {lane.name}<tspan class="is-wide-only">{lane.detail}</tspan>: {lane.pace}
       </text>
@@ -101,11 +102,10 @@ describePicture(() => ({
       </g>
       <!-- Gantt would number the narrow bars only up to 9, because it makes room for a phone. -->
       {#each lane.bars as { from, to, tone }, block (block)}
-        {@const width = (to - from) / axisEnd}
+        {const width = $derived((to - from) / axisEnd)}
         {#if width > MIN_NUMBERED_WIDTH}
           <text
-            class="small"
-            class:is-wide-only={width < 2 * MIN_NUMBERED_WIDTH}
+            class={['small', { 'is-wide-only': width < 2 * MIN_NUMBERED_WIDTH }]}
             x={toPercent(scale((from + to) / 2))}
             y={y + 20}
             text-anchor="middle"

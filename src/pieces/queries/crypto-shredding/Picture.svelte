@@ -68,8 +68,8 @@ describePicture(() => ({
     </text>
     <NodeLink title="Keys, and what each unwraps" {...layOutKeys(frame.state, read)} />
     {#each listGroups(frame.state) as { name, place, column, left, key, status, values, isReadable } (name)}
-      {@const x = toPercent(left + NODE_WIDTH / 2)}
-      {@const isRead = read?.place === place && read.column === column}
+      {const x = $derived(toPercent(left + NODE_WIDTH / 2))}
+      {const isRead = $derived(read?.place === place && read.column === column)}
       <text class="title" {x} y={TOP.files + 16}>
         {place}<tspan class="is-wide-only">{' files'}</tspan>
       </text>
@@ -88,10 +88,7 @@ describePicture(() => ({
         </svg>
       {/each}
       <text
-        class="title"
-        class:readable={isReadable}
-        class:unreadable={key && !isReadable}
-        class:soft={!key}
+        class={['title', { readable: isReadable, unreadable: key && !isReadable, soft: !key }]}
         {x}
         y={TOP.files + FILES_HEIGHT - 7}
       >

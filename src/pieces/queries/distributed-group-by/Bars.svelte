@@ -23,9 +23,9 @@ const x = $derived(toPercent(left));
 </script>
 
 {#each KEYS as letter, key (letter)}
-  {@const count = find(counts, key)}
-  {@const actual = find(truth, key)}
-  {@const top = y + 18 * key}
+  {const count = $derived(find(counts, key))}
+  {const actual = $derived(find(truth, key))}
+  {const top = $derived(y + 18 * key)}
   <text class="count" {x} dx="6" y={top + 12}>{letter}</text>
   <text class="count" {x} dx="33" y={top + 12} text-anchor="end">{count || '–'}</text>
   <g transform="translate(37 {top})">

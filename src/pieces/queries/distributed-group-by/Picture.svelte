@@ -94,8 +94,8 @@ describePicture(() => ({
 <Stage height={316} panelWidth={310}>
   {#snippet picture()}
     {#each query.workers as { counts, sent }, i (i)}
-      {@const left = 0.002 + PITCH * i}
-      {@const x = toPercent(left)}
+      {const left = $derived(0.002 + PITCH * i)}
+      {const x = $derived(toPercent(left))}
       <rect class="card" {x} y="1" width={toPercent(WIDTH)} height="160" rx="5" />
       <SharedElement name="worker {i}" {x} y={16}>
         <g transform="translate(15 0)"><Machine width={18} isHeadOnly /></g>
@@ -131,10 +131,10 @@ describePicture(() => ({
           <path d="M0 0v28m-5-7 5 7 5-7" />
         </svg>
       {:else if i !== sender}
-        {@const moved = previous.state.workers[sender]!.counts.filter(
-          ({ key }) => getOwner(key) === i,
+        {const moved = $derived(
+          previous.state.workers[sender]!.counts.filter(({ key }) => getOwner(key) === i),
         )}
-        {@const [from, to] = [sender, i].map((each) => toPercent(PITCH * each + 0.035))}
+        {const [from, to] = $derived([sender, i].map((each) => toPercent(PITCH * each + 0.035)))}
         {#if moved.length > 0}
           <line x1={from} x2={from} y1="162" y2="188" />
           <line x1={from} x2={to} y1="188" y2="188" />
@@ -174,7 +174,7 @@ describePicture(() => ({
         truth={isAnswerWrong(query) ? getTrueCounts(query) : []}
       />
       {#if query.answer}
-        <text class="answer" class:wrong={isAnswerWrong(query)} x="8" y="309">
+        <text class={['answer', { wrong: isAnswerWrong(query) }]} x="8" y="309">
           Answer: {formatEntry(query.answer)}.
           {isAnswerWrong(query) ? 'Wrong: no worker sent d.' : 'Correct.'}
         </text>

@@ -24,9 +24,9 @@ describePicture(() => ({
 
 <svg x="44%" overflow="visible">
   {#each STEPS as text, i (text)}
-    {@const isRemoved = i === SHUFFLE && query.isPlanned}
-    <text y={getY(i)} class:bold={i === current && query.isPlanned}>
-      <tspan class:removed={isRemoved}>{i + 1}. {text}</tspan>
+    {const isRemoved = $derived(i === SHUFFLE && query.isPlanned)}
+    <text y={getY(i)} class={{ bold: i === current && query.isPlanned }}>
+      <tspan class={{ removed: isRemoved }}>{i + 1}. {text}</tspan>
       {#if isRemoved}<tspan class="reason">not needed</tspan>{/if}
     </text>
   {/each}

@@ -26,7 +26,7 @@ describePicture(() => ({
   <rect class="place" x={toPercent(x)} {y} width={toPercent(width)} {height} rx="3" />
 {/each}
 {#each layOutTotals(query, pitch) as { id, from, total, isHead, isLatest, x, y, width, height } (id)}
-  <g data-shared-id={id} data-from={from} class:head={isHead} class:latest={isLatest}>
+  <g data-shared-id={id} data-from={from} class={{ head: isHead, latest: isLatest }}>
     <rect x={toPercent(x)} {y} width={toPercent(width)} {height} rx="3" />
     <text x={toPercent(x + width / 2)} y={y + height / 2 + 4.5}>{formatEntry(total)}</text>
   </g>

@@ -25,14 +25,14 @@ describePicture(() => ({
 
 <text class="title" x="-44" y={y + 14}>{title}</text>
 {#each rows as { name, boxes }, row (name)}
-  {@const top = y + 20 + row * pitch}
-  {@const baseline = top + pitch / 2 + 3.5}
+  {const top = $derived(y + 20 + row * pitch)}
+  {const baseline = $derived(top + pitch / 2 + 3.5)}
   <text class="small" x="-6" y={baseline} text-anchor="end">{name}</text>
   {#each boxes as { from, to, tone, text, prefix, suffix } (from)}
-    {@const colours = tone === 'empty' ? undefined : TONES[tone]}
+    {const colours = $derived(tone === 'empty' ? undefined : TONES[tone])}
     <g data-shared-id="{y} {name} {from}">
       <rect
-        class:empty={!colours}
+        class={{ empty: !colours }}
         x={toPercent(from / entryCount + 0.003)}
         y={top}
         width={toPercent((to - from) / entryCount - 0.006)}

@@ -39,7 +39,7 @@ const formatList = (list: readonly string[] | null) => (list ? `[${list.join(', 
 
 <Stage height={384} panelWidth={310} hasLaneNames>
   {#snippet picture()}
-    {@const entryCount = entries.length}
+    {const entryCount = $derived(entries.length)}
     <g class="bands">
       <Band title="Original orders" y={0} rows={listOriginal(column, written)} {entryCount} />
       <text class="title" x="-44" y="120">
@@ -86,7 +86,7 @@ const formatList = (list: readonly string[] | null) => (list ? `[${list.join(', 
     <ConfigMenus menus={MENUS} />
     <strong>The original orders</strong>
     {#each getOrders(config) as order, i (i)}
-      <code class:current={i === currentOrder}>{formatOrder(order)}</code>
+      <code class={{ current: i === currentOrder }}>{formatOrder(order)}</code>
     {/each}
   {/snippet}
   {#snippet legend()}

@@ -90,9 +90,9 @@ describePicture(() => ({
     <text class="lane" y="13">Log lines <tspan class="small note">(· is a space)</tspan></text>
     <text class="small" x="100%" y="13" text-anchor="end">bytes</text>
     {#each lines as { tokens, candidates, size }, line (line)}
-      {@const y = getLineTop(line)}
+      {const y = $derived(getLineTop(line))}
       {#each tokens as { text, code, start, tone } (start)}
-        {@const x = toPercent((start + text.length / 2) * CHARACTER_WIDTH + 0.001)}
+        {const x = $derived(toPercent((start + text.length / 2) * CHARACTER_WIDTH + 0.001))}
         <g data-shared-id="token {line} {start}" data-self-styled style:--text={TONES[tone].ink}>
           <rect
             class="box"
@@ -103,7 +103,7 @@ describePicture(() => ({
             rx="2"
             fill={TONES[tone].fill}
           />
-          <text class="token" class:coded={code !== ESCAPE} {x} y={y + 19}>{text}</text>
+          <text class={['token', { coded: code !== ESCAPE }]} {x} y={y + 19}>{text}</text>
           {#if code !== ESCAPE}<text class="code" {x} y={y + 26.5}>{code}</text>{/if}
         </g>
       {/each}
@@ -124,12 +124,11 @@ describePicture(() => ({
       Symbol table <tspan class="small note is-wide-only">(code and symbol)</tspan>
     </text>
     {#each listSlots(training, previous.state) as slot, code (code)}
-      {@const left = (code % TABLE_COLUMNS) / TABLE_COLUMNS}
-      {@const y = 241 + 22 * Math.floor(code / TABLE_COLUMNS)}
+      {const left = $derived((code % TABLE_COLUMNS) / TABLE_COLUMNS)}
+      {const y = $derived(241 + 22 * Math.floor(code / TABLE_COLUMNS))}
       <g data-shared-id="slot {code}" style:--text={slot && TONES[slot.tone].ink}>
         <rect
-          class="box"
-          class:empty={!slot}
+          class={['box', { empty: !slot }]}
           x={toPercent(left + 0.002)}
           {y}
           width="24.4%"

@@ -21,7 +21,7 @@ export interface Candidate {
 /** Splits a line by always taking the longest symbol that matches. A symbol's code is its index. */
 export function tokenize(line: string, symbols: readonly string[]): readonly Token[] {
   const tokens: Token[] = [];
-  for (let start = 0; start < line.length; ) {
+  for (let start = 0; start < line.length;) {
     const [longest] = symbols
       .filter((symbol) => line.startsWith(symbol, start))
       .sort((a, b) => b.length - a.length);

@@ -25,15 +25,14 @@ const NARROW_REACH = 150;
         <g transform="translate({x} {y})">
           <g class={state} data-shared-id={isLabelled ? `row ${id}` : undefined}>
             <rect
-              class="row"
-              class:match={isMatch(id)}
+              class={['row', { match: isMatch(id) }]}
               x={-radius}
               y={-radius}
               width={2 * radius}
               height={2 * radius}
               rx={isMatch(id) ? 0 : radius}
             />
-            {#if isLabelled}<text class:is-wide-only={Math.abs(x) > NARROW_REACH} y="4.5">
+            {#if isLabelled}<text class={{ 'is-wide-only': Math.abs(x) > NARROW_REACH }} y="4.5">
                 {id}
               </text>{/if}
           </g>
@@ -48,7 +47,7 @@ const NARROW_REACH = 150;
 </svg>
 {#each layers as { top, rows, isCurrent }, layer (layer)}
   <rect class="well" y={top + 1} width="52" height="13" rx="4" />
-  <text class="layer" data-shared-id="layer {layer}" class:soft={!isCurrent} x="4" y={top + 12}>
+  <text class={['layer', { soft: !isCurrent }]} data-shared-id="layer {layer}" x="4" y={top + 12}>
     Layer {layer}<tspan class="is-wide-only">: {formatCount(rows.length, 'row')}</tspan>
   </text>
 {/each}

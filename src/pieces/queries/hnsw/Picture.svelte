@@ -47,7 +47,7 @@ describePicture(() => ({
 <Stage height={358} panelWidth={310}>
   {#snippet picture()}
     <Graph search={frame.state} />
-    <text class="heading" class:wrong={result && result.length < LIMIT} y="326">
+    <text class={['heading', { wrong: result && result.length < LIMIT }]} y="326">
       {result
         ? `Candidates that match the filter: ${candidates.filter(isMatch).length}`
         : `Candidates, nearest first${layer === 0 ? ` (${unexplored} to explore)` : ''}`}
@@ -63,10 +63,10 @@ describePicture(() => ({
       />
     {/each}
     {#each candidates as id, i (id)}
-      {@const { fill, ink } = getTone(id)}
+      {const { fill, ink } = $derived(getTone(id))}
       <g data-shared-id="candidate {id}">
         <rect
-          class:match={isMatch(id)}
+          class={{ match: isMatch(id) }}
           x={toPercent(pitch * i + 0.002)}
           y="333"
           width={toPercent(pitch - 0.005)}

@@ -28,10 +28,10 @@ describePicture(() => ({
 </script>
 
 {#each PLANS as plan, i (plan)}
-  {@const y = top + i * PITCH}
-  {@const cost = costed.includes(plan) ? getCost(plan, query) : 0}
-  {@const { pages, costPerPage, rows, costPerRow } = estimate(plan, query)}
-  <g class="plan" class:chosen={plan === chosen}>
+  {const y = $derived(top + i * PITCH)}
+  {const cost = $derived(costed.includes(plan) ? getCost(plan, query) : 0)}
+  {const { pages, costPerPage, rows, costPerRow } = $derived(estimate(plan, query))}
+  <g class={['plan', { chosen: plan === chosen }]}>
     <text y={y + 13}>{PLAN_NAMES[plan]}{plan === chosen ? ': chosen' : ''}</text>
     <text x="100%" y={y + 13} text-anchor="end">
       <tspan class="is-wide-only">{'estimated '}</tspan>cost {cost ? formatNumber(cost) : '?'}
@@ -39,8 +39,7 @@ describePicture(() => ({
   </g>
   <line class="rule" x2="100%" y1={y + 37} y2={y + 37} />
   <rect
-    class:new={plan === shown}
-    class:best={plan === chosen}
+    class={{ new: plan === shown, best: plan === chosen }}
     data-shared-id="cost {plan}"
     y={y + 33}
     width={toPercent(cost / highestCost)}

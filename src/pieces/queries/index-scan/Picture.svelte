@@ -92,7 +92,10 @@ describePicture(() => ({
       <path class="new" d={drawPages(pages.filter((page) => !readBefore.has(page)))} />
     </svg>
     {#each examples as { prefix, label, page }, i (i)}
-      {@const [x, y] = [toPercent(getPageLeft(page) + 0.43 / GRID.columns), getPageTop(page) + 4]}
+      {const [x, y] = $derived([
+        toPercent(getPageLeft(page) + 0.43 / GRID.columns),
+        getPageTop(page) + 4,
+      ])}
       {#if rows > 0}
         <line class="pointer" x1={toPercent((i + 0.5) / SHOWN_ENTRIES)} y1="80" x2={x} y2={y} />
         <circle cx={x} cy={y} r="2.5" />
@@ -105,8 +108,8 @@ describePicture(() => ({
         height={40}
         tone={isFollowing ? 'active' : 'plain'}
       />
-      {@const centre = toPercent((i + 0.5) / SHOWN_ENTRIES)}
-      <g class="entry" data-shared-id="entry text {i}" class:on-active={isFollowing}>
+      {const centre = $derived(toPercent((i + 0.5) / SHOWN_ENTRIES))}
+      <g class={['entry', { 'on-active': isFollowing }]} data-shared-id="entry text {i}">
         <text x={centre} y="56" font-weight="700">
           <tspan class="is-wide-only">{prefix}</tspan>{label}
         </text>

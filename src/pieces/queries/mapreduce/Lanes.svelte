@@ -60,10 +60,10 @@ describePicture(() => ({
   </svg>
 {/each}
 {#each bars as bar, i (i)}
-  {@const left = scale(bar.from)}
-  {@const width = scale(Math.min(bar.to, job.now)) - left}
-  {@const note = getNote(bar)}
-  {@const x = toPercent(left + width / 2)}
+  {const left = $derived(scale(bar.from))}
+  {const width = $derived(scale(Math.min(bar.to, job.now)) - left)}
+  {const note = $derived(getNote(bar))}
+  {const x = $derived(toPercent(left + width / 2))}
   <g data-shared-id="attempt {i}" style:--bar-ink={TONES[bar.tone].ink}>
     {#if bar.kind === 'again'}
       <rect
@@ -76,8 +76,7 @@ describePicture(() => ({
       />
     {/if}
     <text
-      class="bar task"
-      class:is-wide-only={width < measureShare('R1', 'narrow')}
+      class={['bar task', { 'is-wide-only': width < measureShare('R1', 'narrow') }]}
       {x}
       y={17 + PITCH * bar.worker}
     >
@@ -85,8 +84,7 @@ describePicture(() => ({
     </text>
     {#if width > measureShare(note, 'wide')}
       <text
-        class="bar"
-        class:is-wide-only={width < measureShare(note, 'narrow')}
+        class={['bar', { 'is-wide-only': width < measureShare(note, 'narrow') }]}
         {x}
         y={30 + PITCH * bar.worker}
       >
@@ -100,7 +98,7 @@ describePicture(() => ({
   </g>
 {/each}
 {#each job.crashes as { worker, at } (worker)}
-  {@const x = toPercent(scale(at))}
+  {const x = $derived(toPercent(scale(at)))}
   <!-- The label's background hides the line of the current time. -->
   {#if scale(at) < 0.8}
     <rect class="well" {x} y={8 + PITCH * worker} width="74" height="20" />
@@ -112,7 +110,7 @@ describePicture(() => ({
 {/each}
 <text class="small is-wide-only" y={AXIS_Y + 14}>Time</text>
 {#each ticks as tick (tick)}
-  {@const x = toPercent(scale(tick))}
+  {const x = $derived(toPercent(scale(tick)))}
   <line x1={x} x2={x} y1={AXIS_Y - 3} y2={AXIS_Y + 2} stroke="var(--edge)" />
   <text class="small" {x} y={AXIS_Y + 14} text-anchor={tick === seconds ? 'end' : 'middle'}>
     {tick} s

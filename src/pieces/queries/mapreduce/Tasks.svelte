@@ -51,15 +51,15 @@ describePicture(() => ({
 {/snippet}
 
 {#each MAPS as map (map)}
-  {@const tone = getTone(map)}
-  {@const [done] = findAttempts(job, map, 'done')}
-  {@const x = toPercent((map + 0.5) / MAPS.length)}
+  {const tone = $derived(getTone(map))}
+  {const [done] = $derived(findAttempts(job, map, 'done'))}
+  {const x = $derived(toPercent((map + 0.5) / MAPS.length))}
   <g data-shared-id="task {map}" style:--task-ink={TONES[tone].ink}>
     {@render card(map, MAPS.length, 7, 68, tone)}
     <text class="name" {x} y="22">{nameTask(map)}</text>
     {#if done || tone === 'lost'}
       {#each listOutput(map) as pair, i (pair)}
-        <text class="detail" class:lost={!done} {x} y={37 + 14 * i}>{pair}</text>
+        <text class={['detail', { lost: !done }]} {x} y={37 + 14 * i}>{pair}</text>
       {/each}
     {:else}
       {#each INPUTS[map]! as word, i (i)}
@@ -77,7 +77,7 @@ describePicture(() => ({
 {/each}
 
 {#each transfers as { map, reduce, from, to, isRunning } (`${map} ${reduce}`)}
-  <line class:running={isRunning} x1={toPercent(from)} y1="75" x2={toPercent(to)} y2="129" />
+  <line class={{ running: isRunning }} x1={toPercent(from)} y1="75" x2={toPercent(to)} y2="129" />
 {:else}
   <text class="small" x="50%" y="115" text-anchor="middle">
     The shuffle waits for all map tasks
@@ -90,10 +90,10 @@ describePicture(() => ({
   </SharedElement>
 {/each}
 {#each REDUCES as reduce, column (reduce)}
-  {@const tone = getTone(reduce)}
-  {@const [done] = findAttempts(job, reduce, 'done')}
-  {@const [running] = findAttempts(job, reduce, 'running')}
-  {@const x = toPercent((column + 0.5) / REDUCES.length)}
+  {const tone = $derived(getTone(reduce))}
+  {const [done] = $derived(findAttempts(job, reduce, 'done'))}
+  {const [running] = $derived(findAttempts(job, reduce, 'running'))}
+  {const x = $derived(toPercent((column + 0.5) / REDUCES.length))}
   <g data-shared-id="task {reduce}" style:--task-ink={TONES[tone].ink}>
     {@render card(column, REDUCES.length, 146, 35, tone)}
     <text class="name" {x} y="161">

@@ -44,19 +44,18 @@ describePicture(() => ({
   <text class="small centred" x={getX(FIRST_DELETE_COLUMN + 1.96)} y={top - 4}>delete files</text>
 {/if}
 {#each files as { column, name: fileName, isTouched, cells } (column)}
-  {@const [x, centre] = [getX(column), getX(column + 0.46)]}
+  {const [x, centre] = $derived([getX(column), getX(column + 0.46)])}
   <text class="small centred" x={centre} y={top - 4}>{fileName}</text>
   <g data-shared-id="{name} {column}">
     {#each cells as { text, kind }, position (position)}
-      {@const cellTop = top + position * ROW_HEIGHT}
+      {const cellTop = $derived(top + position * ROW_HEIGHT)}
       <g class="cell is-{kind}">
         <rect {x} y={cellTop} {width} height={ROW_HEIGHT} />
         <text class="centred" x={centre} y={cellTop + 12}>{text}</text>
       </g>
     {/each}
     <rect
-      class="outline"
-      class:touched={isTouched}
+      class={['outline', { touched: isTouched }]}
       {x}
       y={top}
       {width}

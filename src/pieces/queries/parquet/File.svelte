@@ -43,7 +43,7 @@ describePicture(() => ({
 </script>
 
 {#snippet laneName(lane: { title: string; note: string; y: number; height: number })}
-  {@const middle = lane.y + lane.height / 2}
+  {const middle = $derived(lane.y + lane.height / 2)}
   <g class="is-wide-only" text-anchor="end">
     <text class="name" x="-10" y={middle - 3}>{lane.title}</text>
     <text class="small" x="-10" y={middle + 12}>{lane.note}</text>
@@ -55,12 +55,12 @@ describePicture(() => ({
 {/snippet}
 
 {#each listRanges(scan.rows, GROUP_ROWS) as range, group (group)}
-  {@const x = toPercent((group + 0.5) * GROUP_WIDTH)}
-  {@const isPruned = scan.done.includes('groups') && !canContain(range, scan.config.user)}
-  {@const box = {
+  {const x = $derived(toPercent((group + 0.5) * GROUP_WIDTH))}
+  {const isPruned = $derived(scan.done.includes('groups') && !canContain(range, scan.config.user))}
+  {const box = $derived({
     x: toPercent(group * GROUP_WIDTH + 0.003),
     width: toPercent(GROUP_WIDTH - 0.006),
-  }}
+  })}
   <rect class="well" {...box} y={TOP} height={HEIGHT} rx="4" />
   {#if step === 'groups'}<rect class="checked" {...box} y={TOP} height="39" rx="4" />{/if}
   <text class="name" {x} y={TOP + 16} text-anchor="middle">
@@ -69,7 +69,7 @@ describePicture(() => ({
   </text>
   {#if step}
     <text class="small" {x} y={TOP + 33} text-anchor="middle">
-      <tspan class:struck={isPruned}>{isPruned ? '' : 'user '}{range.min}–{range.max}</tspan>
+      <tspan class={{ struck: isPruned }}>{isPruned ? '' : 'user '}{range.min}–{range.max}</tspan>
       {#if isPruned}<tspan class="is-wide-only">skipped</tspan>{/if}
     </text>
   {/if}
@@ -79,16 +79,19 @@ describePicture(() => ({
   {@render laneName(column)}
   {#each column.pages as state, page (page)}
     <rect
-      class="page {state}"
-      class:checked={step === 'pages' && column.name === 'user' && state === 'pending'}
+      class={[
+        'page',
+        state,
+        { checked: step === 'pages' && column.name === 'user' && state === 'pending' },
+      ]}
       data-shared-id="{column.name} {page}"
       {...placePage(page)}
       y={column.y}
       height={column.height}
     />
     {#if column.name === 'user' && step}
-      {@const { min, max } = listRanges(scan.rows, PAGE_ROWS)[page]!}
-      {@const x = toPercent(locatePage(page) + PAGE_WIDTH / 2)}
+      {const { min, max } = $derived(listRanges(scan.rows, PAGE_ROWS)[page]!)}
+      {const x = $derived(toPercent(locatePage(page) + PAGE_WIDTH / 2))}
       <g class="range on-{state}">
         <text class="inline" {x} y={STRIPS.user.y + 20}>{min === max ? min : `${min}–${max}`}</text>
         <text class="stacked" {x} y={STRIPS.user.y + 13}>{min}</text>
@@ -99,11 +102,11 @@ describePicture(() => ({
 {/each}
 
 {#each listFilters(scan) as filter (filter.note)}
-  {@const { y, height } = filter}
+  {const { y, height } = $derived(filter)}
   <g class="filter">{@render laneName(filter)}</g>
   <rect class="track" {y} width="100%" {height} rx={height / 2} />
   {#each filter.rows as position (position)}
-    {@const x = toPercent(locateRow(position))}
+    {const x = $derived(toPercent(locateRow(position)))}
     <line class="match" x1={x} x2={x} y1={y} y2={y + height} />
     <line class="is-wide-only" x1={x} x2={x} y1={y} y2={filter.nextY} />
   {/each}
@@ -111,19 +114,14 @@ describePicture(() => ({
 
 <svg class="is-wide-only" x="100%" y={TOP} overflow="visible">
   <rect
-    class="page"
-    class:pending={!step}
-    class:active={step === 'footer'}
-    class:decoded={scan.done.length > 1}
+    class={['page', { pending: !step, active: step === 'footer', decoded: scan.done.length > 1 }]}
     x="3"
     width="24"
     height={HEIGHT}
     rx="4"
   />
   <text
-    class="footer"
-    class:on-active={step === 'footer'}
-    class:on-decoded={scan.done.length > 1}
+    class={['footer', { 'on-active': step === 'footer', 'on-decoded': scan.done.length > 1 }]}
     transform="translate(11 {HEIGHT / 2}) rotate(90)"
   >
     Footer: the ranges of user IDs

@@ -62,9 +62,9 @@ describePicture(() => ({
     <rect class="query" width="100%" height="26" rx="4" />
     <text class="lane is-wide-only" x="-10" y="18" text-anchor="end">Query</text>
     <text class="sql" x="50%" y="18" text-anchor="middle">
-      SELECT <tspan class:current={step === 'body'}>body</tspan> WHERE
-      <tspan class:current={step === 'user'}>user = {config.user}</tspan>
-      AND <tspan class:current={step === 'status'}>status = 500</tspan>
+      SELECT <tspan class={{ current: step === 'body' }}>body</tspan> WHERE
+      <tspan class={{ current: step === 'user' }}>user = {config.user}</tspan>
+      AND <tspan class={{ current: step === 'status' }}>status = 500</tspan>
     </text>
     <File {scan} previous={previous.state} />
     <text class="lane is-wide-only" x="-10" y="325" text-anchor="end">Result</text>

@@ -107,16 +107,17 @@ describePicture(() => ({
 <Stage height={298} panelWidth={300}>
   {#snippet picture()}
     {#each LANES as { top, width }, node (node)}
-      {@const copies = NAMES.filter(
-        (_, task) => TASKS[task]!.node !== node && cluster.objects[task]!.copies.includes(node),
+      {const copies = $derived(
+        NAMES.filter(
+          (_, task) => TASKS[task]!.node !== node && cluster.objects[task]!.copies.includes(node),
+        ),
       )}
       <rect class="card" x="0.2%" y={top} {width} height={node === 0 ? 132 : 142} rx="5" />
       <g transform="translate(17 {top + 17})"><Machine width={20} isHeadOnly /></g>
       <text class="lane" x="33" y={top + 22}>Node {node + 1}</text>
       {#if cluster.crashes.includes(node)}
         <text
-          class="note"
-          class:wrong={isCrashing === node}
+          class={['note', { wrong: isCrashing === node }]}
           x={node === 0 ? '65%' : '98.5%'}
           y={top + 22}
         >
@@ -130,8 +131,7 @@ describePicture(() => ({
     <NodeLink title={null} {nodes} {links} />
     {#each nodes as { name, left }, task (name)}
       <text
-        class="runs"
-        class:wrong={cluster.objects[task]!.runs > 1}
+        class={['runs', { wrong: cluster.objects[task]!.runs > 1 }]}
         x={toPercent(left + WIDTH / 2)}
         y={LANES[TASKS[task]!.node]!.runs}
       >
@@ -145,8 +145,10 @@ describePicture(() => ({
     <text class="small" x="69%" dx="7" y="59">Lineage:</text>
     {#each TASKS as { name, call }, task (name)}
       <text
-        class="lineage"
-        class:used={frame.action?.type === 'resubmit' && frame.action.task === task}
+        class={[
+          'lineage',
+          { used: frame.action?.type === 'resubmit' && frame.action.task === task },
+        ]}
         x="69%"
         dx="7"
         y={76 + 15 * task}

@@ -116,12 +116,14 @@ describePicture(() => ({
       />
     {/if}
     {#each read as block (block)}
-      {@const { values, matches } = blocks[block]!}
+      {const { values, matches } = $derived(blocks[block]!)}
       {#each values as price, row (price)}
         <circle
-          class:on-active={getTone(block) === 'active'}
-          class:best={best.includes(price)}
-          class:rejected={!matches.includes(price)}
+          class={{
+            'on-active': getTone(block) === 'active',
+            best: best.includes(price),
+            rejected: !matches.includes(price),
+          }}
           cx={getX(block, 0.29 + 0.06 * row)}
           cy={getY(price)}
           r={best.includes(price) ? 5.5 : 3}

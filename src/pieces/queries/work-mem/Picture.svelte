@@ -70,7 +70,7 @@ describePicture(() => ({
 <Stage height={358} panelWidth={310}>
   {#snippet picture()}
     {#each lanes as { name, note, capacity = ROW_COUNT, boxes, keys }, lane (name)}
-      {@const y = getTop(lane)}
+      {const y = $derived(getTop(lane))}
       <text class="lane" y={y - 5}>{name}</text>
       <text class="small" x="100%" y={y - 5} text-anchor="end">{note}</text>
       <rect class="well" {y} width={toPercent(capacity / ROW_COUNT)} height={LANE_HEIGHT} rx="3" />
@@ -89,10 +89,9 @@ describePicture(() => ({
       {/each}
     {/each}
     {#each buffers as { key, label, start, isSmallest } (label)}
-      {@const [x, y] = [toPercent(start / ROW_COUNT), getTop(MEMORY_LANE)]}
+      {const [x, y] = $derived([toPercent(start / ROW_COUNT), getTop(MEMORY_LANE)])}
       <rect
-        class="box"
-        class:smallest={isSmallest}
+        class={['box', { smallest: isSmallest }]}
         {x}
         {y}
         width={toPercent((BUFFER_WIDTH - 0.2) / ROW_COUNT)}
@@ -110,10 +109,9 @@ describePicture(() => ({
       {/if}
     {/each}
     {#each INPUT as key (key)}
-      {@const lane = findLane(lanes, key)}
+      {const lane = $derived(findLane(lanes, key))}
       <rect
-        class="row"
-        class:moved={lane !== findLane(previousLanes, key)}
+        class={['row', { moved: lane !== findLane(previousLanes, key) }]}
         data-shared-id="row {key}"
         data-stagger={lanes[lane]!.keys.indexOf(key) / ROW_COUNT}
         {...getBar(lane, key)}

@@ -73,10 +73,9 @@ describePicture(() => ({
 <Stage height={280} panelWidth={350} isPanelBrief>
   {#snippet picture()}
     {#each ZONES as name, zone (name)}
-      {@const isDown = failedZones.includes(zone)}
+      {const isDown = $derived(failedZones.includes(zone))}
       <rect
-        class="well"
-        class:down={isDown}
+        class={['well', { down: isDown }]}
         x={toPercent(zone / 3 + 0.005)}
         y="90"
         width={toPercent(1 / 3 - 0.01)}
@@ -84,8 +83,7 @@ describePicture(() => ({
         rx="6"
       />
       <text
-        class="label"
-        class:wrong={isDown}
+        class={['label', { wrong: isDown }]}
         x={toPercent((zone + 0.5) / 3)}
         y="216"
         text-anchor="middle"
@@ -94,9 +92,9 @@ describePicture(() => ({
       </text>
     {/each}
     {#each versions as version, node (node)}
-      {@const centre = toPercent((node + 0.5) * pitch)}
+      {const centre = $derived(toPercent((node + 0.5) * pitch))}
       {#if version !== null}
-        <line class:used={quorum.includes(node)} x1="50%" y1="60" x2={centre} y2="104" />
+        <line class={{ used: quorum.includes(node) }} x1="50%" y1="60" x2={centre} y2="104" />
       {/if}
       <SharedElement name="node {node}" x={centre} y={120}>
         <Machine width={36} isHeadOnly isSilent={version === null} />

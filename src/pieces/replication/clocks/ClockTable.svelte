@@ -28,13 +28,13 @@ describePicture(() => ({
   </text>
 {/each}
 {#each listClockRows(clocks) as { name, cells }, row (row)}
-  {@const isResult = row === 2 && clocks.events.length > 0}
-  {@const y = getBaseline(row + 1)}
+  {const isResult = $derived(row === 2 && clocks.events.length > 0)}
+  {const y = $derived(getBaseline(row + 1))}
   {#if isResult}<rect class="changed" y={y - 16} width="100%" height={ROW_HEIGHT_PX + 2} rx="4" />
   {:else}<line class="rule" x2="100%" y1={y - 16} y2={y - 16} />{/if}
-  <text class="label" class:result={isResult} x="8" {y}>{name}</text>
+  <text class={['label', { result: isResult }]} x="8" {y}>{name}</text>
   {#each cells as cell, column (column)}
-    <text class="label cell" class:result={isResult} x={toPercent(COLUMN_CENTRES[column]!)} {y}>
+    <text class={['label cell', { result: isResult }]} x={toPercent(COLUMN_CENTRES[column]!)} {y}>
       {cell}
     </text>
   {/each}

@@ -110,10 +110,13 @@ describePicture(() => ({
       </text>{/if}
     {#each events as { machine, causes }, i (i)}
       {#each new Set(causes) as cause (cause)}
-        {@const kind = events[cause]!.machine === machine ? 'step' : 'message'}
+        {const kind = $derived(events[cause]!.machine === machine ? 'step' : 'message')}
         <line
-          class="cause {kind}"
-          class:lit={path.includes(cause) && path[path.indexOf(cause) + 1] === i}
+          class={[
+            'cause',
+            kind,
+            { lit: path.includes(cause) && path[path.indexOf(cause) + 1] === i },
+          ]}
           data-shared-id="cause {cause} {i}"
           x1={getX(cause)}
           y1={getY(events[cause]!.machine)}
@@ -124,14 +127,14 @@ describePicture(() => ({
       {/each}
     {/each}
     {#each events as event, i (i)}
-      {@const { machine, lamport, vector, to } = event}
-      {@const marked = pressed === null ? (compared ?? [events.length - 1]) : [pressed]}
+      {const { machine, lamport, vector, to } = $derived(event)}
+      {const marked = $derived(pressed === null ? (compared ?? [events.length - 1]) : [pressed])}
       <SharedElement name="event {i}" x={getX(i)} y={getY(machine)}>
         {#if inTransit.includes(i)}<path
             class="cause message pending"
             d="M0 0L24 {Math.sign(to! - machine) * 34}"
           />{/if}
-        <circle class:marked={marked.includes(i)} r="15" />
+        <circle class={{ marked: marked.includes(i) }} r="15" />
         <text class="strong number" y="6">{lamport}</text>
         <text class="small vector" y="32">{vector.join('·')}</text>
         <text class="small kind" x="16" y="-8">

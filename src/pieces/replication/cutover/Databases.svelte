@@ -38,7 +38,7 @@ describePicture(() => ({
     <text class="lane" y="34" text-anchor="middle">{name}</text>
   </SharedElement>
   {#each { length: Math.ceil(now.committed / BATCH_SIZE) }, batch (batch)}
-    {@const tone = getTone(field, batch)}
+    {const tone = $derived(getTone(field, batch))}
     <DataCell
       name="{name} {batch}"
       left={left + (batch % COLUMNS) * PITCH}
@@ -57,7 +57,7 @@ describePicture(() => ({
 <text class="label" x="50%" y={y + 100} text-anchor="middle">
   {now.isSwitched ? 'lost' : 'lag'}
 </text>
-<text class="strong" class:wrong={lost > 0} x="50%" y={y + 120} text-anchor="middle">
+<text class={['strong', { wrong: lost > 0 }]} x="50%" y={y + 120} text-anchor="middle">
   {getLag(now)}
 </text>
 <text class="label" x="50%" y={y + 138} text-anchor="middle">writes</text>

@@ -24,9 +24,7 @@ describePicture(() => ({
 <DataArrow from={0.003} to={0.42} y={48} label="100 writes/s" />
 {#each DATABASES as { name, centre }, side (name)}
   <line
-    class="route"
-    class:chosen={now.isSwitched === (side === 1)}
-    class:paused={now.isPaused}
+    class={['route', { chosen: now.isSwitched === (side === 1), paused: now.isPaused }]}
     x1="50%"
     y1="62"
     x2={toPercent(centre)}

@@ -52,7 +52,7 @@ const configure = (config: CutoverConfig) => controller?.configure?.(config);
     {#if 'proxies' in now}
       <Moves actions={listRouteActions(now)} />
     {:else}
-      {@const { config } = now}
+      {const { config } = $derived(now)}
       <Moves actions={ACTIONS} columns={4} />
       <div class="by-hand">
         <Switch

@@ -66,7 +66,7 @@ describePicture(() => ({
 />
 {#each proxies as { name, centre, queueLeft, target, end, held, status, isPaused } (name)}
   <line
-    class:paused={isPaused}
+    class={{ paused: isPaused }}
     x1={toPercent(centre)}
     y1={Y.start}
     x2={toPercent(target)}
@@ -97,7 +97,7 @@ describePicture(() => ({
         x={toPercent(requestX)}
         y={requestY}
       >
-        <g class="request" class:sent={hasSent} class:refused={isRefused}>
+        <g class={['request', { sent: hasSent, refused: isRefused }]}>
           <rect x="-20" y="-11" width="40" height="22" rx="11" />
           <text y="4.5">{isRefused ? '✕ ' : ''}v{version}</text>
         </g>

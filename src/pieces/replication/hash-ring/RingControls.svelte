@@ -66,7 +66,7 @@ function pressKey(event: KeyboardEvent, handle: number): void {
 
 <div class="by-hand for-{layout}" style:left={x} style:top="{y}px">
   {#each handles as position, handle (handle)}
-    {@const [left, top] = toOffset(position + HANDLE_OFFSET, radius - BAND_PX / 2 - 24)}
+    {const [left, top] = $derived(toOffset(position + HANDLE_OFFSET, radius - BAND_PX / 2 - 24))}
     <span
       role="slider"
       tabindex="0"
@@ -85,7 +85,7 @@ function pressKey(event: KeyboardEvent, handle: number): void {
   {/each}
   {#if handles.length === 0}
     {#each KEY_LABELS as text, key (key)}
-      {@const [left, top] = placeKey(key, radius, BUTTON_SPREAD_PX)}
+      {const [left, top] = $derived(placeKey(key, radius, BUTTON_SPREAD_PX))}
       <button
         type="button"
         aria-label="Look up key {text}"

@@ -51,7 +51,7 @@ const hasMachines = $derived(shown.pointCount === 1);
 
 <svg {x} {y} overflow="visible" text-anchor="middle">
   {#each listServers(shown) as server (server)}
-    {@const { fill, line } = PAINTS[SERVER_PAINTS[server]!]}
+    {const { fill, line } = $derived(PAINTS[SERVER_PAINTS[server]!])}
     <path
       d={traceShare(ring, server, radius)}
       fill="none"
@@ -70,9 +70,9 @@ const hasMachines = $derived(shown.pointCount === 1);
   <text class="small" y={outer + 20}>50</text>
 
   {#each hasMachines ? ring : [] as { server, position } (position)}
-    {@const paint = SERVER_PAINTS[server]!}
-    {@const isHandle = shown.handles.length > 0 && server === MOVABLE_SERVER}
-    {@const seat = shown.handles.length > 0 ? position : placeMachine(ring, position)}
+    {const paint = $derived(SERVER_PAINTS[server]!)}
+    {const isHandle = $derived(shown.handles.length > 0 && server === MOVABLE_SERVER)}
+    {const seat = $derived(shown.handles.length > 0 ? position : placeMachine(ring, position))}
     <path
       d="M{toOffset(position, inner - (isHandle ? 16 : 3))}L{toOffset(position, outer)}L{toOffset(
         seat,
@@ -104,7 +104,7 @@ const hasMachines = $derived(shown.pointCount === 1);
   {/each}
 
   {#if shown.focus === 'lookup'}
-    {@const start = KEYS[shown.key]!}
+    {const start = $derived(KEYS[shown.key]!)}
     <path
       d="M{toOffset(start, radius)}L{toOffset(start, inner - 10)}"
       fill="none"
@@ -114,7 +114,7 @@ const hasMachines = $derived(shown.pointCount === 1);
     {@render clockwise(start, walk * progress, 'var(--accent)', 3)}
   {:else if hasMachines && shown.focus !== 'none' && shown.handles.length === 0}
     {#each shown.servers as server (server)}
-      {@const { start, length } = listArcs(ring, server)[0]!}
+      {const { start, length } = $derived(listArcs(ring, server)[0]!)}
       {#if length > 3}{@render clockwise(
           start + 1,
           length - 2,
@@ -125,9 +125,10 @@ const hasMachines = $derived(shown.pointCount === 1);
   {/if}
 
   {#each KEY_LABELS as text, key (key)}
-    {@const isSought = shown.focus === 'lookup' && shown.key === key}
-    {@const { fill, line, ink } =
-      PAINTS[moved.includes(key) ? 'active' : isSought ? 'accent' : 'plain']}
+    {const isSought = $derived(shown.focus === 'lookup' && shown.key === key)}
+    {const { fill, line, ink } = $derived(
+      PAINTS[moved.includes(key) ? 'active' : isSought ? 'accent' : 'plain'],
+    )}
     <g transform="translate({placeKey(key, radius)})">
       <circle r="11.5" style:fill style:stroke={line} stroke-width={isSought ? 3 : 1} />
       <text class="heading" dy="0.35em" style:fill={ink}>{text}</text>

@@ -27,9 +27,9 @@ const current = $derived(createRing(servers, pointCount));
 <strong>Share of the busiest server</strong>
 <div class="shares">
   {#each POINT_COUNTS as count (count)}
-    {@const ring = createRing(servers, count)}
-    {@const isReached = reached.includes(count)}
-    <div class="sample" class:current={count === pointCount}>
+    {const ring = $derived(createRing(servers, count))}
+    {const isReached = $derived(reached.includes(count))}
+    <div class={['sample', { current: count === pointCount }]}>
       <svg viewBox="-28 -28 56 56" fill="none" stroke-width="9" aria-hidden="true">
         <circle r="23" style:stroke="var(--rule)" />
         {#each isReached ? servers : [] as server (server)}

@@ -146,14 +146,14 @@ describePicture(() => ({
 >
   {#snippet picture()}
     {#each names as name, client (client)}
-      {@const y = getY(client) + LANE.height / 2}
+      {const y = $derived(getY(client) + LANE.height / 2)}
       <text class="lane" y={y + 5}>{name}</text>
       <rect class="well" {...getSpan(-MARGIN, end + MARGIN)} y={y - 18} height="36" rx="4" />
     {/each}
     <text class="lane" y={valueTop + 36}>Value</text>
     <rect class="well" {...getSpan(-MARGIN, end + MARGIN)} y={valueTop} height="62" rx="4" />
     {#each { length: end + 1 }, time (time)}
-      {@const x = toPercent(getX(time))}
+      {const x = $derived(toPercent(getX(time)))}
       <line class="rule" x1={x} x2={x} y1={LANE.top - 4} y2={valueTop + 62} />
     {/each}
     {#if !game}<text class="small" x={toPercent(LANE.left)} y={valueTop + 79}>time →</text>{/if}
@@ -183,10 +183,9 @@ describePicture(() => ({
       {/if}
     {/each}
     {#each calls as call, i (i)}
-      {@const colour = COLOURS[call.client]}
+      {const colour = $derived(COLOURS[call.client])}
       <rect
-        class="call"
-        class:picked={picks.includes(i)}
+        class={['call', { picked: picks.includes(i) }]}
         data-shared-id="call {i}"
         {...getSpan(call.from - MARGIN, call.to + MARGIN)}
         y={getY(call.client)}
@@ -208,24 +207,26 @@ describePicture(() => ({
       </SharedElement>
     {/each}
     {#each calls as call, i (i)}
-      {@const [verb, values] = formatCall(call).split(/ (.*)/)}
+      {const [verb, values] = $derived(formatCall(call).split(/ (.*)/))}
       <SharedElement
         name="label {i}"
         x={toPercent(getX((call.from + call.to) / 2))}
         y={getY(call.client) + 19}
       >
         <text
-          class="label centred haloed"
+          class={[
+            'label centred haloed',
+            { tight: getShare(call.to - call.from + 2 * MARGIN) < 0.15 },
+          ]}
           stroke="var(--{COLOURS[call.client]}-wash)"
-          class:tight={getShare(call.to - call.from + 2 * MARGIN) < 0.15}
         >
           {verb![0]}<tspan>{verb!.slice(1)}</tspan>&nbsp;{values}
         </text>
       </SharedElement>
     {/each}
     {#each stretches ?? [] as { from, to, text }, i (i)}
-      {@const y = valueTop + 3 + 30 * i}
-      {@const [x, anchor] = placeLabel(from, to)}
+      {const y = $derived(valueTop + 3 + 30 * i)}
+      {const [x, anchor] = $derived(placeLabel(from, to))}
       <Block
         name="stretch {i}"
         {...getSpan(from, to)}
@@ -241,7 +242,7 @@ describePicture(() => ({
   {#snippet overlay()}
     <div>
       {#each controller && game !== 'quiz' ? calls : [] as call, i (i)}
-        {@const { x, width } = getSpan(call.from - MARGIN, call.to + MARGIN)}
+        {const { x, width } = $derived(getSpan(call.from - MARGIN, call.to + MARGIN))}
         <button
           type="button"
           aria-label="{claim === false ? 'Conflict' : 'Next point'}: {describeCall(history, call)}"
@@ -251,7 +252,7 @@ describePicture(() => ({
         ></button>
       {/each}
       {#if isDraggable}
-        {@const { to, client } = calls[DRAGGED]!}
+        {const { to, client } = $derived(calls[DRAGGED]!)}
         <input
           type="range"
           aria-label="Start of Cleo’s read"

@@ -13,7 +13,7 @@ const CLIENT_COUNT = 3;
 function drawHistory(draw: (bound: number) => number, count: number): string {
   const intervals: number[][] = [];
   const running: (number[] | undefined)[] = [];
-  for (let time = 0; time < 2 * count; ) {
+  for (let time = 0; time < 2 * count;) {
     const client = draw(CLIENT_COUNT);
     if (running[client]) {
       running[client].push(time++);

@@ -36,8 +36,8 @@ describePicture(() => ({
   <text class="lane" x={isServer ? 30 : 0} y="7">{name}</text>
 </SharedElement>
 {#each ['a', 'b', 'c', 'd', 'e'] as row, i (row)}
-  {@const isPresent = rows.includes(row)}
-  {@const tone = isRecovered ? 'done' : previous.includes(row) ? 'data' : 'active'}
+  {const isPresent = $derived(rows.includes(row))}
+  {const tone = $derived(isRecovered ? 'done' : previous.includes(row) ? 'data' : 'active')}
   <DataCell
     name="{name} {row}"
     left={left + i * PITCH}

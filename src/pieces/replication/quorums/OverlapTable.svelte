@@ -18,7 +18,7 @@ const overlaps = $derived(listOverlaps({ w, r }));
     {#each listQuorums(w) as written, row (written)}
       <tr>
         <th scope="row">write {written}</th>
-        {#each overlaps[row]! as shared, i (i)}<td class:missed={!shared}>
+        {#each overlaps[row]! as shared, i (i)}<td class={{ missed: !shared }}>
             {shared || 'none'}
           </td>{/each}
       </tr>

@@ -66,7 +66,7 @@ const LOOP = 'M-5-3a5 5 0 0 1 10 0v6a5 5 0 0 1-10 0z';
     {#if scenario.configSchema}
       <p class="by-hand">After a write, press a message to lose it.</p>
       <ConfigMenus menus={{ w: ['Write, W', SIZES], r: ['Read, R', SIZES] }} />
-      <div class:not-yet={!hasRead}><OverlapTable {...config} /></div>
+      <div class={{ 'not-yet': !hasRead }}><OverlapTable {...config} /></div>
     {/if}
   {/snippet}
 </SketchStage>

@@ -67,7 +67,7 @@ describePicture(() => ({
     <text class="small" x="80%" y="16" text-anchor="middle">Data plane</text>
     <SharedElement name="registry" x="15%" y={39}>
       <Machine width={30} isHeadOnly isSilent={!isRegistryUp} />
-      <text class="lane" class:wrong={!isRegistryUp} y="36" text-anchor="middle">Registry</text>
+      <text class={['lane', { wrong: !isRegistryUp }]} y="36" text-anchor="middle">Registry</text>
     </SharedElement>
     <SharedElement name="proxy" x="80%" y={39}>
       <Machine width={30} isHeadOnly />
@@ -79,16 +79,16 @@ describePicture(() => ({
       <text class="label wrong" x="45%" y="46" text-anchor="middle">registry down</text>
     {/if}
 
-    <text class="label" class:wrong={!isUsable} x="2%" y="112">
+    <text class={['label', { wrong: !isUsable }]} x="2%" y="112">
       Proxy’s list of servers: {listStatus}
     </text>
     {#each { length: SERVER_COUNT }, server (server)}
-      {@const left = 0.02 + server * 0.097}
-      {@const centre = toPercent(left + 0.0435)}
-      {@const isListed = isUsable && server < listed}
-      {@const isCrashed = server >= healthy}
+      {const left = $derived(0.02 + server * 0.097)}
+      {const centre = $derived(toPercent(left + 0.0435))}
+      {const isListed = $derived(isUsable && server < listed)}
+      {const isCrashed = $derived(server >= healthy)}
       {#if isListed}<line
-          class:failing={isCrashed}
+          class={{ failing: isCrashed }}
           x1={centre}
           x2={centre}
           y1="150"

@@ -30,13 +30,13 @@ describePicture(() => ({
   {formatCount(countFailed(system))} failed
 </text>
 {#each { length: STEP_COUNT }, step (step)}
-  {@const interval = system.intervals[step]}
+  {const interval = $derived(system.intervals[step])}
   <svg x={toPercent(step / STEP_COUNT + 0.005)} width={WIDTH} overflow="visible">
     <rect class={interval ? 'served' : 'future'} y={TOP} width="100%" height={HEIGHT} />
     {#if interval}
-      {@const height = (HEIGHT * interval.failed) / REQUESTS_PER_STEP}
+      {const height = $derived((HEIGHT * interval.failed) / REQUESTS_PER_STEP)}
       <rect class="failed" y={BASE - height} width="100%" {height} />
-      <g class="count" class:all={interval.failed === REQUESTS_PER_STEP}>
+      <g class={['count', { all: interval.failed === REQUESTS_PER_STEP }]}>
         <text class="number" x="50%" y={TOP + 16}>{formatCount(interval.failed)}</text>
         <text x="50%" y={TOP + 31}>failed</text>
       </g>

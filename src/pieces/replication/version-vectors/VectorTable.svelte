@@ -19,8 +19,8 @@ const pair = $derived(siblings ?? carts.versions.flat());
       <tr>
         <th scope="row">{siblings ? `Sibling ${row + 1}` : `${REPLICA_NAMES[row]}’s version`}</th>
         {#each vector as count, i (i)}
-          {@const isAhead = count > pair[1 - row]!.vector[i]!}
-          <td class:ahead={isAhead}>{count}{isAhead ? ', ahead' : ''}</td>
+          {const isAhead = $derived(count > pair[1 - row]!.vector[i]!)}
+          <td class={{ ahead: isAhead }}>{count}{isAhead ? ', ahead' : ''}</td>
         {/each}
       </tr>
     {/each}

@@ -106,7 +106,7 @@ describePicture(() => ({
       {#each pages as { page, left, width, y, pointer } (page.id)}
         {#if pointer}
           <line
-            class:path={path.includes(page)}
+            class={{ path: path.includes(page) }}
             x1={toPercent(pointer.x)}
             y1={pointer.y}
             x2={toPercent(left + width / 2)}
@@ -115,12 +115,16 @@ describePicture(() => ({
         {/if}
       {/each}
       {#each pages as { page, left, width, y, height, slots } (page.id)}
-        {@const name = capitalize(namePage(root, page))}
+        {const name = $derived(capitalize(namePage(root, page)))}
         <g data-shared-id="page {page.id}">
           <rect
-            class="page"
-            class:path={path.includes(page) || scan?.leaves.includes(page)}
-            class:overflow={page === overflow}
+            class={[
+              'page',
+              {
+                path: path.includes(page) || scan?.leaves.includes(page),
+                overflow: page === overflow,
+              },
+            ]}
             x={toPercent(left)}
             {y}
             width={toPercent(width)}
@@ -128,11 +132,11 @@ describePicture(() => ({
             rx="4"
           />
           <text class="name" x={toPercent(left + width / 2)} y={y + 14}>
-            <tspan class:is-wide-only={isLeaf(page)}>{name.slice(0, -1)}</tspan>{name.at(-1)}
+            <tspan class={{ 'is-wide-only': isLeaf(page) }}>{name.slice(0, -1)}</tspan>{name.at(-1)}
           </text>
         </g>
         {#each slots as slot, i (page.keys[i] ?? -i)}
-          {@const value = page.keys[i]}
+          {const value = $derived(page.keys[i])}
           <DataCell
             name={value ? `${isLeaf(page) ? 'key' : 'separator'} ${value}` : `free ${page.id} ${i}`}
             left={slot.left + 0.004}
@@ -145,10 +149,10 @@ describePicture(() => ({
         {/each}
       {/each}
       {#each links as { target, from, to, y } (target.id)}
-        {@const isFollowed = scan?.leaves.includes(target, 1)}
-        <line class:path={isFollowed} x1={toPercent(from)} x2={toPercent(to)} y1={y} y2={y} />
+        {const isFollowed = $derived(scan?.leaves.includes(target, 1))}
+        <line class={{ path: isFollowed }} x1={toPercent(from)} x2={toPercent(to)} y1={y} y2={y} />
         <svg x={toPercent(to)} {y} overflow="visible">
-          <path class="arrowhead" class:path={isFollowed} d="M-6-4-1 0-6 4" />
+          <path class={['arrowhead', { path: isFollowed }]} d="M-6-4-1 0-6 4" />
         </svg>
       {/each}
       {#each path.slice(0, -1) as page, i (page.id)}
@@ -159,7 +163,7 @@ describePicture(() => ({
           )}
         </text>
       {/each}
-      <text class="lane" class:wrong={overflow} x="100%" y="15" text-anchor="end">{note}</text>
+      <text class={['lane', { wrong: overflow }]} x="100%" y="15" text-anchor="end">{note}</text>
 
       <text class="lane" y="276">
         File on disk <tspan class="small" font-weight="400">{file.length} pages, {fileNote}</tspan>

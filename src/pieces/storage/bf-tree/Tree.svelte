@@ -65,13 +65,12 @@ describePicture(() => ({
 </text>
 <rect class="well" y={y + 39} width="100%" height="42" rx="3" />
 {#each cache.entries as { leaf, size, records }, i (leaf)}
-  {@const start = countBytes({ ...cache, entries: cache.entries.slice(0, i) })}
+  {const start = $derived(countBytes({ ...cache, entries: cache.entries.slice(0, i) }))}
   <g data-shared-id="{name} entry {leaf}">
     <rect class="entry" x={toWidth(start)} y={y + 39} width={toWidth(size)} height="42" />
     {#each { length: records }, record (record)}
       <rect
-        class="record"
-        class:added={record >= countOldRecords(leaf)}
+        class={['record', { added: record >= countOldRecords(leaf) }]}
         x={toWidth(start + 20 + record * RECORD_SIZE)}
         y={y + 59}
         width={toWidth(RECORD_SIZE)}
@@ -79,8 +78,7 @@ describePicture(() => ({
       />
     {/each}
     <text
-      class="letter"
-      class:is-wide-only={size < MIN_LABELLED_SIZE}
+      class={['letter', { 'is-wide-only': size < MIN_LABELLED_SIZE }]}
       x={toWidth(start + size / 2)}
       y={y + 54}
     >

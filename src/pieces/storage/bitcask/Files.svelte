@@ -61,13 +61,12 @@ describePicture((mark) => ({
 </script>
 
 {#each { length: MAX_FILES }, row (row)}
-  {@const file = store.files[row]}
-  {@const y = getFileTop(row)}
-  {@const isRead = file !== undefined && file === loaded}
-  {@const hasHint = file !== undefined && hasHintFile(current, file)}
+  {const file = $derived(store.files[row])}
+  {const y = $derived(getFileTop(row))}
+  {const isRead = $derived(file !== undefined && file === loaded)}
+  {const hasHint = $derived(file !== undefined && hasHintFile(current, file))}
   <rect
-    class={file ? 'well' : 'unused'}
-    class:read={isRead && !hasHint}
+    class={[file ? 'well' : 'unused', { read: isRead && !hasHint }]}
     x={toPercent(RECORDS.left)}
     {y}
     width={toPercent(file ? getFileWidth(file, file === getActiveFile(store)) : RECORDS.width)}
@@ -75,13 +74,13 @@ describePicture((mark) => ({
     rx="5"
   />
   {#if file}
-    {@const x = toPercent(HINT.left + HINT.width / 2)}
+    {const x = $derived(toPercent(HINT.left + HINT.width / 2))}
     <text class="lane" y={y + 24}>File {file.id}</text>
     <text data-shared-id="status of file {file.id}" class="small" y={y + 42}>
       {describeFile(file)}
     </text>
     {#each file.records as { key, value }, position (position)}
-      {@const tone = getTone(file, position)}
+      {const tone = $derived(getTone(file, position))}
       <DataCell
         name={value === null ? `tombstone ${file.id} ${position}` : `value ${value}`}
         {...getRecordBox(file, row, position)}
@@ -91,8 +90,7 @@ describePicture((mark) => ({
       />
     {/each}
     <rect
-      class={hasHint ? 'hint' : 'unused'}
-      class:read={isRead && hasHint}
+      class={[hasHint ? 'hint' : 'unused', { read: isRead && hasHint }]}
       x={toPercent(HINT.left)}
       {y}
       width={toPercent(HINT.width)}

@@ -64,7 +64,7 @@ const getRows = ({ store, restartBytes }: BitcaskState) =>
     </text>
     <g class="entries">
       {#each KEYS as name, i (name)}
-        {@const tone = getTone(name)}
+        {const tone = $derived(getTone(name))}
         <DataCell
           title="Key directory, key {name}"
           name="entry {name}"
@@ -89,12 +89,12 @@ const getRows = ({ store, restartBytes }: BitcaskState) =>
 
     <Files state={frame.state} previous={previous.state} />
     {#if pointer}
-      {@const { from, to } = pointer}
-      {@const [start, end] = [
+      {const { from, to } = $derived(pointer)}
+      {const [start, end] = $derived([
         toPercent(from.left + from.width / 2),
         toPercent(to.left + to.width / 2),
-      ]}
-      {@const [lane, above] = [toPercent(HINT.left - 0.006), to.y - 9]}
+      ])}
+      {const [lane, above] = $derived([toPercent(HINT.left - 0.006), to.y - 9])}
       <g class="pointer">
         <line x1={start} x2={start} y1={from.y + from.height} y2="92" />
         <line x1={start} x2={lane} y1="92" y2="92" />

@@ -54,7 +54,7 @@ describePicture(() => ({
 </script>
 
 {#each pool.buffers as buffer, i (i)}
-  {@const isLoaded = buffer?.page !== before.buffers[i]?.page}
+  {const isLoaded = $derived(buffer?.page !== before.buffers[i]?.page)}
   <g transform="translate({locate(i, RADIUS)})">
     <circle class="well" r="21" />
     {#if buffer}
@@ -63,14 +63,12 @@ describePicture(() => ({
           class={isHot(buffer.page) ? 'hot' : 'cold'}
         >
           <circle
-            class="buffer"
-            class:loaded={isLoaded}
-            class:in-ring={pool.ring.includes(i)}
+            class={['buffer', { loaded: isLoaded, 'in-ring': pool.ring.includes(i) }]}
             r="21"
           />
           <text class="page" y={isLru ? 5 : -2}>{buffer.page}</text>
           {#if !isLru}
-            {@const old = isLoaded ? buffer.usage : before.buffers[i]!.usage}
+            {const old = $derived(isLoaded ? buffer.usage : before.buffers[i]!.usage)}
             <text class="usage" y="12">
               {old === buffer.usage ? '' : `${old}→`}{buffer.usage}
             </text>{/if}
@@ -88,7 +86,7 @@ describePicture(() => ({
   <text class="small" y="-8">
     {isLru ? 'the next to replace' : formatCount(pool.swept - before.swept, 'buffer')}
   </text>
-  <text class="result" class:wrong={hotVictims.length > 0} y="16">
+  <text class={['result', { wrong: hotVictims.length > 0 }]} y="16">
     {victims}<tspan x="0" dy="16">{' '}evicted</tspan>
   </text>
 </g>

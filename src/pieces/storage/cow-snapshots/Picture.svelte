@@ -61,7 +61,7 @@ describePicture(() => ({
     <text class="small" x="100%" y={MAP_TOP - 7} text-anchor="end">deleted</text>
     <text class="name" y={MAP_TOP + 18}>Volume</text>
     {#each sizes as size, i (i)}
-      {@const y = MAP_TOP + 18 + (i + 1) * ROW_HEIGHT}
+      {const y = $derived(MAP_TOP + 18 + (i + 1) * ROW_HEIGHT)}
       <text class={size === null ? 'small' : 'name'} {y}>
         <tspan class="is-wide-only">Snapshot{' '}</tspan>{nameSnapshot(i)}
       </text>

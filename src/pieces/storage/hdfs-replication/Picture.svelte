@@ -96,11 +96,10 @@ describePicture(() => ({
       </text>
     {/if}
     {#each QUEUES as name, replicas (name)}
-      {@const y = 26 + 26 * replicas}
+      {const y = $derived(26 + 26 * replicas)}
       <rect class="well" {y} width="100%" height="24" rx="4" />
       <text
-        class="queue"
-        class:wrong={replicas === 0 && listQueue(cluster, 0).length > 0}
+        class={['queue', { wrong: replicas === 0 && listQueue(cluster, 0).length > 0 }]}
         x="4"
         y={y + 17}
       >
@@ -108,7 +107,9 @@ describePicture(() => ({
       </text>
     {/each}
     {#each BLOCKS as block, i (block)}
-      {@const replicas = QUEUES.findIndex((_, count) => listQueue(cluster, count).includes(block))}
+      {const replicas = $derived(
+        QUEUES.findIndex((_, count) => listQueue(cluster, count).includes(block)),
+      )}
       <DataCell
         name="count of {block}"
         left={QUEUE_LEFT + i * QUEUE_PITCH}
@@ -121,9 +122,9 @@ describePicture(() => ({
     {/each}
 
     {#each NODES as node (node)}
-      {@const { status } = cluster[node]!}
-      {@const rackLeft = getRack(node) * 0.34}
-      {@const left = rackLeft + 0.004 + (node % NODES_PER_RACK) * 0.158}
+      {const { status } = $derived(cluster[node]!)}
+      {const rackLeft = $derived(getRack(node) * 0.34)}
+      {const left = $derived(rackLeft + 0.004 + (node % NODES_PER_RACK) * 0.158)}
       {#if node % NODES_PER_RACK === 0}
         <rect class="well" x={toPercent(rackLeft)} y="138" width="32%" height="170" rx="5" />
         <text class="lane" x={toPercent(rackLeft + 0.16)} y="155" text-anchor="middle">
@@ -143,8 +144,7 @@ describePicture(() => ({
         isCrashed={status !== 'up'}
       />
       <text
-        class="small"
-        class:wrong={status !== 'up'}
+        class={['small', { wrong: status !== 'up' }]}
         x={toPercent(left + 0.077)}
         y="304"
         text-anchor="middle"
@@ -153,7 +153,7 @@ describePicture(() => ({
       </text>
     {/each}
     {#if copy}
-      {@const [source, target] = [getPort(copy.source), getPort(copy.target)]}
+      {const [source, target] = $derived([getPort(copy.source), getPort(copy.target)])}
       <g class="copy">
         <line x1={source} x2={source} y1="160" y2="133" />
         <line x1={source} x2={target} y1="133" y2="133" />

@@ -116,13 +116,13 @@ describePicture(() => ({
     <text class="lane" y="68">Tablets, by key</text>
     <text class="lane" x={toPercent(SERVER_LEFT)} y="68">Tablet servers</text>
     {#each table as tablet, i (tablet.name)}
-      {@const { name, keys, server } = tablet}
-      {@const { fill, ink } = TONES[getTone(tablet)]}
-      {@const middle = TOP + (i + 0.5) * pitch - 1}
-      {@const count = isRead ? countAccessed(tablet) : countWritten(i)}
+      {const { name, keys, server } = $derived(tablet)}
+      {const { fill, ink } = $derived(TONES[getTone(tablet)])}
+      {const middle = $derived(TOP + (i + 0.5) * pitch - 1)}
+      {const count = $derived(isRead ? countAccessed(tablet) : countWritten(i))}
       {#if count > 0}
         <line
-          class:next={!isInsert && !isRead}
+          class={{ next: !isInsert && !isRead }}
           x1={toPercent(TABLET_WIDTH)}
           x2={toPercent(SERVER_LEFT)}
           y1={middle}
@@ -159,8 +159,8 @@ describePicture(() => ({
     {/each}
 
     {#each SERVERS as server (server)}
-      {@const y = getServerTop(server)}
-      {@const isHot = table.length > 1 && shownLoads[server] === BATCH_ROWS}
+      {const y = $derived(getServerTop(server))}
+      {const isHot = $derived(table.length > 1 && shownLoads[server] === BATCH_ROWS)}
       <Shelf
         title={null}
         name="Server {server + 1}"
@@ -173,8 +173,7 @@ describePicture(() => ({
         blocks={listBlocks(server)}
       />
       <text
-        class="load"
-        class:wrong={isHot}
+        class={['load', { wrong: isHot }]}
         dx="6"
         x={toPercent(SERVER_LEFT)}
         y={y + SERVER_HEIGHT - 7}

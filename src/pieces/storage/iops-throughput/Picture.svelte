@@ -104,8 +104,8 @@ describePicture(() => ({
       title="Time (ms)"
     />
     {#each listGauges(frame.state) as { name, share }, i (i)}
-      {@const y = GAUGES_TOP + 35 * i}
-      <g class="gauge" class:lowest={share === 1}>
+      {const y = $derived(GAUGES_TOP + 35 * i)}
+      <g class={['gauge', { lowest: share === 1 }]}>
         <text y={y + 4}>{name}</text>
         <text data-shared-id="use of limit {i}" x="100%" y={y + 4} text-anchor="end">
           {Math.round(100 * share) || '<1'}%<tspan class="is-wide-only">

@@ -60,18 +60,16 @@ describePicture(() => {
   <text class="heading" y={base - 38}>{title}</text>
   {#each values as score, i (i)}
     {#if score}
-      {@const height = score.share * SCORE_HEIGHT}
+      {const height = $derived(score.share * SCORE_HEIGHT)}
       <rect
-        class="score"
-        class:chosen={i === chosen}
+        class={['score', { chosen: i === chosen }]}
         x={getX(i + 0.2)}
         y={base - height}
         width={getX(0.6)}
         {height}
       />
       <text
-        class="small"
-        class:is-wide-only={score.text.length > 2 && i !== chosen}
+        class={['small', { 'is-wide-only': score.text.length > 2 && i !== chosen }]}
         x={getX(i + 0.5)}
         y={base - height - 4}
         text-anchor="middle"
@@ -112,9 +110,9 @@ describePicture(() => {
     {/if}
     {#if cleaned === null}
       {#each STREAMS as [stream, text], line (stream)}
-        {@const index = disk.open[stream]}
+        {const index = $derived(disk.open[stream])}
         {#if index !== null}
-          {@const isLeft = index < segmentCount / 2}
+          {const isLeft = $derived(index < segmentCount / 2)}
           <text
             class="small"
             data-shared-id="stream {stream}"
@@ -129,7 +127,7 @@ describePicture(() => {
       {/each}
     {:else}
       {#each listDestinations(frame.state) as index (index)}
-        {@const [from, to, y] = [getX(cleaned + 0.5), getX(index + 0.5), bottom + 20]}
+        {const [from, to, y] = $derived([getX(cleaned + 0.5), getX(index + 0.5), bottom + 20])}
         <line class="mark" x1={from} x2={from} y1={bottom} y2={y} />
         <line class="mark" x1={from} x2={to} y1={y} y2={y} />
         <svg x={to} {y} overflow="visible"><path class="mark" d="M0 0v-19m-5 7 5-7 5 7" /></svg>

@@ -12,7 +12,7 @@ const partitions = $derived([
 </script>
 
 {#each partitions as [name, note], i (name)}
-  {@const x = `${25 + 50 * i}%`}
+  {const x = $derived(`${25 + 50 * i}%`)}
   <line x1="{0.5 + 50 * i}%" x2="{49.5 + 50 * i}%" y1={y} y2={y} />
   <text class="heading" {x} y={y + 19} text-anchor="middle">Partition {name}</text>
   <text class="small" {x} y={y + 36} text-anchor="middle">{note}</text>

@@ -90,7 +90,7 @@ describePicture(() => {
       </text>
     {/if}
     {#each { length: columns }, page (page)}
-      {@const centre = toPercent((page + 0.5) / columns)}
+      {const centre = $derived(toPercent((page + 0.5) / columns))}
       <rect
         class={page >= offset && page < offset + size ? 'page' : 'absent'}
         x={toPercent(page / columns + 0.002)}

@@ -33,8 +33,8 @@ const getY = (slot: number): number => 56 + 25 * slot;
   </text>
 {/each}
 {#if move}
-  {@const { from, to } = move}
-  {@const x = getX(from.page + 0.5)}
+  {const { from, to } = $derived(move)}
+  {const x = $derived(getX(from.page + 0.5))}
   <marker {id} markerWidth="5" markerHeight="5" refX="4" refY="2.5" orient="auto">
     <path d="M0 0 5 2.5 0 5z" fill="var(--accent)" />
   </marker>

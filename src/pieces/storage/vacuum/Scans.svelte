@@ -23,19 +23,18 @@ describePicture(() => ({ 'Pages read by each batch': scans.join(', ') }));
 </script>
 
 {#each { length: LAST_OLD_ID / BATCH_ROWS }, i (i)}
-  {@const pages = scans[i] ?? 0}
-  {@const shown = Math.max(0, Math.min(pages, getPagesRead() - sum(scans.slice(0, i))))}
-  {@const top = y + i * PITCH_PX}
+  {const pages = $derived(scans[i] ?? 0)}
+  {const shown = $derived(Math.max(0, Math.min(pages, getPagesRead() - sum(scans.slice(0, i)))))}
+  {const top = $derived(y + i * PITCH_PX)}
   <rect class="well" y={top} width="50%" height="15" rx="3" />
   <rect
-    class="scan"
-    class:new={isLastNew && i === scans.length - 1}
+    class={['scan', { new: isLastNew && i === scans.length - 1 }]}
     y={top}
     width={toPercent(shown / columns)}
     height="15"
     rx="3"
   />
-  <text class="small" class:bold={pages > 0} x="52%" y={top + 12}>
+  <text class={['small', { bold: pages > 0 }]} x="52%" y={top + 12}>
     Batch {i + 1}{pages > 0 ? ` read ${formatCount(pages, 'page')}` : ''}
   </text>
 {/each}

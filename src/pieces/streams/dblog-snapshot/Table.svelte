@@ -48,9 +48,7 @@ describePicture(() => ({
 
 <text class="lane" x={toPercent(left)} y="14">{name}</text>
 <text
-  class="small"
-  class:right={verdict === 'right'}
-  class:wrong={verdict === 'wrong'}
+  class={['small', { right: verdict === 'right', wrong: verdict === 'wrong' }]}
   x={toPercent(left)}
   y="30"
 >

@@ -71,12 +71,12 @@ const isRecorded = (result: string) => history.some((entry) => entry.result === 
           <Machine width={20} isHeadOnly isSilent={status !== ''} />
         </g>
         <text class="lane" x="25" y="6">
-          Process {i + 1}<tspan class="small" class:wrong={shown === crashed} font-weight="400">
+          Process {i + 1}<tspan class={['small', { wrong: shown === crashed }]} font-weight="400">
             {' '}{status}
           </tspan>
         </text>
       </SharedElement>
-      <g class="code" class:crashed={shown === crashed}>
+      <g class={['code', { crashed: shown === crashed }]}>
         <CodeListing
           title="Process {i + 1}{status && `, ${status}`}"
           name="code {i}"

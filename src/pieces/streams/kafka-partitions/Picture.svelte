@@ -80,11 +80,10 @@ describePicture(() => ({
       <text x="100%" y="13" text-anchor="end">Consumers</text>
     </g>
     {#each { length: MAX_PARTITIONS }, i (i)}
-      {@const partition = partitions[i]}
-      {@const top = getTop(i)}
+      {const partition = $derived(partitions[i])}
+      {const top = $derived(getTop(i))}
       <rect
-        class="card"
-        class:absent={!partition}
+        class={['card', { absent: !partition }]}
         x={toPercent(X.card)}
         y={top}
         width={toPercent(X.cardEnd - X.card)}
@@ -92,7 +91,7 @@ describePicture(() => ({
         rx="4"
       />
       {#if partition}
-        {@const owner = owners[i]!}
+        {const owner = $derived(owners[i]!)}
         <text class="lane" x={toPercent((X.card + X.log) / 2)} y={top + 28} text-anchor="middle">
           P{i}
         </text>
@@ -113,8 +112,7 @@ describePicture(() => ({
           ]}
         />
         <line
-          class="owner"
-          class:halted={consumers[owner] === 'crashed'}
+          class={['owner', { halted: consumers[owner] === 'crashed' }]}
           x1={toPercent(X.cardEnd)}
           y1={top + 29}
           x2={toPercent(X.consumer)}
@@ -160,7 +158,7 @@ describePicture(() => ({
       capacity={Math.max(5, frame.state.processed.length)}
       cells={getProcessedCells(frame.state, previous.state)}
     />
-    <text class="order" class:wrong={order.isWrong} x="100%" y="306" text-anchor="end">
+    <text class={['order', { wrong: order.isWrong }]} x="100%" y="306" text-anchor="end">
       {order.text}
     </text>
   {/snippet}

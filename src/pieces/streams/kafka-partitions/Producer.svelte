@@ -28,11 +28,11 @@ const getY = (row: number) => 95 + 28 * row;
 <g class="table">
   <text x={getX(0)} y="71">key</text>
   {#each COUNTS as count, i (count)}
-    <text class:name={count === partitionCount} x={getX(i + 1)} y="71">n={count}</text>
+    <text class={{ name: count === partitionCount }} x={getX(i + 1)} y="71">n={count}</text>
   {/each}
   {#each KEYS as key, row (key)}
-    {@const y = getY(row)}
-    <g class:active={key === activeKey}>
+    {const y = $derived(getY(row))}
+    <g class={{ active: key === activeKey }}>
       {#if key === activeKey}
         <rect y={y - 13} width={toPercent(width)} height="26" rx="3" />
         <line
@@ -44,7 +44,7 @@ const getY = (row: number) => 95 + 28 * row;
       {/if}
       <text class="name" x={getX(0)} y={y + 4}>{key}</text>
       {#each COUNTS.filter((count) => count <= partitionCount) as count, i (count)}
-        <text class:name={count === partitionCount} x={getX(i + 1)} y={y + 4}>
+        <text class={{ name: count === partitionCount }} x={getX(i + 1)} y={y + 4}>
           P{getPartition(key, count)}
         </text>
       {/each}

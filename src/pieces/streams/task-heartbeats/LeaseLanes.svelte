@@ -108,8 +108,7 @@ describePicture(() => ({
 {#if now >= a.end}
   {#each OUTCOMES[a.outcome] as line, i (line)}
     <text
-      class="status"
-      class:wrong={a.outcome !== 'completed'}
+      class={['status', { wrong: a.outcome !== 'completed' }]}
       x={getX(a.end)}
       dx="9"
       y={Y.a + LANE + 15 + 15 * i}
@@ -130,7 +129,7 @@ describePicture(() => ({
   {/if}
 {/if}
 {#if b || isLeased}
-  {@const at = getExpiry(a, config.lease, now)}
+  {const at = $derived(getExpiry(a, config.lease, now))}
   <text
     class="small"
     x={getX(Math.min(at, axisEnd))}

@@ -37,7 +37,7 @@ const MENUS = {
 <Stage height={hasBackoff(frame.state) ? 298 : 292} panelWidth={350}>
   {#snippet picture()}
     {#if hasBackoff(frame.state)}
-      {@const { run } = frame.state}
+      {const { run } = $derived(frame.state)}
       <TwoLayouts>
         {#snippet children(layout)}<StateLanes {run} now={getNow()} {layout} />{/snippet}
       </TwoLayouts>

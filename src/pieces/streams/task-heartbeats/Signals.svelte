@@ -27,8 +27,7 @@ function getPath(at: number, isAccepted: boolean) {
 {#each attempt.heartbeats.filter(({ at }) => at <= now) as { at, isAccepted } (at)}
   <svg x={getX(at)} overflow="visible">
     <path
-      class:failed={!isAccepted}
-      class:result={hasResult && at === attempt.end}
+      class={{ failed: !isAccepted, result: hasResult && at === attempt.end }}
       d={getPath(at, isAccepted)}
     />
   </svg>

@@ -62,12 +62,11 @@ describePicture(() => ({
   <rect class="current" x={getX(slot)} y={TOP} width={getWidth(1)} height={BOTTOM - TOP + 45} />
 {/each}
 {#each order as index, row (index)}
-  {@const { slots, fingerprint } = hashed[index]!}
-  {@const y = TOP + (row + 0.5) * rowHeight}
+  {const { slots, fingerprint } = $derived(hashed[index]!)}
+  {const y = $derived(TOP + (row + 0.5) * rowHeight)}
   <g
     data-shared-id="key {index}"
-    class:peeled={row < peeled.length}
-    class:stuck={isStuck && row >= peeled.length}
+    class={{ peeled: row < peeled.length, stuck: isStuck && row >= peeled.length }}
   >
     {#if index === currentKey}<rect
         class="row"
@@ -82,27 +81,28 @@ describePicture(() => ({
     </text>
     <line x1={getX(slots[0]! + 0.5)} x2={getX(slots[2]! + 0.5)} y1={y} y2={y} />
     {#each slots as slot (slot)}
-      <circle class:own={peeled[row]?.slot === slot} cx={getX(slot + 0.5)} cy={y} r="4.5" />
+      <circle class={{ own: peeled[row]?.slot === slot }} cx={getX(slot + 0.5)} cy={y} r="4.5" />
     {/each}
   </g>
 {/each}
 <text class="small" y={BOTTOM + 16}>keys left<tspan class="is-wide-only">{' '}in slot</tspan></text>
 <text class="small" y={BOTTOM + 38}>value (hex)</text>
 {#each users as { length }, slot (slot)}
-  {@const x = getX(slot + 0.5)}
-  {@const isSet = assigned.includes(slot)}
+  {const x = $derived(getX(slot + 0.5))}
+  {const isSet = $derived(assigned.includes(slot))}
   <g text-anchor="middle">
-    <text class="small" class:is-wide-only={slot % SEGMENT_SIZE > 0} {x} y={TOP - 8}>{slot}</text>
-    <text class:bold={length === 1} {x} y={BOTTOM + 16}>{length}</text>
+    <text class={['small', { 'is-wide-only': slot % SEGMENT_SIZE > 0 }]} {x} y={TOP - 8}>
+      {slot}
+    </text>
+    <text class={{ bold: length === 1 }} {x} y={BOTTOM + 16}>{length}</text>
     <rect
-      class="value"
-      class:set={isSet}
+      class={['value', { set: isSet }]}
       x={getX(slot)}
       y={BOTTOM + 22}
       width={getWidth(1)}
       height="23"
     />
-    <text class:bold={isSet} {x} y={BOTTOM + 38}>{toHex(values[slot]!)}</text>
+    <text class={{ bold: isSet }} {x} y={BOTTOM + 38}>{toHex(values[slot]!)}</text>
   </g>
 {/each}
 

@@ -146,19 +146,18 @@ describePicture(() => ({
     {/each}
     {#if kicks.length === 0}
       {#each buckets as entries, bucket (bucket)}
-        {@const x = toPercent((bucket + 0.5) / BUCKETS)}
-        {@const free = BUCKET_SIZE - entries.filter(Boolean).length}
+        {const x = $derived(toPercent((bucket + 0.5) / BUCKETS))}
+        {const free = $derived(BUCKET_SIZE - entries.filter(Boolean).length)}
         <g text-anchor="middle">
           <text
-            class="small"
-            class:is-wide-only={free > 0 && !pair.includes(bucket)}
+            class={['small', { 'is-wide-only': free > 0 && !pair.includes(bucket) }]}
             {x}
             y={BOTTOM + 17}
           >
             {free > 0 ? `${free} free` : 'full'}
           </text>
           {#if pair.includes(bucket)}
-            {@const role = bucket === pair[0] ? 'first' : 'other'}
+            {const role = $derived(bucket === pair[0] ? 'first' : 'other')}
             <g class="role" data-shared-id="{role} bucket">
               <text {x} y={BOTTOM + 35}>{role}</text>
               {#if !last?.evicted}<text class="is-wide-only" {x} y={BOTTOM + 50}>bucket</text>{/if}

@@ -57,7 +57,7 @@ function getNote(i: number): string {
 <Stage height={314} panelWidth={320}>
   {#snippet picture()}
     {#each inputs as text, i (i)}
-      {@const y = 14 + 48 * i}
+      {const y = $derived(14 + 48 * i)}
       <text {y}>
         hash(“{text}”){#if flipped === null}<tspan class="small" dx="8">
             salt {text[0]}<tspan class="is-wide-only">, user {text.slice(2)}</tspan>
@@ -107,7 +107,7 @@ function getNote(i: number): string {
       left={TABLE_LEFT}
     />
     {#if isComplete}
-      {@const isTied = counts.some((count) => count < 0.2 * USERS)}
+      {const isTied = $derived(counts.some((count) => count < 0.2 * USERS))}
       <Outcome
         y={308}
         isAtRight

@@ -18,7 +18,7 @@ const getX = createXScale(0, COLUMNS);
 
 <text class="small" y={BASE - HEIGHT - 6}>Number of registers (tallest bar: {largest})</text>
 {#each counts as count, value (value)}
-  {@const height = count && Math.max(2, (HEIGHT * count) / largest)}
+  {const height = $derived(count && Math.max(2, (HEIGHT * count) / largest))}
   <rect
     data-shared-id="bar {value}"
     x={getX(value + 0.1)}

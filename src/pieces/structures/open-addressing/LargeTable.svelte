@@ -45,8 +45,7 @@ describePicture(() => ({
 <text class="small" y={y + 12}>{NAMES[strategy]}</text>
 {#if cost}
   <text
-    class="result"
-    class:winner={isWinner}
+    class={['result', { winner: isWinner }]}
     data-shared-id="{strategy} {slotsPerFree} result"
     x="100%"
     y={y + 12}
@@ -63,7 +62,7 @@ describePicture(() => ({
   preserveAspectRatio="none"
 >
   <path class="levels" d={borders.join('')} />
-  <path class="ticks" class:dense={path.length > 1000} d={ticks.slice(0, count).join('')} />
+  <path class={['ticks', { dense: path.length > 1000 }]} d={ticks.slice(0, count).join('')} />
 </svg>
 {#if cost && count === path.length}
   <circle

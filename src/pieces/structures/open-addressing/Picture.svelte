@@ -42,7 +42,7 @@ const getMeans = (state: ProbingState) =>
   {#snippet picture()}
     {#if config.isLarge}
       {#each SLOTS_PER_FREE as slotsPerFree, i (i)}
-        {@const y = 124 * i}
+        {const y = $derived(124 * i)}
         <text class="lane" y={y + 14}>1 slot in {formatInteger(slotsPerFree)} is free</text>
         {#each LARGE_STRATEGIES as strategy, row (strategy)}
           <LargeTable {strategy} {slotsPerFree} pair={pairs[i]!} y={y + 19 + 49 * row} />

@@ -85,7 +85,7 @@ describePicture(() => ({
 <text class="lane" x="100%" y={y + 14} text-anchor="end">{status}</text>
 {#each slots as entry, slot (isLive(entry) ? entry.key : -slot)}
   {#if isLive(entry)}
-    {@const height = (BAR_HEIGHT * entry.probes) / scale}
+    {const height = $derived((BAR_HEIGHT * entry.probes) / scale)}
     <g data-shared-id="{strategy} bar {entry.key}">
       <rect
         class="bar"
@@ -110,8 +110,8 @@ describePicture(() => ({
   hasHollowSlots
 />
 {#if last?.carried}
-  {@const { slot, carried } = last}
-  {@const isLabelLeft = slot >= SIZE / 2}
+  {const [slot, carried] = $derived([last.slot, last.carried])}
+  {const isLabelLeft = $derived(slot >= SIZE / 2)}
   <Cells
     title={null}
     name={operation === 'insert' ? strategy : `${strategy} lookup`}
@@ -138,8 +138,7 @@ describePicture(() => ({
 {/if}
 {#each new Set(made.map(({ slot }) => slot)) as slot (slot)}
   <rect
-    class="probed"
-    class:current={slot === last?.slot}
+    class={['probed', { current: slot === last?.slot }]}
     x={toPercent(slot / SIZE)}
     y={base + 2}
     width={toPercent(1 / SIZE)}

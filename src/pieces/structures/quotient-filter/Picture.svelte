@@ -174,7 +174,7 @@ describePicture(() => ({
     {#each BARS as { flag, y } (flag)}
       {#each slots as slot, i (i)}
         {#if slot.remainder !== null}
-          {@const isLast = !slots[(i + 1) % SIZE]![flag]}
+          {const isLast = $derived(!slots[(i + 1) % SIZE]![flag])}
           <line
             x1={getX(i + (slot[flag] ? 0 : 0.15))}
             x2={getX(i + (isLast ? 0.85 : 1))}
@@ -186,7 +186,7 @@ describePicture(() => ({
     {/each}
     {#each placed as entry, slot (slot)}
       {#if entry && !slots[slot]!.isContinuation}
-        {@const { number, slots: members } = findRun(slots, entry.quotient)!}
+        {const { number, slots: members } = $derived(findRun(slots, entry.quotient)!)}
         <text
           class="small"
           data-shared-id="run {entry.quotient}"

@@ -104,13 +104,15 @@ describePicture(() => ({
   />
 {/each}
 {#each cells as { key, level } (`${key} ${level}`)}
-  {@const next = getNext(towers, { key, level })}
+  {const next = $derived(getNext(towers, { key, level }))}
   {#if next}
-    {@const isChanged = key === unlinked?.key || next === changed || isBypass(key, next, level)}
+    {const isChanged = $derived(
+      key === unlinked?.key || next === changed || isBypass(key, next, level),
+    )}
     <!-- With an ID, a new pointer fades in only once its tower is in place. -->
     <line
       data-shared-id={isChanged ? `pointer ${key} ${level} ${next}` : undefined}
-      class:changed={isChanged}
+      class={{ changed: isChanged }}
       x1={toPercent(getX(key))}
       y1={getY(level, key)}
       x2={toPercent(getX(next) - WIDTH / 2)}
@@ -120,7 +122,7 @@ describePicture(() => ({
   {/if}
 {/each}
 {#each path.slice(1) as { key, level }, i (key)}
-  {@const [from, y] = [toPercent(getX(path[i]!.key)), getY(level)]}
+  {const [from, y] = $derived([toPercent(getX(path[i]!.key)), getY(level)])}
   <line class="path" x1={from} x2={from} y1={getY(path[i]!.level)} y2={y} />
   <line class="path" x1={from} x2={toPercent(getX(key))} y1={y} y2={y} />
 {/each}

@@ -92,7 +92,7 @@ const buttons: [string, (key: number) => void][] = $derived(
     {:else}
       <text class="lane" y="14">{NAMES[config.kind]}</text>
       {#if rotation}
-        {@const [up, down] = rotation.keys}
+        {const [up, down] = $derived(rotation.keys)}
         <text class="small" x="100%" y="14" text-anchor="end">
           rotation: {down}<tspan class="is-wide-only">{' '}moves</tspan> down,
           {up}<tspan class="is-wide-only">{' '}moves</tspan> up

@@ -57,13 +57,11 @@ describePicture(() => ({
   {/if}
 {/each}
 {#each nodes as [node] (node!.key)}
-  {@const { key, isRed } = node!}
-  {@const [x, y] = [toPercent(getX(key)), getY(key)]}
+  {const { key, isRed } = $derived(node!)}
+  {const [x, y] = $derived([toPercent(getX(key)), getY(key)])}
   <g
     data-shared-id="node {key}"
-    class:red={isRed}
-    class:black={hasColours && !isRed}
-    class:changed={changed.includes(key)}
+    class={{ red: isRed, black: hasColours && !isRed, changed: changed.includes(key) }}
   >
     {#if key === visited.at(-1)?.key}<circle class="reader" cx={x} cy={y} r="18" />{/if}
     <circle class="node" cx={x} cy={y} r="14" />

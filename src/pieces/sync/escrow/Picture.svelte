@@ -70,7 +70,7 @@ describePicture(() => ({
 <Stage height={260} isPanelBrief>
   {#snippet picture()}
     {#each shops as shop (shop)}
-      {@const isRejecting = action?.type === 'turn-away' && action.shop === shop}
+      {const isRejecting = $derived(action?.type === 'turn-away' && action.shop === shop)}
       <Shop
         {escrow}
         previous={previous.state}
@@ -79,10 +79,10 @@ describePicture(() => ({
         width={pitch - GAP}
         {isRejecting}
       />
-      {@const centre = toPercent((shop + 0.5) * pitch - GAP / 2)}
+      {const centre = $derived(toPercent((shop + 0.5) * pitch - GAP / 2))}
       <line class="link" data-shared-id="shop {shop}" x1={centre} x2={centre} y1="170" y2="180" />
       {#if shop > 0 && action?.type !== 'letter'}
-        {@const x = toPercent(shop * pitch - GAP / 2)}
+        {const x = $derived(toPercent(shop * pitch - GAP / 2))}
         <line class="partition" x1={x} x2={x} y2="180" />
       {/if}
     {/each}
@@ -110,7 +110,7 @@ describePicture(() => ({
       </text>
     {/each}
     <text class="label" y="249">Seats</text>
-    <text class="lane" class:violated={sum(sold) > seats} x="100%" y="249" text-anchor="end">
+    <text class={['lane', { violated: sum(sold) > seats }]} x="100%" y="249" text-anchor="end">
       Invariant: {sum(sold)} sold {sum(sold) > seats ? '>' : '≤'}
       {seats}
     </text>

@@ -47,12 +47,12 @@ describePicture(() => ({
 </script>
 
 <svg x={toPercent(left)} width={toPercent(width)} overflow="visible">
-  <rect class="card" class:rejecting={isRejecting} width="100%" height="170" rx="5" />
+  <rect class={['card', { rejecting: isRejecting }]} width="100%" height="170" rx="5" />
   <g transform="translate(21 20)"><Machine width={26} isHeadOnly /></g>
   <text class="lane" x="41" y="26">Shop {getName(shop)}</text>
   {#each terms as [name, value], row (name)}
-    {@const top = 42 + rowHeight * row}
-    {@const y = top + rowHeight / 2 + 5}
+    {const top = $derived(42 + rowHeight * row)}
+    {const y = $derived(top + rowHeight / 2 + 5)}
     {#if value !== previousTerms[row]?.[1]}
       <rect class="changed" x="1%" y={top} width="98%" height={rowHeight} />
     {/if}
@@ -62,8 +62,8 @@ describePicture(() => ({
       {value.replace(/^[+−]0$/, '0')}
     </text>
   {/each}
-  <rect class="total" class:rejecting={isRejecting} y="134" width="100%" height="36" rx="5" />
-  <g class="result" class:rejecting={isRejecting}>
+  <rect class={['total', { rejecting: isRejecting }]} y="134" width="100%" height="36" rx="5" />
+  <g class={['result', { rejecting: isRejecting }]}>
     <text class="lane" x="8" y="157">{isRejecting ? 'No sale' : 'May sell'}</text>
     <text class="strong" x="100%" dx="-8" y="158" text-anchor="end">{allowance}</text>
   </g>

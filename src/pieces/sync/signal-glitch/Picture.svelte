@@ -113,7 +113,7 @@ describePicture(() => ({
 
 <Stage height={320} panelWidth={330} isPanelBrief>
   {#snippet picture()}
-    <g class:series={isSeries}>
+    <g class={{ series: isSeries }}>
       <NodeLink title="Values, and what depends on each" {nodes} {links} />
     </g>
     <text class="lane" x="66%" y="15">Recomputed: {evaluations.length}</text>
@@ -131,7 +131,7 @@ describePicture(() => ({
     <text class="small" x="100%" y="279" text-anchor="end">correct value: {correct}</text>
     <rect class="well" y="286" width="100%" height="32" rx="4" />
     {#each shown as { value, isGlitch }, index (index)}
-      {@const pitch = isSeries ? 1 / 9 : 1 / 3}
+      {const pitch = $derived(isSeries ? 1 / 9 : 1 / 3)}
       <DataCell
         name="screen {index}"
         left={index * pitch}

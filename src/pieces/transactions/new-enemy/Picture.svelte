@@ -80,11 +80,12 @@ const MENUS = {
     <g class="permissions">
       <text class="lane" y="15">Permission service</text>
       {#each [1, 2] as revision (revision)}
-        {@const top = getTop(revision)}
+        {const top = $derived(getTop(revision))}
         <rect
-          class="revision"
-          class:checked={read?.revision === revision}
-          class:future={revision > now.revision}
+          class={[
+            'revision',
+            { checked: read?.revision === revision, future: revision > now.revision },
+          ]}
           x="0.3%"
           y={top}
           width="99.4%"

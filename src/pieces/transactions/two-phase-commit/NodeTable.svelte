@@ -24,11 +24,12 @@ provideFacts(() =>
   <tbody>
     {#each nodes as { name, status, detail, isFailure }, i (name)}
       <tr
-        class:changed={!isFailure &&
-          (status !== previous[i]!.status || detail !== previous[i]!.detail)}
+        class={{
+          changed: !isFailure && (status !== previous[i]!.status || detail !== previous[i]!.detail),
+        }}
       >
         <th scope="row">{name}</th>
-        <td class="status" class:failure={isFailure}>{status}</td>
+        <td class={['status', { failure: isFailure }]}>{status}</td>
         <td>{detail}</td>
       </tr>
     {/each}

@@ -11,13 +11,13 @@ const { locks }: Props = $props();
 
 <ul>
   {#each PROGRAMS as program, transaction (transaction)}
-    {@const isWaiting = listBlockers(locks, transaction).length > 0}
-    {@const current = countIssued(locks, transaction) - Number(isWaiting)}
+    {const isWaiting = $derived(listBlockers(locks, transaction).length > 0)}
+    {const current = $derived(countIssued(locks, transaction) - Number(isWaiting))}
     <li>
       <b>{getName(transaction)}</b>
       {#each [...program.map(formatRequest), 'commit'] as text, line (text)}
-        {@const isCurrent = line === current && locks.statuses[transaction] === 'open'}
-        <span class:next={isCurrent && !isWaiting} class:waiting={isCurrent && isWaiting}>
+        {const isCurrent = $derived(line === current && locks.statuses[transaction] === 'open')}
+        <span class={{ next: isCurrent && !isWaiting, waiting: isCurrent && isWaiting }}>
           {text}
         </span>
       {/each}

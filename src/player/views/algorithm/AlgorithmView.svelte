@@ -117,8 +117,7 @@ function revealStep(listing: HTMLElement): void {
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard must be able to scroll the listing) -->
 <div
-  class="algorithm"
-  class:static={isStatic}
+  class={['algorithm', { static: isStatic }]}
   role="group"
   aria-label="Algorithm"
   tabindex={isStatic ? undefined : 0}
@@ -138,11 +137,11 @@ function revealStep(listing: HTMLElement): void {
     {/if}
   </div>
   {#each isStatic ? abridge(blocks.filter(({ id }) => open.has(id))) : blocks as block (block.id)}
-    {@const isOpen = open.has(block.id)}
-    <section class:open={isOpen} data-block={block.id}>
+    {const isOpen = $derived(open.has(block.id))}
+    <section class={{ open: isOpen }} data-block={block.id}>
       {#snippet heading()}
         <strong>{block.title}</strong>
-        <span class:off={!isOpen && !block.runner && block.lines.some(({ isOff }) => isOff)}>
+        <span class={{ off: !isOpen && !block.runner && block.lines.some(({ isOff }) => isOff) }}>
           {block.runner ?? (isOpen ? '' : describeRules(block))}
         </span>
       {/snippet}

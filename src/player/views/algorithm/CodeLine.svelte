@@ -15,19 +15,17 @@ const { line, ruleName, ontoggle, onselect }: Props = $props();
 </script>
 
 <li
-  class:ran={line.hasRun}
-  class:passed={line.isPassed}
-  class:struck={line.isStruck}
-  class:missed={line.isStruck && line.value}
+  class={{
+    ran: line.hasRun,
+    passed: line.isPassed,
+    struck: line.isStruck,
+    missed: line.isStruck && line.value,
+  }}
   aria-current={line.hasRun ? 'step' : undefined}
   data-line={line.id}
   style:--depth={line.depth - 1}
 >
-  {#snippet knob()}<i
-      class="track"
-      class:off={line.isOff}
-      class:idle={line.isStruck && !line.isOff}
-    >
+  {#snippet knob()}<i class={['track', { off: line.isOff, idle: line.isStruck && !line.isOff }]}>
       <i></i>
     </i>{/snippet}
   {#if ruleName !== undefined && ontoggle}
@@ -51,7 +49,7 @@ const { line, ruleName, ontoggle, onselect }: Props = $props();
   <div>
     <code>{line.text}</code>
     {#if line.menu}
-      {@const { name, value, options } = line.menu}
+      {const { name, value, options } = $derived(line.menu)}
       {#if onselect && Object.keys(options).length > 1}
         <select
           aria-label={name}

@@ -190,8 +190,7 @@ $effect(() => onrange({ first, last }));
     <!-- The list below offers the same to keyboards. -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
     <svg
-      class="picture"
-      class:pointing={target}
+      class={['picture', { pointing: target }]}
       role="img"
       aria-label="Timeline of the messages in frames {first} to {last}"
       onclick={(event) => press(findColumn(locate(event)))}
@@ -214,7 +213,7 @@ $effect(() => onrange({ first, last }));
       </button>
     {/each}
     {#if target}
-      {@const { column, stroke } = target}
+      {const { column, stroke } = $derived(target)}
       <Pointer
         {view}
         {target}

@@ -31,7 +31,7 @@ function onkeydown(event: KeyboardEvent): void {
 
 <label>
   {#if hint !== undefined}<span class="name"><b>{label}</b> {hint}</span>{/if}
-  <span class="box" class:lines={hasLines} data-text="{text || placeholder} ">
+  <span class={['box', { lines: hasLines }]} data-text="{text || placeholder} ">
     <textarea
       class="text-field"
       rows="1"

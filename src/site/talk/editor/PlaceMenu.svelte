@@ -27,8 +27,7 @@ const shorten = (text: string): string =>
   </select>
   <button
     type="button"
-    class="button"
-    class:main={chosen !== current}
+    class={['button', { main: chosen !== current }]}
     onclick={() => editor.place(id, chosen!)}
   >
     Move there

@@ -41,8 +41,7 @@ $effect(() => dialog.showModal());
   <div>
     <button
       type="button"
-      class="button"
-      class:danger={replaces}
+      class={['button', { danger: replaces }]}
       onclick={() => onaccept(() => incoming)}
     >
       {replaces ? 'Replace my talk' : 'Open the other slides'}

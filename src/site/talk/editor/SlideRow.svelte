@@ -32,7 +32,7 @@ const kind = $derived.by(() => {
 });
 </script>
 
-<div class="row" class:cover={!section} class:expanded={isExpanded}>
+<div class={['row', { cover: !section, expanded: isExpanded }]}>
   <span class="number">{number}</span>
   <div class="headline">
     <Field
@@ -53,7 +53,7 @@ const kind = $derived.by(() => {
       />
     {/if}
   </div>
-  {#if section}<span class="kind" class:has-figure={figure}>{kind}</span>{/if}
+  {#if section}<span class={['kind', { 'has-figure': figure }]}>{kind}</span>{/if}
   <div class="buttons">
     <a class="button" href={withBase(`${TALK_PATH}#${number}`)} aria-label="Show slide {number}">
       Show
@@ -92,7 +92,7 @@ const kind = $derived.by(() => {
           </button>
           {#if figure}
             {#await fetchSimulatorScenarios() then scenarios}
-              {@const { path, label } = getRunLink(figure, scenarios)}
+              {const { path, label } = $derived(getRunLink(figure, scenarios))}
               <a class="button" href={withBase(path)}>{label}</a>
             {/await}
           {/if}

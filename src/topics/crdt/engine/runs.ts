@@ -22,7 +22,7 @@ export function applyAll(algorithm: Algorithm, doc: Doc, operations: readonly Op
   // Without tombstones, an element can be dropped that the next insertion refers to.
   const canBatch = algorithm.remove === markDeleted;
   let after = doc;
-  for (let at = 0; at < operations.length; ) {
+  for (let at = 0; at < operations.length;) {
     const first = operations[at]!;
     let end = at + 1;
     while (

@@ -50,12 +50,14 @@ describePicture(() => ({
 <Stage height={HEIGHT} overlay={presses}>
   {#snippet picture()}
     {#if card}
-      {@const layout = layOutEdits(current)}
-      {@const sent = findSentEdits(current)}
-      {@const descriptions = sent?.map(() => 'actually sends these edits') ?? [
-        card.ada.description,
-        card.ben.description,
-      ]}
+      {const layout = $derived(layOutEdits(current))}
+      {const sent = $derived(findSentEdits(current))}
+      {const descriptions = $derived(
+        sent?.map(() => 'actually sends these edits') ?? [
+          card.ada.description,
+          card.ben.description,
+        ],
+      )}
       <g class="wide">
         <svg width="57%" overflow="visible">
           <rect class="card" width="100%" height={WIDE.editsHeight} rx="4" />
@@ -94,7 +96,7 @@ describePicture(() => ({
     <g class="narrow"><Verdict name="narrow" {verdict} y={NARROW.causeY} isCompact /></g>
   {/snippet}
   {#snippet legend()}
-    <div class:unused={!card && isAsking}><ComplaintLegend isCustom={!card} /></div>
+    <div class={{ unused: !card && isAsking }}><ComplaintLegend isCustom={!card} /></div>
   {/snippet}
 </Stage>
 
@@ -110,7 +112,7 @@ describePicture(() => ({
       {#if isAsking}
         <ul aria-label="Expected merged text">
           {#each card.guessOptions as guess (guess)}
-            <li class:plain={!controller}>
+            <li class={{ plain: !controller }}>
               {#if controller}
                 <Button data-name="guess" onclick={() => submitGuess(guess)}>
                   <span>{toSingleLine(guess)}</span>

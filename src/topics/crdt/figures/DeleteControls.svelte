@@ -66,7 +66,7 @@ function openCounterexample({ guarantee, actions }: SearchSummary) {
   {/if}
   <ul class="when-set" aria-live="polite">
     {#each summaries as result (result.guarantee)}
-      <li class:bad={result.actions}>
+      <li class={{ bad: result.actions }}>
         <span>{result.description}</span>
         {#if result.actions}<Button onclick={() => openCounterexample(result)}>
             Show the run

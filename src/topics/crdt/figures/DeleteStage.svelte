@@ -60,7 +60,7 @@ provideFacts(() =>
     <h3>Rule: {RULE_NAMES[current.rule].toLowerCase()}</h3>
     <ul aria-label="Guarantees">
       {#each listGuarantees(current) as { label, holds } (label)}
-        <li class:violated={!holds} data-current={!holds || undefined}>
+        <li class={{ violated: !holds }} data-current={!holds || undefined}>
           {label} <b>{holds ? '✓ holds' : '✗ violated'}</b>
         </li>
       {/each}

@@ -54,8 +54,8 @@ const isTableWide = $derived(current.networks.length * finalDoc.length > 35);
   {#if isTableUnused}<p class="waiting by-hand">
       The texts appear once concurrent edits are merged.
     </p>{/if}
-  <div class="scroll" class:not-yet={isTableUnused}>
-    <table class:wide={isTableWide}>
+  <div class={['scroll', { 'not-yet': isTableUnused }]}>
+    <table class={{ wide: isTableWide }}>
       <thead>
         <tr>
           <th scope="col">Replica IDs</th>
@@ -66,8 +66,8 @@ const isTableWide = $derived(current.networks.length * finalDoc.length > 35);
       </thead>
       <tbody>
         {#each orders as { order, isCurrent, results } (order.join())}
-          {@const name = order.map((author) => authors[author]!.slice(0, 1)).join(' < ')}
-          <tr class:current={isCurrent} data-current={isCurrent || undefined}>
+          {const name = $derived(order.map((author) => authors[author]!.slice(0, 1)).join(' < '))}
+          <tr class={{ current: isCurrent }} data-current={isCurrent || undefined}>
             <th scope="row">
               {#if controller && !isCurrent}
                 <button
@@ -90,7 +90,7 @@ const isTableWide = $derived(current.networks.length * finalDoc.length > 35);
       </tbody>
     </table>
   </div>
-  <p class:not-yet={isTableUnused}>
+  <p class={{ 'not-yet': isTableUnused }}>
     <mark>Underlined</mark> texts separate neighbours that could have stayed together.
   </p>
 {/snippet}

@@ -67,7 +67,7 @@ function getPlace(index: number, isNarrow: boolean): { x: string; width: string;
     {#each ['wide', 'narrow'] as layout (layout)}
       <g class={layout}>
         {#each sources as source, i (i)}
-          {@const { x, width, box } = getPlace(i, layout === 'narrow')}
+          {const { x, width, box } = $derived(getPlace(i, layout === 'narrow'))}
           <svg {x} {width} overflow="visible">
             <TreePanel name="{layout} {source.algorithm.id} {i}" {source} {box} />
           </svg>

@@ -123,12 +123,11 @@ onMount(() => {
   onpagehide={() => sharing?.author != null && sharing.online && sharing.setOnline(false)}
 />
 <div
-  class="desk"
+  class={[
+    'desk',
+    { roomy: isRoomy && !isTrio, three: isTrio, 'has-lines': isRoomy, compared: isCompared },
+  ]}
   bind:this={desk}
-  class:roomy={isRoomy && !isTrio}
-  class:three={isTrio}
-  class:has-lines={isRoomy}
-  class:compared={isCompared}
 >
   <RunPicture
     {panels}

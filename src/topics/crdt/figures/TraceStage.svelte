@@ -76,7 +76,7 @@ describePicture(() => ({
       <line class="rule" x2="100%" y1={y(tick)} y2={y(tick)} />
       <text class="small" x="5" y={y(tick) + 15}>{formatInteger(tick)}</text>
     {/each}
-    {@const now = x(snapshot.editCount)}
+    {const now = $derived(x(snapshot.editCount))}
     <line class="now" x1={now} x2={now} y1={CHART_TOP} y2={CHART_BOTTOM} />
     <Axis
       scale={x}

@@ -102,7 +102,7 @@ function computeValencies(
     [...explored].map(([text, configuration]) => [text, getDecidedValues(configuration)]),
   );
   const order = [...explored.keys()].reverse();
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (const text of order) {
       const all = new Set([

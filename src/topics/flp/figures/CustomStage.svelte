@@ -95,7 +95,7 @@ function startSearch(limit: number) {
   </Button>
 {/snippet}
 
-<div class="own" class:long={isLong}>
+<div class={['own', { long: isLong }]}>
   <div class="left">
     <ProtocolEditor
       {text}

@@ -24,8 +24,7 @@ const right = $derived(`M${x} ${y - r * 1.2}L${x + r * 1.2} ${y}L${x} ${y + r * 
   <path class="half-zero" d={left} />
   <path class="half-one" d={right} />
   <path
-    class="rim"
-    class:conflict={valency === 'conflicted'}
+    class={['rim', { conflict: valency === 'conflicted' }]}
     d="M{x} {y - r * 1.2}L{x - r * 1.2} {y}L{x} {y + r * 1.2}L{x + r * 1.2} {y}Z"
   />
   {#if valency === 'conflicted'}<path
@@ -35,7 +34,7 @@ const right = $derived(`M${x} ${y - r * 1.2}L${x + r * 1.2} ${y}L${x} ${y + r * 
 {:else if valency === null}
   <circle class="unknown" cx={x} cy={y} {r} />
 {:else}
-  <circle class="blocked" class:open={valency === 'open'} cx={x} cy={y} {r} />
+  <circle class={['blocked', { open: valency === 'open' }]} cx={x} cy={y} {r} />
   {#if valency === 'open'}<text class="digit" {x} y={y + 4.3}>?</text>{:else}<path
       class="bar"
       d="M{x - r * 0.45} {y}h{r * 0.9}"

@@ -53,8 +53,8 @@ describePicture(() => ({
 <Stage height={BOTTOM + 42}>
   {#snippet picture()}
     {#each lanes as { scheduler, steps, value, wait }, i (scheduler)}
-      {@const [name, rule] = LANE_TEXTS[scheduler]}
-      {@const isInside = steps >= MIN_STEPS_FOR_INNER_LABEL}
+      {const [name, rule] = $derived(LANE_TEXTS[scheduler])}
+      {const isInside = $derived(steps >= MIN_STEPS_FOR_INNER_LABEL)}
       <svg y={i * LANE_HEIGHT} overflow="visible" data-scheduler={scheduler} data-part={scheduler}>
         <text class="lane" y="14">{name}</text>
         <text class="small" y="31">{rule}</text>
@@ -66,8 +66,7 @@ describePicture(() => ({
           <line class="rule" x1={at} x2={at} y1={BAR_TOP} y2={BAR_TOP + BAR_HEIGHT} />
         {/each}
         <rect
-          class="bar"
-          class:decided={value !== null}
+          class={['bar', { decided: value !== null }]}
           data-shared-id="bar {scheduler}"
           y={BAR_TOP}
           width={x(Math.max(1, steps))}
@@ -75,8 +74,7 @@ describePicture(() => ({
           rx="3"
         />
         <text
-          class="result"
-          class:inside={isInside}
+          class={['result', { inside: isInside }]}
           data-shared-id="result {scheduler}"
           x={x(Math.max(1, steps))}
           dx={isInside ? -8 : 8}

@@ -28,7 +28,7 @@ const view = $derived(
       </thead>
       <tbody>
         {#each view.processes as row (row.name)}
-          <tr class:changed={row.changed}>
+          <tr class={{ changed: row.changed }}>
             <th scope="row">{row.name}</th>
             {#each row.cells as cell, i (i)}<td><code>{cell}</code></td>{/each}
           </tr>

@@ -41,7 +41,7 @@ $effect(() => {
 </script>
 
 {#snippet settings()}
-  <div class="rows tiny-controls" class:only-modes={isGame}>
+  <div class={['rows tiny-controls', { 'only-modes': isGame }]}>
     <ModeSwitch />
     {#if stage.scenario.configSchema}
       <b aria-hidden="true">Protocol</b>

@@ -30,7 +30,7 @@ function* listRuns(id: string, maxLength: number): Generator<readonly FlpFrame[]
   for (const { index } of prepared) yield prepared.slice(0, index + 1);
   const draw = createDraw(id.length);
   let run = prepared.slice(0, 1);
-  for (let count = 0; count < ACTION_COUNT; ) {
+  for (let count = 0; count < ACTION_COUNT;) {
     const last = run.at(-1)!;
     const legal = flpEngine
       .enabled(last.state)

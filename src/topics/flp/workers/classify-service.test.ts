@@ -147,7 +147,7 @@ describe('the classify service', () => {
 
 /** Yields the duration of each slice, in milliseconds. */
 function* timeSlices(work: Generator): Generator<number, void, void> {
-  for (let done: boolean | undefined = false; !done; ) {
+  for (let done: boolean | undefined = false; !done;) {
     const startTime = performance.now();
     ({ done } = work.next());
     yield performance.now() - startTime;

@@ -12,14 +12,7 @@ export const INITIAL_WRITER = -1;
  * `conflict`: write-write conflict (DuckDB). `locked`: NOWAIT on a locked row.
  */
 export type AbortReason =
-  | 'newer'
-  | 'pattern'
-  | 'deadlock'
-  | 'duplicate'
-  | 'changed'
-  | 'stale'
-  | 'conflict'
-  | 'locked';
+  'newer' | 'pattern' | 'deadlock' | 'duplicate' | 'changed' | 'stale' | 'conflict' | 'locked';
 
 /** A line of a transaction, both counted from 0. */
 export interface LineId {

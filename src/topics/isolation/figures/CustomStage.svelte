@@ -161,7 +161,7 @@ const grid = $derived(createGridView(result.config, result.tiles, [], revealedCo
 
 {#if replay}<OrdersStage />{:else}
   <!-- The height is declared like a stage's, since it is reported to embedding pages. -->
-  <div class="sheet yours" class:long={isLong} style:height="330px">
+  <div class={['sheet yours', { long: isLong }]} style:height="330px">
     <div class="texts">
       {#each input.texts as text, txn (txn)}
         <div class="console by-{txn}">
@@ -181,7 +181,7 @@ const grid = $derived(createGridView(result.config, result.tiles, [], revealedCo
     </div>
     {#if error}<p class="trouble" role="alert">{error.message}</p>{/if}
     {#if controller}<RestoreButton draft={typed} subject="SQL" />{/if}
-    <div class="tiles" class:stale={isStale}>
+    <div class={['tiles', { stale: isStale }]}>
       <Stage
         height={measureGrid(grid, 'wide')}
         narrowHeight={measureGrid(grid, 'narrow')}
@@ -202,7 +202,7 @@ const grid = $derived(createGridView(result.config, result.tiles, [], revealedCo
 {/if}
 
 {#snippet panel()}
-  <div class="result" class:stale={isStale}>
+  <div class={['result', { stale: isStale }]}>
     <h3>
       {formatSystemAndLevel(
         exploration.system,

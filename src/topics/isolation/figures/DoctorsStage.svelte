@@ -25,13 +25,13 @@ const getHeader = (layout: Layout, txn: number): Box => ({
 </script>
 
 {#if isDoctorsCase(setup)}
-  {@const view = createDoctorsView(database)}
+  {const view = $derived(createDoctorsView(database))}
   <Stage height={LARGE_CARDS.wide.height} narrowHeight={LARGE_CARDS.narrow.height} {settings}>
     {#snippet picture()}
       <Layouts>
         {#snippet children(layout)}
-          {@const boxes = LARGE_CARDS[layout]}
-          {@const isWide = layout === 'wide'}
+          {const boxes = $derived(LARGE_CARDS[layout])}
+          {const isWide = $derived(layout === 'wide')}
           <Cards
             view={{ ...view, committed: { ...view.committed, title: 'On call tonight' } }}
             {boxes}
@@ -44,7 +44,7 @@ const getHeader = (layout: Layout, txn: number): Box => ({
             </svg>
           {/if}
           {#each DOCTOR_NAMES as name, txn (txn)}
-            {@const { x, y, width, height } = getHeader(layout, txn)}
+            {const { x, y, width, height } = $derived(getHeader(layout, txn))}
             {#if isWide}
               <text class="bold" x="{x + width / 2}%" y={y - 12} style:fill={getTxnInk(txn)}>
                 {name} asks to leave

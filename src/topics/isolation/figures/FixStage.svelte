@@ -41,9 +41,13 @@ const options = $derived(
       <span class="fix">
         {title}
         {#if score}<span
-            class="score"
-            class:best={listBestFixIds(current.exploration).includes(id)}
-            class:bad={score.successes < score.orders}
+            class={[
+              'score',
+              {
+                best: listBestFixIds(current.exploration).includes(id),
+                bad: score.successes < score.orders,
+              },
+            ]}
           >
             {score.successes}/{score.orders} succeed
           </span>{/if}

@@ -49,20 +49,19 @@ describePicture(() => ({
 
 {#snippet map(layout: 'wide' | 'narrow')}
   {#each HIERARCHY_EDGES as [from, to] (from + to)}
-    {@const [a, b] = [MODEL_BOXES[from]![layout], MODEL_BOXES[to]![layout]]}
-    {@const x = a.width < b.width ? a.x + a.width / 2 : b.x + b.width / 2}
+    {const [a, b] = $derived([MODEL_BOXES[from]![layout], MODEL_BOXES[to]![layout]])}
+    {const x = $derived(a.width < b.width ? a.x + a.width / 2 : b.x + b.width / 2)}
     <line class="connector" x1="{x}%" x2="{x}%" y1={a.y + BOX_HEIGHT_PX[layout]} y2={b.y} />
   {/each}
   {#each MODELS as { id, title } (id)}
-    {@const { x, y, width } = MODEL_BOXES[id]![layout]}
+    {const { x, y, width } = $derived(MODEL_BOXES[id]![layout])}
     <svg
       x="{x}%"
       {y}
       width="{width}%"
       height={BOX_HEIGHT_PX[layout]}
       overflow="visible"
-      class="model"
-      class:here={id === model}
+      class={['model', { here: id === model }]}
     >
       <rect width="100%" height={BOX_HEIGHT_PX[layout]} rx="4" />
       {#if layout === 'narrow'}
@@ -76,10 +75,9 @@ describePicture(() => ({
 {/snippet}
 
 {#snippet anomalyCard(anomaly: Anomaly, i: number)}
-  {@const isAllowed = allowed.includes(anomaly.id)}
+  {const isAllowed = $derived(allowed.includes(anomaly.id))}
   <svg
-    class="accident wide"
-    class:can={isAllowed}
+    class={['accident wide', { can: isAllowed }]}
     x="{50 + (i % 3) * 17}%"
     y={Math.floor(i / 3) * 131}
     width="16%"
@@ -96,8 +94,7 @@ describePicture(() => ({
     </text>
   </svg>
   <svg
-    class="accident narrow"
-    class:can={isAllowed}
+    class={['accident narrow', { can: isAllowed }]}
     x="{(i % 2) * 51}%"
     y={177 + Math.floor(i / 2) * 29}
     width="49%"
@@ -120,7 +117,7 @@ describePicture(() => ({
       <h3>Histories that each model allows, of {formatInteger(total)} with four transactions</h3>
       <dl>
         {#each MODELS as { id, title }, i (id)}
-          <div class:current={id === model}>
+          <div class={{ current: id === model }}>
             <dt>{title}</dt>
             <dd>{formatInteger(counts[i]!)}</dd>
           </div>
@@ -140,7 +137,7 @@ describePicture(() => ({
   </Stage>
   <div class="rules" role="group" aria-label="Axioms">
     {#each AXIOMS as axiom (axiom)}
-      {@const on = current.axioms.includes(axiom)}
+      {const on = $derived(current.axioms.includes(axiom))}
       <Button
         class="has-content"
         data-name="rule-{axiom}"

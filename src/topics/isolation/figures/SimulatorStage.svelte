@@ -50,7 +50,7 @@ function applyFix(fix: Setup['fix']): void {
 }
 </script>
 
-<div class="sql-sessions" class:covered={isEditing} inert={isEditing}>
+<div class={['sql-sessions', { covered: isEditing }]} inert={isEditing}>
   <SimulatorPicture hasVersions {grid} settings={controller && settings}>
     {#snippet panel()}
       <RunSummary hasCounts />

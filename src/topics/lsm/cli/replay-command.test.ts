@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { encodeLatin1 } from '../engine/real/testing/byte-writer.ts';
 import { generateManifest } from '../engine/real/testing/manifest-writer.ts';
@@ -92,9 +92,9 @@ describe('a directory', () => {
     expect(steps.every(({ done, total }) => done > 0 && done <= total)).toBe(true);
   });
 
-  test('of any bytes at all never throws', () => {
+  test('of any bytes at all never throws', async () => {
     const noise = fc.uint8Array({ maxLength: 300 });
-    fc.assert(
+    await fc.assert(
       fc.property(noise, noise, noise, fc.nat({ max: bytes.length }), (a, b, c, cut) => {
         replayDirectory([
           { name: 'CURRENT', bytes: a },

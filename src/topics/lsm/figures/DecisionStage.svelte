@@ -42,12 +42,11 @@ describePicture(() => ({
   parts={{ panel, panelWidth: 340, panelHeight: { narrow: 214 } }}
 >
   {#snippet levelMarks(level, { y })}
-    {@const score = view.scores[level] ?? 0}
+    {const score = $derived(view.scores[level] ?? 0)}
     <text class="score" x="-12" y={y + 44} text-anchor="end">score {score.toFixed(2)}</text>
     <rect class="well" {...BAR} y={y + 50} />
     <rect
-      class="bar"
-      class:due={level === view.level && score >= 1}
+      class={['bar', { due: level === view.level && score >= 1 }]}
       data-shared-id="score {level}"
       {...BAR}
       width={BAR.width * Math.min(1, score / 2)}
@@ -55,7 +54,7 @@ describePicture(() => ({
     />
     <path class="threshold" d="M{BAR.x + BAR.width / 2} {y + 48}v12" />
     {#if level === view.level && level > 0 && view.pointer !== null}
-      {@const isOnRight = view.pointer > 0.5}
+      {const isOnRight = $derived(view.pointer > 0.5)}
       <SharedElement name="pointer" x={toPercent(view.pointer)} y={y - 1}>
         <path class="pointer" d="M-1 0h2v7h-2zM0 0l-6-9h12z" />
         <text

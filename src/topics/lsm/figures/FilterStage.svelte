@@ -78,9 +78,9 @@ describePicture(() => ({
     <text class="key" x="0" y="18">Get({key})</text>
     <text class="small hint" x="100%" y="18" text-anchor="end">One bit array per row</text>
     {#each filterState.filters as filter, i (i)}
-      {@const y = TOP + i * STEP}
-      {@const answer = filterState.probeResults[i]}
-      {@const asked = i === filterState.probeResults.length - 1}
+      {const y = $derived(TOP + i * STEP)}
+      {const answer = $derived(filterState.probeResults[i])}
+      {const asked = $derived(i === filterState.probeResults.length - 1)}
       <text class="lane" x="-12" y={y + 10} text-anchor="end">SSTable {i + 1}</text>
       {#if filter}
         <svg
@@ -95,11 +95,9 @@ describePicture(() => ({
         </svg>
         {#if answer}
           {#each new Set(getProbeBits(key, filter)) as bit (bit)}
-            {@const full = isBitSet(filter, bit)}
+            {const full = $derived(isBitSet(filter, bit))}
             <rect
-              class="probe"
-              class:full
-              class:asked
+              class={['probe', { full, asked }]}
               x={toPercent(bit / countBits(filter))}
               width={toPercent(0.8 / countBits(filter))}
               y={y - 5}

@@ -95,12 +95,12 @@ describePicture(() => ({
 </script>
 
 {#snippet file(each: GrowthTable)}
-  {@const [x, width] = [
+  {const [x, width] = $derived([
     toPercent(each.from / keys),
     toPercent(Math.max(0.004, (each.to - each.from + 1) / keys - 0.002)),
-  ]}
+  ])}
   {#if isTombstoneOnly(each)}
-    {@const half = each === selectedFile ? 5 : 2.5}
+    {const half = $derived(each === selectedFile ? 5 : 2.5)}
     <rect
       class="deletes"
       data-shared-id="file-{each.number}"

@@ -81,8 +81,8 @@ describePicture(() => describeMap(view, extent));
 )}
   {#if probe}
     <SharedElement name="visit-{id}" x={toPercent(x)} {y} isDelayed>
-      <circle class="visit" class:found={probe.isHit} r="8" />
-      <text class="order" class:found={probe.isHit} y="4.5" text-anchor="middle">
+      <circle class={['visit', { found: probe.isHit }]} r="8" />
+      <text class={['order', { found: probe.isHit }]} y="4.5" text-anchor="middle">
         {probe.order}
       </text>
     </SharedElement>
@@ -111,8 +111,7 @@ describePicture(() => describeMap(view, extent));
     <text class="small" x="-12" y={layout.axisY + 8} text-anchor="end">Key</text>
     {#each view.ticks as tick, i (tick.at)}
       <text
-        class="small mono"
-        class:second={i === 1}
+        class={['small mono', { second: i === 1 }]}
         x={toPercent(tick.at)}
         y={layout.axisY + 8}
         text-anchor={i === 0 ? 'start' : tick.at > 0.96 ? 'end' : 'middle'}
@@ -138,14 +137,12 @@ describePicture(() => describeMap(view, extent));
       </text>
     {/if}
     {#each view.memory as lane, i (lane.name)}
-      {@const at = getRow(layout.memory!, i, view.memory.length)}
+      {const at = $derived(getRow(layout.memory!, i, view.memory.length))}
       {@render name(i === 0 ? 'Memtable' : 'Immutable', view.memory[1] ? '' : lane.note, at)}
       <rect class="well" data-shared-id={lane.name} width="100%" {...at} rx="2" />
       {#each lane.marks as { seq, at: share, deleted, touched } (seq)}
         <line
-          class="entry"
-          class:deleted
-          class:touched
+          class={['entry', { deleted, touched }]}
           data-shared-id="entry-{seq}"
           x1={toPercent(share)}
           x2={toPercent(share)}
@@ -159,9 +156,11 @@ describePicture(() => describeMap(view, extent));
     {#each files as file (file.id)}
       {#if file.height >= 11 && file.to - file.from > MIN_LABELLED_WIDTH && !isNumberCovered(file)}
         <text
-          class="number {file.tone}"
-          class:optional={!parts && !view.next}
-          class:roomy={file.to - file.from > 2 * MIN_LABELLED_WIDTH}
+          class={[
+            'number',
+            file.tone,
+            { optional: !parts && !view.next, roomy: file.to - file.from > 2 * MIN_LABELLED_WIDTH },
+          ]}
           data-shared-id="number-{file.id}"
           x={toPercent(file.from)}
           dx="5"

@@ -49,10 +49,9 @@ describePicture(() => ({
     />
   {/each}
   {#each layOutSlices(lane, state, pixelsPerByte) as slice (slice.id)}
-    {@const band = bands[slice.level]!}
+    {const band = $derived(bands[slice.level]!)}
     <rect
-      class="slice"
-      class:new={slice.isNew}
+      class={['slice', { new: slice.isNew }]}
       data-shared-id={slice.id}
       data-from={slice.sourceId}
       x={toPercent(getLeft(i) + WIDTH * (slice.x + 0.006))}

@@ -104,8 +104,8 @@ describePicture(() => describeRace(raceState, lanes));
       <text class="small" x="8" y="16">How each one works</text>
     {/if}
     {#each lanes as lane, i (lane.store)}
-      {@const y = TOP + i * STEP}
-      {@const numbers = formatCosts(raceState, lane, i)}
+      {const y = $derived(TOP + i * STEP)}
+      {const numbers = $derived(formatCosts(raceState, lane, i))}
       {#if !started}<rect
           class="choice"
           x="-112"
@@ -166,17 +166,18 @@ describePicture(() => describeRace(raceState, lanes));
         <use class="narrow" href="#{id}-{i}" {y} width="38%" height={HEIGHT} />
         {#each WIDTHS as width (width)}
           {#each COLUMNS as column (column.id)}
-            {@const isCompared = captionLanes.includes(lane) && captionMeasures.includes(column.id)}
+            {const isCompared = $derived(
+              captionLanes.includes(lane) && captionMeasures.includes(column.id),
+            )}
             {#if isCompared}
-              {@const font = NUMBER_FONTS[width]}
-              {@const size = 12 + measureText(numbers[column.id], font.size, font)}
+              {const font = $derived(NUMBER_FONTS[width])}
+              {const size = $derived(12 + measureText(numbers[column.id], font.size, font))}
               <svg class={width} x={column[width]} y={y + HEIGHT / 2} overflow="visible">
                 <rect class="highlight" x={6 - size} y="-13" width={size} height="25" rx="4" />
               </svg>
             {/if}
             <text
-              class="number {width}"
-              class:compared={isCompared}
+              class={['number', width, { compared: isCompared }]}
               x={column[width]}
               y={y + HEIGHT / 2 + 5}
               text-anchor="end"

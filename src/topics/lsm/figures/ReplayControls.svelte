@@ -129,9 +129,7 @@ function ondrop(event: DragEvent) {
 </script>
 
 <div
-  class="figure-controls"
-  class:over={isDragOver}
-  class:opened={summary}
+  class={['figure-controls', { over: isDragOver, opened: summary }]}
   role="group"
   aria-label="Open a store"
   ondragover={(e) => {

@@ -40,7 +40,7 @@ const isLegal = (action: SimAction) => stage.scenario.engine.refusalReason(state
 <KeyAxisStage isOperated maxHeight={300} panelPlace="below" isPanelBrief>
   {#snippet panel()}
     {#if state.config.keys === 1}
-      <p class="read" class:wrong={read.expected !== read.actual} data-name="read">
+      <p class={['read', { wrong: read.expected !== read.actual }]} data-name="read">
         <b>{read.name}</b>
         <span>expected: <b>{read.expected}</b></span>
         <span class="actual">actual: <b>{read.actual}</b></span>

@@ -100,7 +100,7 @@ describePicture(() => ({
       />
     {/if}
     {#each lanes as { name, tone, spans }, lane (name)}
-      {@const y = LANES.top + lane * LANES.step}
+      {const y = $derived(LANES.top + lane * LANES.step)}
       <text class="lane name" x="-8" y={y + 18} text-anchor="end">{name}</text>
       <rect class="well" width="100%" {y} height={LANES.height} />
       {#each layOutSpans(spans) as { i, from, width } (i)}
@@ -116,7 +116,7 @@ describePicture(() => ({
       {/each}
     {/each}
     {#each stall ? layOutSpans([stall]) : [] as { from, width } (state.position)}
-      {@const isRight = from > 0.7}
+      {const isRight = $derived(from > 0.7)}
       <g data-shared-id="marker {state.position}">
         <line
           class="current"
@@ -147,8 +147,7 @@ describePicture(() => ({
   {#each TICKS as at (at)}
     <line class="tick" x1={toPercent(at)} x2={toPercent(at)} y1={y} y2={y + 5} />
     <text
-      class="small"
-      class:minor={at === 0.25 || at === 0.75}
+      class={['small', { minor: at === 0.25 || at === 0.75 }]}
       x={toPercent(at)}
       y={y + 18}
       text-anchor={at === 0 ? 'start' : at === 1 ? 'end' : 'middle'}

@@ -62,11 +62,15 @@ describePicture(() => ({
   {#snippet picture()}
     {#each view.bytes as byte (byte.offset)}
       <rect
-        class="byte"
-        class:here={byte.isSelected}
-        class:mask={byte.isMask}
-        class:over={byte.field === hoveredField}
-        class:flipped={byte.flipped}
+        class={[
+          'byte',
+          {
+            here: byte.isSelected,
+            mask: byte.isMask,
+            over: byte.field === hoveredField,
+            flipped: byte.flipped,
+          },
+        ]}
         x={x(byte.offset)}
         width={toPercent(0.94 / BYTES_PER_ROW)}
         y={y(byte.offset)}
@@ -74,9 +78,7 @@ describePicture(() => ({
         rx="3"
       />
       <text
-        class="mono"
-        class:soft={!byte.isVisited}
-        class:on={byte.isSelected}
+        class={['mono', { soft: !byte.isVisited, on: byte.isSelected }]}
         x={toPercent(((byte.offset % BYTES_PER_ROW) + 0.47) / BYTES_PER_ROW)}
         y={y(byte.offset) + ROW_HEIGHT / 2 + 3}
         text-anchor="middle"
@@ -111,7 +113,7 @@ describePicture(() => ({
       </table>
     {/if}
     {#each view.verifications as { name, isValid } (name)}<p
-        class:bad={!isValid}
+        class={{ bad: !isValid }}
         data-shared-id="seal {name}"
       >
         {isValid ? '✓' : '✕'}

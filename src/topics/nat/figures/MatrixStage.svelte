@@ -98,8 +98,7 @@ describePicture(() => ({
         <text class="head column" x="2" y="4" transform="rotate(-90)">{SHORT_TITLES[kind]}</text>
       </svg>
       <text
-        class="head"
-        class:bold={i === currentRow}
+        class={['head', { bold: i === currentRow }]}
         x="-12"
         y={TOP + i * ROW_HEIGHT + 18}
         text-anchor="end"
@@ -109,11 +108,10 @@ describePicture(() => ({
     {/each}
     {#each kinds as a, row (a)}
       {#each kinds as b, column (b)}
-        {@const played = table.cells[cellKey(a, b)]}
-        {@const [x, y] = [column * cell, TOP + row * ROW_HEIGHT]}
+        {const played = $derived(table.cells[cellKey(a, b)])}
+        {const [x, y] = $derived([column * cell, TOP + row * ROW_HEIGHT])}
         <rect
-          class="cell {tone(played)}"
-          class:picked={isPicked(a, b)}
+          class={['cell', tone(played), { picked: isPicked(a, b) }]}
           x={toPercent(x)}
           width={toPercent(cell * 0.96)}
           {y}
@@ -184,7 +182,7 @@ describePicture(() => ({
   <div>
     {#each kinds as a, row (a)}
       {#each kinds as b, column (b)}
-        {@const played = table.cells[cellKey(a, b)]}
+        {const played = $derived(table.cells[cellKey(a, b)])}
         <button
           type="button"
           data-name="cell-{row}-{column}"

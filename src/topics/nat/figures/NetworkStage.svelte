@@ -118,10 +118,10 @@ const onpress = (action: TraversalAction): void => press(controller!, stage, act
   />{/snippet}
 
 {#snippet settings()}
-  {@const { config } = current}
+  {const { config } = $derived(current)}
   <NatTypes {config} sides={hasPeer ? PEER_IDS : ['a']} onchange={configure} />
   {#if config.turn}
-    {@const { createsPermission } = config.turn}
+    {const { createsPermission } = $derived(config.turn)}
     <Toggle
       isOn={createsPermission}
       ontoggle={() => configure({ ...config, turn: { createsPermission: !createsPermission } })}

@@ -62,15 +62,14 @@ describePicture(() => ({
     <Axis scale={y} ticks={2} format={(milliseconds) => `${milliseconds} ms`} />
     {#each view.dots as { by, at, latency, route, current }, i (i)}
       <circle
-        class="dot {route}"
-        class:current
+        class={['dot', route, { current }]}
         cx={x(at)}
         cy={y(latency)}
         r={current ? 7 : by === 'a' ? 5 : 4}
       />
     {/each}
     {#each SIDES as side, row (side)}
-      {@const top = BANDS + row * ROW_HEIGHT}
+      {const top = $derived(BANDS + row * ROW_HEIGHT)}
       <text class="lane" x="-12" y={top + 15} text-anchor="end">{side.toUpperCase()} sends</text>
       {#each view.periods.filter((each) => each.side === side) as { from, to, route } (from)}
         <rect
@@ -112,7 +111,7 @@ describePicture(() => ({
       <div class="presses">
         <ButtonRow columns={2}>
           {#each SIDES as side (side)}
-            {@const allowed = isUdpAllowed(here, side)}
+            {const allowed = $derived(isUdpAllowed(here, side))}
             <Button
               isPressed={!allowed}
               onclick={() => {

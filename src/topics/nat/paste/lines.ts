@@ -112,7 +112,7 @@ const CHUNK_CHARS = 10_000;
 /** Splits a line into separately parsable fields and candidates. */
 export function* splitLine(text: string): Generator<string> {
   const isJson = /^\s*\{\s*"\w+":/.test(text.slice(0, MAX_PART_CHARS));
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const end = endOfChunk(text, at);
     const chunk = text.slice(at, end);
     at = end;

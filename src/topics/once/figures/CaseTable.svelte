@@ -48,11 +48,16 @@ const SHORT_HEADINGS = { x: 'Crash', z: 'Pause', h: 'Disconnect' };
 
 <svelte:window onpointerup={() => editor && (editor.dragged = null)} />
 <div
-  class="cases {direction}"
-  class:long={lines.length > 4}
-  class:longer={lines.length > 5}
-  class:longest={lines.length > 6}
-  class:three={faults.length > 2}
+  class={[
+    'cases',
+    direction,
+    {
+      long: lines.length > 4,
+      longer: lines.length > 5,
+      longest: lines.length > 6,
+      three: faults.length > 2,
+    },
+  ]}
   style:--tracks={2 * lines.length + 1}
   style:--faults={faults.length}
 >
@@ -71,7 +76,7 @@ const SHORT_HEADINGS = { x: 'Crash', z: 'Pause', h: 'Disconnect' };
     ></i>
   {/if}
   {#each lines as line, i (`${getBaseLine(line)} ${i >= program.length}`)}
-    {@const isRelay = i >= program.length}
+    {const isRelay = $derived(i >= program.length)}
     <div
       class="line"
       style:--at={2 * i + 3}
@@ -87,18 +92,22 @@ const SHORT_HEADINGS = { x: 'Crash', z: 'Pause', h: 'Disconnect' };
     </div>
   {/each}
   {#each lines.keys() as i (i)}
-    <span class="point" class:failed={selected?.after === i} style:--at={2 * i + 2}>{i + 1}</span>
+    <span class={['point', { failed: selected?.after === i }]} style:--at={2 * i + 2}>{i + 1}</span>
   {/each}
   {#each outcomes as outcome, i (i)}
-    {@const cut = outcome.cuts[0]!}
-    {@const isShown = i < revealedCount}
-    {@const text = isShown ? nameOutcome(outcome) : '?'}
-    {@const tone =
-      !isShown || outcome.verdict === 'nothing' ? '' : isBad(outcome.verdict) ? 'bad' : 'good'}
+    {const cut = $derived(outcome.cuts[0]!)}
+    {const isShown = $derived(i < revealedCount)}
+    {const text = $derived(isShown ? nameOutcome(outcome) : '?')}
+    {const tone = $derived(
+      !isShown || outcome.verdict === 'nothing' ? '' : isBad(outcome.verdict) ? 'bad' : 'good',
+    )}
     <svelte:element
       this={onrun ? 'button' : 'div'}
-      class="case {tone}"
-      class:selected={selected?.after === cut.after && selected.fault === cut.fault}
+      class={[
+        'case',
+        tone,
+        { selected: selected?.after === cut.after && selected.fault === cut.fault },
+      ]}
       data-name="case-{cut.after + 1}{cut.fault}"
       style:--at={2 * cut.after + 2}
       style:--lane={faults.indexOf(cut.fault) + 3}

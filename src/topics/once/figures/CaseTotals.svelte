@@ -26,10 +26,10 @@ const groups: readonly (readonly [name: string, text: string, verdicts: readonly
 <h3>All {outcomes.length} failure cases</h3>
 <dl>
   {#each groups as [name, text, verdicts] (name)}
-    {@const count = outcomes.filter(({ verdict }) => verdicts.includes(verdict)).length}
+    {const count = $derived(outcomes.filter(({ verdict }) => verdicts.includes(verdict)).length)}
     {#if count > 0 || name !== 'nothing'}
       <dt>{text}</dt>
-      <dd class:wrong={count > 0 && verdicts.some(isBad)} data-total={name}>{count}</dd>
+      <dd class={{ wrong: count > 0 && verdicts.some(isBad) }} data-total={name}>{count}</dd>
     {/if}
   {/each}
 </dl>

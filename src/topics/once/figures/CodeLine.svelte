@@ -20,9 +20,7 @@ const isSelected = $derived(editor?.selectedLine === index);
 {#if editor}
   <button
     type="button"
-    class="code has-content"
-    class:current={isCurrent}
-    class:awaited={editor.pending && !isSelected}
+    class={['code has-content', { current: isCurrent, awaited: editor.pending && !isSelected }]}
     data-name="line-{name}"
     aria-label="Line {index + 1}: {text}"
     aria-pressed={isSelected}
@@ -34,7 +32,7 @@ const isSelected = $derived(editor?.selectedLine === index);
     <span>{@render code()}</span>
   </button>
 {:else}
-  <div class="code" class:current={isCurrent}><span>{@render code()}</span></div>
+  <div class={['code', { current: isCurrent }]}><span>{@render code()}</span></div>
 {/if}
 
 <style>

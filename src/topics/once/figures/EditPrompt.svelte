@@ -6,7 +6,7 @@ import type { LineEditor } from './line-editor.svelte.ts';
 const { editor }: { editor: LineEditor } = $props();
 </script>
 
-<div class:shown={editor.prompt}>
+<div class={{ shown: editor.prompt }}>
   <b role="status">{editor.prompt}</b>
   {#if editor.prompt}
     <Button onclick={() => (editor.pending = null)}>Cancel</Button>

@@ -26,8 +26,8 @@ const act = (action: Tool['action'] | 'concede') =>
   <CaseTable subject={game.subject} editor={controller && editor} />
 </div>
 <div class="tools">
-  <div class:covered={editor.prompt}><MoveButtons {moves} act={controller && act} /></div>
-  <div class:shown={editor.prompt}>
+  <div class={{ covered: editor.prompt }}><MoveButtons {moves} act={controller && act} /></div>
+  <div class={{ shown: editor.prompt }}>
     <b role="status">
       {#if editor.prompt}<span aria-hidden="true">↑&nbsp;</span>{editor.prompt}{/if}
     </b>

@@ -39,10 +39,10 @@ describePicture(() => ({
 </script>
 
 <div
-  class="board"
-  class:alone={isNormalRun}
-  class:growing={!config.plannedCuts}
-  class:about-run={isAboutRun || isNormalRun}
+  class={[
+    'board',
+    { alone: isNormalRun, growing: !config.plannedCuts, 'about-run': isAboutRun || isNormalRun },
+  ]}
 >
   <div class="run">
     <Stage {height} {panel} {legend} panelPlace="below" isPanelBrief>

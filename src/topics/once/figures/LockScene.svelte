@@ -50,19 +50,20 @@ describePicture(() => ({
   <text class="label soft">the {nouns[0]}</text>
 </SharedElement>
 {#each [...lostNames, ...lock.content] as name, i (name)}
-  {@const isLost = lostNames.includes(name)}
+  {const isLost = $derived(lostNames.includes(name))}
   <SharedElement name="addition {name}" x="50%" y={91 + 27 * i} from="copy {name}">
-    <text class="label addition" class:lost={isLost}>{nouns[1]} by {name}</text>
+    <text class={['label addition', { lost: isLost }]}>{nouns[1]} by {name}</text>
   </SharedElement>
 {/each}
 <text class="label note" x="50%" y="159">{note}</text>
 
 {#each lock.workers as { token, copy }, worker (worker)}
-  {@const name = WORKER_NAMES[worker]}
-  {@const isActing = event?.worker === worker}
-  {@const isAsleep =
-    event !== undefined && !isActing && lock.holder !== worker && (token !== null || copy !== null)}
-  {@const isRefused = isActing && event?.kind === 'refused'}
+  {const name = $derived(WORKER_NAMES[worker])}
+  {const isActing = $derived(event?.worker === worker)}
+  {const isAsleep = $derived(
+    event !== undefined && !isActing && lock.holder !== worker && (token !== null || copy !== null),
+  )}
+  {const isRefused = $derived(isActing && event?.kind === 'refused')}
   <SharedElement name="worker {name}" x={getX(worker, WORKER_X)} y={86}>
     <Machine width={52} isSilent={isAsleep} gaze={[worker ? -1 : 1, 0]}>
       <text class="token" y="10">{hasTokens ? token : ''}</text>

@@ -54,7 +54,7 @@ function watch({ order }: OrderOutcome) {
     <LockScene lock={board.lock} event={frame.events.at(-1)} />
     <OrderStrip {board} y={168} />
     {#each outcomes as { order, verdict }, i (order)}
-      {@const { tone, mark } = VERDICTS[verdict]}
+      {const { tone, mark } = $derived(VERDICTS[verdict])}
       <svg x={getLeft(i)} y={getTop(i)} width={toPercent(1 / columns)} overflow="visible">
         <svg x="5%" width="90%" overflow="visible">
           {#if board.showsTiles}
@@ -97,7 +97,7 @@ function watch({ order }: OrderOutcome) {
   {#snippet legend()}
     <Legend>
       {#each ['lost', 'refused', 'saved'] as const as verdict (verdict)}
-        {@const { text, mark } = VERDICTS[verdict]}
+        {const { text, mark } = $derived(VERDICTS[verdict])}
         <LegendItem
           meaning={board.showsTiles ? `${text}: ${countVerdict(outcomes, verdict)}` : text}
           width={10}

@@ -10,8 +10,8 @@ const { lock, order, prefix } = $derived(board);
 </script>
 
 {#each [...order] as digit, i (i)}
-  {@const worker = Number(digit) - 1}
-  {@const line = getNextLine(lock.config, order.slice(0, i), worker)}
+  {const worker = $derived(Number(digit) - 1)}
+  {const line = $derived(getNextLine(lock.config, order.slice(0, i), worker))}
   <svg
     x={toPercent((i + 0.03) / order.length)}
     {y}
@@ -19,7 +19,7 @@ const { lock, order, prefix } = $derived(board);
     overflow="visible"
     class={WORKER_NAMES[worker]}
   >
-    <rect class:well={i >= prefix.length} width="100%" height="22" rx="4" />
+    <rect class={{ well: i >= prefix.length }} width="100%" height="22" rx="4" />
     {#if i < prefix.length}<text x="50%" y="15.5">
         <tspan>{WORKER_NAMES[worker]}&nbsp;</tspan>{line === 'take' ? 'lock' : line}
       </text>{/if}

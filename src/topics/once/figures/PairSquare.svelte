@@ -33,14 +33,14 @@ describePicture(() => ({
 <text class="axis" x={getX(side / 2)} y="14" text-anchor="middle">Crash point of attempt 1</text>
 <text class="axis" y={TOP - 6}>Attempt 2</text>
 {#each lines.keys() as i (i)}
-  {@const centre = (i + 0.5) * subject.faults.length}
+  {const centre = $derived((i + 0.5) * subject.faults.length)}
   <text class="axis" x={getX(centre)} y={TOP - 6} text-anchor="middle">{i + 1}</text>
   <text class="axis" x={toPercent(LEFT / 2)} y={TOP + centre * pitch} dy="0.35em">{i + 1}</text>
 {/each}
 {#each outcomes as { verdict, handler }, i (i)}
-  {@const [column, row] = [Math.floor(i / side), i % side]}
-  {@const inset = pitch < MIN_NUMBER_PITCH && !isBad(verdict) ? 0.3 : 0.04}
-  <g class:bad={isBad(verdict)}>
+  {const [column, row] = $derived([Math.floor(i / side), i % side])}
+  {const inset = $derived(pitch < MIN_NUMBER_PITCH && !isBad(verdict) ? 0.3 : 0.04)}
+  <g class={{ bad: isBad(verdict) }}>
     <rect
       x={getX(column + inset)}
       y={TOP + (row + inset) * pitch}

@@ -16,10 +16,10 @@ const { view, height, isLive, showsPoints = true }: Props = $props();
 const { lanes } = $derived(view);
 </script>
 
-<g class="diagram" class:dense={getPitch(view, height) < 21} class:crowded={lanes.length > 4}>
+<g class={['diagram', { dense: getPitch(view, height) < 21, crowded: lanes.length > 4 }]}>
   {#each lanes as { id, name, count, isWrong }, i (id)}
-    {@const centre = toPercent((i + 0.5) / lanes.length)}
-    <g class="party" class:wrong={isWrong} data-lane={id}>
+    {const centre = $derived(toPercent((i + 0.5) / lanes.length))}
+    <g class={['party', { wrong: isWrong }]} data-lane={id}>
       <rect
         x={toPercent((i + 0.015) / lanes.length)}
         y="1"

@@ -80,7 +80,7 @@ function choose(attempt: number, value: string) {
   </Toggle>
   <h3>Fixes</h3>
   {#each FIXES as fix (fix)}
-    {@const [name, detail] = FIX_TEXTS[fix]}
+    {const [name, detail] = $derived(FIX_TEXTS[fix])}
     <Toggle
       isOptional
       isOn={hasFix(subject, fix)}

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { loadRecording } from '#core/testing/recorded.ts';
 import { createDraw } from './chance.ts';
@@ -139,7 +139,7 @@ const policy = fc.record(
   { requiredKeys: [] },
 );
 
-test('under any policy each request ends once, and a worker runs one try at a time', () => {
+test('under any policy each request ends once, and a worker runs one try at a time', async () => {
   const property = fc.property(policy, fc.integer(), (changes, seed) => {
     const base: Settings = {
       ...SMALL_SERVER,
@@ -169,5 +169,5 @@ test('under any policy each request ends once, and a worker runs one try at a ti
     }
     return true;
   });
-  fc.assert(property, { numRuns: 300, seed: 1 });
+  await fc.assert(property, { numRuns: 300, seed: 1 });
 });

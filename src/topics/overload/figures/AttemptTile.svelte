@@ -25,7 +25,7 @@ const getBox = (side: number) => ({
 });
 </script>
 
-<g class="attempt" class:retry={isRetry} class:abandoned={isAbandoned} class:running={isRunning}>
+<g class={['attempt', { retry: isRetry, abandoned: isAbandoned, running: isRunning }]}>
   {#if isFollowed}<rect class="ring" {...getBox(size + 8)} />{/if}
   <rect class="face" {...getBox(size)} />
 </g>

@@ -47,14 +47,14 @@ describePicture(() => ({
   {#snippet picture()}
     <ServerLane {trace} {now} title="Server: 1 s per request" followed={FOLLOWED} />
     {#each ['Your first attempt', 'Your retry'] as name, number (number)}
-      {@const attempt = request.attempts[number]}
+      {const attempt = $derived(request.attempts[number])}
       <g transform="translate(0 {ROWS.top + number * ROWS.pitch})">
         <text class="name" y="-6">{name}</text>
         <rect class="well" width="100%" height={ROWS.height} rx="3" />
         {#if attempt && attempt.sentAt <= now}
-          {@const { sentAt, abandonedAt, startedAt, leftAt } = attempt}
-          {@const waitEnd = Math.min(abandonedAt, leftAt)}
-          <rect class="waiting" class:retry={number > 0} {...getSpan(sentAt, waitEnd)} />
+          {const { sentAt, abandonedAt, startedAt, leftAt } = $derived(attempt)}
+          {const waitEnd = $derived(Math.min(abandonedAt, leftAt))}
+          <rect class={['waiting', { retry: number > 0 }]} {...getSpan(sentAt, waitEnd)} />
           {#if Math.min(waitEnd, getTime()) - sentAt > MIN_LABELLED_MS}
             <text class="inside" x={toPercent(toFraction(sentAt))} dx="6" y="17">you wait</text>
           {/if}

@@ -17,13 +17,11 @@ const width = $derived(toPercent(0.88 / count));
 </script>
 
 {#each cohorts.slice(0, count) as { arrived, answered }, i (i)}
-  {@const x = toPercent(i / count)}
-  {@const share = arrived === 0 ? 0 : answered / arrived}
+  {const x = $derived(toPercent(i / count))}
+  {const share = $derived(arrived === 0 ? 0 : answered / arrived)}
   {#if answered < arrived}
     <rect
-      class="unanswered"
-      class:overdue={i < overdueCount}
-      class:thin={count > 30}
+      class={['unanswered', { overdue: i < overdueCount, thin: count > 30 }]}
       {x}
       {y}
       {width}

@@ -95,25 +95,27 @@ describePicture(() => ({
         {formatShare(sample.copyShare)} in total
       </text>
       {#each samples.slice(1) as { recentCopyShare }, second (second)}
-        {@const column = {
+        {const column = $derived({
           x: toPercent((second + 0.06) / (samples.length - 1)),
           width: toPercent(0.88 / (samples.length - 1)),
-        }}
-        {@const height = second < position ? Math.max(1, COPIES.height * recentCopyShare) : 0}
+        })}
+        {const height = $derived(
+          second < position ? Math.max(1, COPIES.height * recentCopyShare) : 0,
+        )}
         <rect class="well" {...column} {...COPIES} />
         <rect class="copies" {...column} y={COPIES.y + COPIES.height - height} {height} />
       {/each}
       {#each ROWS as [row, name], i (row)}
-        <text class:heading={row === 'hedged'} y={TABLE.y + (i + 1) * TABLE.pitch}>
+        <text class={{ heading: row === 'hedged' }} y={TABLE.y + (i + 1) * TABLE.pitch}>
           {name}
         </text>
       {/each}
       {#each COLUMNS as [statistic, heading], column (statistic)}
-        {@const x = toPercent(0.54 + 0.23 * column)}
+        {const x = $derived(toPercent(0.54 + 0.23 * column))}
         <text class="soft" {x} y={TABLE.y} text-anchor="end">{heading}</text>
         {#each ROWS as [row], i (row)}
           <text
-            class:heading={row === 'hedged'}
+            class={{ heading: row === 'hedged' }}
             {x}
             y={TABLE.y + (i + 1) * TABLE.pitch}
             text-anchor="end"

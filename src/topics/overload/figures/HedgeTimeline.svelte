@@ -70,11 +70,11 @@ describePicture(() => ({
         <rect class="well" width="100%" height={REQUESTS.height} rx="3" />
         <rect class="wait" {...getSpan(at, endedAt)} height={REQUESTS.height} />
         {#if attempts[1] && attempts[1].sentAt <= now}
-          {@const x = scale(attempts[1].sentAt)}
+          {const x = $derived(scale(attempts[1].sentAt))}
           <line class="timer" x1={x} x2={x} y2={REQUESTS.height} />
         {/if}
         {#if endedAt <= now}
-          {@const isInside = endedAt - at > MIN_SHARE.word * until}
+          {const isInside = $derived(endedAt - at > MIN_SHARE.word * until)}
           <text
             class="latency"
             x={scale(endedAt)}
@@ -93,9 +93,9 @@ describePicture(() => ({
         <text class="lane" x="-8" y="18" text-anchor="end">Server {server + 1}</text>
         <rect class="well" width="100%" height={SERVERS.height} rx="3" />
         {#each trace.attempts.filter((each) => each.server === server && each.startedAt <= now) as attempt (attempt)}
-          {@const { startedAt, leftAt, abandonedAt } = attempt}
-          {@const usefulUntil = Math.max(startedAt, Math.min(abandonedAt, leftAt))}
-          {@const shownUntil = Math.min(leftAt, now)}
+          {const { startedAt, leftAt, abandonedAt } = $derived(attempt)}
+          {const usefulUntil = $derived(Math.max(startedAt, Math.min(abandonedAt, leftAt)))}
+          {const shownUntil = $derived(Math.min(leftAt, now))}
           <rect
             class={attempt.number > 0 ? 'hedged' : 'first'}
             {...getSpan(startedAt, usefulUntil)}
@@ -109,8 +109,7 @@ describePicture(() => ({
           {/if}
           {#if shownUntil - startedAt > MIN_SHARE.letter * until}
             <text
-              class="latency"
-              class:inside={usefulUntil > startedAt}
+              class={['latency', { inside: usefulUntil > startedAt }]}
               x={scale(startedAt)}
               dx="3"
               y="18"

@@ -55,8 +55,8 @@ describePicture(() => ({
       new requests, as a share of capacity
     </text>
     {#each segments as { from, to }, i (i)}
-      {@const isDown = to.load < from.load}
-      <g class:down={isDown} data-shared-id="segment {i}" data-motion-phase="2">
+      {const isDown = $derived(to.load < from.load)}
+      <g class={{ down: isDown }} data-shared-id="segment {i}" data-motion-phase="2">
         <line class="way" x1={toX(from.load)} y1={toY(from)} x2={toX(to.load)} y2={toY(to)} />
         {#if from.share === to.share && Math.abs(to.load - from.load) >= 20}
           <svg x={toX((from.load + to.load) / 2)} y={toY(to)} overflow="visible">
@@ -67,7 +67,7 @@ describePicture(() => ({
     {/each}
     {#each points as point, i (i)}
       <circle
-        class:stuck={point.share < 1}
+        class={{ stuck: point.share < 1 }}
         cx={toX(point.load)}
         cy={toY(point)}
         r="6"

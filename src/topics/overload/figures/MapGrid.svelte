@@ -104,17 +104,17 @@ describePicture(() => ({
       </text>
     {/each}
     {#each tiles as { row, column } (`${row} ${column}`)}
-      {@const box = {
+      {const box = $derived({
         x: toPercent(getLeft(column)),
         y: getTop(row),
         width: toPercent(GRID.width),
         height: GRID.height,
         rx: 3,
-      }}
-      {@const isUp = policy && isRecovering(policy, row, column)}
-      <g class="face" class:shown={!policy}><rect class="well" {...box} /></g>
-      <g class="face" class:shown={isUp === false}><rect class="stuck" {...box} /></g>
-      <g class="face" class:shown={isUp}>
+      })}
+      {const isUp = $derived(policy && isRecovering(policy, row, column))}
+      <g class={['face', { shown: !policy }]}><rect class="well" {...box} /></g>
+      <g class={['face', { shown: isUp === false }]}><rect class="stuck" {...box} /></g>
+      <g class={['face', { shown: isUp }]}>
         <rect class="side" {...box} y={box.y + 2.5} />
         <rect class="top" {...box} />
         {#if isUp && !isRecovering('three-retries', row, column)}<circle
@@ -125,7 +125,10 @@ describePicture(() => ({
       </g>
     {/each}
     {#each showsLaws ? laws : [] as segment, i (i)}
-      <line class="halo" {...segment} /><line class="law" class:threshold={i === 0} {...segment} />
+      <line class="halo" {...segment} /><line
+        class={['law', { threshold: i === 0 }]}
+        {...segment}
+      />
     {/each}
     {#if controller && policy}
       <text class="small wide" x={toPercent(GRID.left)} y={BOTTOM_PX + 31}>

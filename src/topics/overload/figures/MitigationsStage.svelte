@@ -62,14 +62,13 @@ describePicture(() => ({
       />
     {/each}
     {#each rows as row, i (row.cure)}
-      {@const [recovery, loss] = describeOutcome(row)}
-      {@const drawnCount = Math.ceil(COLUMNS * (i === rows.length - 1 ? progress : 1))}
+      {const [recovery, loss] = $derived(describeOutcome(row))}
+      {const drawnCount = $derived(Math.ceil(COLUMNS * (i === rows.length - 1 ? progress : 1)))}
       <g transform="translate(0 {ROW.top + (i === 0 ? 0 : i + scroll) * ROW.pitch})">
         <text class="name" y="16">{MITIGATIONS[row.cure].label}</text>
         {#if drawnCount === COLUMNS}
           <text
-            class="outcome"
-            class:stuck={row.recoveryTime === null}
+            class={['outcome', { stuck: row.recoveryTime === null }]}
             x="100%"
             y="16"
             text-anchor="end"

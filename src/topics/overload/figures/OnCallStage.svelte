@@ -59,7 +59,7 @@ function getNote(lever: LeverId): string {
 <div class="levers">
   <ButtonRow columns={5}>
     {#each LEVER_IDS as lever (lever)}
-      {@const note = getNote(lever)}
+      {const note = $derived(getNote(lever))}
       <Button
         isRefused={note === 'locked'}
         isPressed={game.plan.includes(lever)}

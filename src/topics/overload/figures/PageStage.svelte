@@ -71,9 +71,9 @@ describePicture(() => ({
     </text>
     <rect class="well" {...CALLS} width="100%" rx="5" />
     {#each firstCalls as time, call (call)}
-      {@const y = CALLS.y + 6 + ((CALLS.height - 12) * (call + 0.5)) / config.calls}
-      {@const x = scale(Math.min(time, getTime()))}
-      {@const isSlow = Math.min(time, getTime()) >= callSummary.p99}
+      {const y = $derived(CALLS.y + 6 + ((CALLS.height - 12) * (call + 0.5)) / config.calls)}
+      {const x = $derived(scale(Math.min(time, getTime())))}
+      {const isSlow = $derived(Math.min(time, getTime()) >= callSummary.p99)}
       {#if getTime() === 0}
         <circle
           class="call"
@@ -84,9 +84,7 @@ describePicture(() => ({
       {:else}
         {#if isSlow}<line class="trail" x2={x} y1={y} y2={y} />{/if}
         <circle
-          class="call"
-          class:returned={time <= getTime()}
-          class:slow={isSlow}
+          class={['call', { returned: time <= getTime(), slow: isSlow }]}
           cx={x}
           cy={y}
           r={isSlow ? 6 : 3}
@@ -95,8 +93,7 @@ describePicture(() => ({
     {/each}
     {#each bins as height, bin (bin)}
       <rect
-        class="pages"
-        class:slow={bin >= FAST_BINS}
+        class={['pages', { slow: bin >= FAST_BINS }]}
         x={toPercent(bin / BIN_COUNT)}
         y={PAGES.y + PAGES.height - height}
         width={toPercent(0.9 / BIN_COUNT)}

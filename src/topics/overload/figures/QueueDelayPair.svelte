@@ -13,7 +13,7 @@ const { label } = $derived(QUEUE_POLICIES[frame.state.config.policy]);
 
 <ServerPair state={frame.state} titles={['FIFO', `${label}, target ${DELAY_TARGET.target} ms`]}>
   {#snippet note(trace, now)}
-    {@const [oldest] = getContents(trace, now).queued}
+    {const [oldest] = $derived(getContents(trace, now).queued)}
     <text class="small" x="100%" dx="-8" text-anchor="end">
       {#if isOverloaded(trace, now)}
         <tspan class="overloaded">overloaded,</tspan> <tspan class="wide">queue</tspan>

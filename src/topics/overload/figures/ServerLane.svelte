@@ -60,7 +60,7 @@ describePicture(() => ({
   {#if hasCard}<rect class="card" width="100%" height="76" rx="4" />{/if}
   <text class="title" x="10" y="18">{title}</text>
   <svg x="100%" overflow="visible">
-    <text class="small" class:down={isDown} x="-8" y="18" text-anchor="end">
+    <text class={['small', { down: isDown }]} x="-8" y="18" text-anchor="end">
       {isDown ? 'stalled' : formatCount(workers, 'worker')}
     </text>
     <text class="small" x={getQueueX(0) + 11} y="68" text-anchor="end">
@@ -75,7 +75,7 @@ describePicture(() => ({
       <circle class="slot from-{getLayout(i)}" cx={getQueueX(i)} cy={QUEUE.y} r="2" />
     {/each}
     {#each tiles as { attempt, x, y: top, layout } (attempt)}
-      {@const isRunning = attempt.startedAt <= now}
+      {const isRunning = $derived(attempt.startedAt <= now)}
       <g class="from-{layout}">
         <SharedElement name={getId(attempt)} {x} y={top}>
           <AttemptTile

@@ -27,7 +27,7 @@ const LANES = [
 <Stage height={360} {...parts}>
   {#snippet picture()}
     {#each LANES as lane, i (lane)}
-      {@const trace = state.traces[i]!}
+      {const trace = $derived(state.traces[i]!)}
       <ChartedServer
         {...lane}
         {trace}

@@ -89,7 +89,7 @@ describePicture(() => describeLog(view));
 </script>
 
 {#snippet entry(value: Command, known: boolean)}
-  <svg class="entry" class:known x="-50%" y="-13" width="100%" height="26" overflow="visible">
+  <svg class={['entry', { known }]} x="-50%" y="-13" width="100%" height="26" overflow="visible">
     <rect x="6%" width="88%" height="24" rx="4" />
     <text x="50%" y="17" text-anchor="middle">{formatCommand(value)}</text>
   </svg>
@@ -121,8 +121,7 @@ describePicture(() => describeLog(view));
     </text>
     {#each view.rows as { member, name, isUp, isLeader, appliedCount, cells } (member)}
       <text
-        class="lane"
-        class:picked={controller?.selection.member === member}
+        class={['lane', { picked: controller?.selection.member === member }]}
         x="-54"
         y={getRowY(member) + 19}
         text-anchor="end"
@@ -144,12 +143,17 @@ describePicture(() => describeLog(view));
       </svg>
       {#each cells as { slot, isGap, isChosen } (slot)}
         <rect
-          class="cell"
-          class:gap={isGap}
-          class:chosen={isChosen}
-          class:useful={hintTarget?.kind === 'cell' &&
-            hintTarget.member === member &&
-            hintTarget.slot === slot}
+          class={[
+            'cell',
+            {
+              gap: isGap,
+              chosen: isChosen,
+              useful:
+                hintTarget?.kind === 'cell' &&
+                hintTarget.member === member &&
+                hintTarget.slot === slot,
+            },
+          ]}
           data-shared-id="cell {member} {slot}"
           data-part="{name} slot {slot + 1}"
           data-part-of="slot {slot + 1}"
@@ -217,10 +221,11 @@ describePicture(() => describeLog(view));
     </text>
     {#each view.columns as { slot, plan, label, shortLabel, status } (slot)}
       <text
-        class="small plan"
+        class={[
+          'small plan',
+          { gap: status === 'gap', todo: plan && !['known', 'sent', 'free'].includes(plan.label) },
+        ]}
         data-part-of="slot {slot + 1}"
-        class:gap={status === 'gap'}
-        class:todo={plan && !['known', 'sent', 'free'].includes(plan.label)}
         x={centre(slot)}
         y={footerY + 14}
         text-anchor="middle"

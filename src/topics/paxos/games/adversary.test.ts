@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { assertWon, getGameStatus } from '#core/challenge.ts';
 import { encodeRun, openLink } from '#core/link.ts';
@@ -70,8 +70,8 @@ describe.each(adversaryChallenges.map((game) => [game.id, game] as const))('%s',
     expect(() => assertWon(game, timeline.branches.at(-1)!.frames)).not.toThrow();
   });
 
-  test('solutions from random states win, and never below par', () => {
-    fc.assert(
+  test('solutions from random states win, and never below par', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat({ max: 1000 }), { maxLength: 14 }), (draws) => {
         const actions: AdversaryAction[] = [];
         let state: AdversaryState = playActions(game, [])[0]!.state;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { assertWon, getGameStatus, getMoveRefusal, isReplying } from '#core/challenge.ts';
 import { encodeRun, openLink } from '#core/link.ts';
@@ -58,7 +58,7 @@ describe.each(oneRuleGames.map((game) => [game.id, game] as const))('%s', (_, ga
   test('solutions from random states win, and never below par', async () => {
     const solve = await game.loadSolver();
     const solveFrom = (state: GameState) => runToEnd(solve(state));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat({ max: 1000 }), { maxLength: 12 }), (draws) => {
         const actions = playRandomly(game, draws);
         const frames = playActions(game, actions);

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { getGameStatus, getMoveRefusal } from '#core/challenge.ts';
 import { changeConfig } from '#core/configure.ts';
@@ -136,7 +136,7 @@ test('with its rule, the late accept message of level 4 is delivered and rejecte
 test.each([
   ['level 1', levelChallenges.normalRun, GREEN_CHOSEN],
   ['level 8', levelChallenges.duel, THREE_BLOCKED],
-])('the bound of the search for %s never overestimates', (_, game, goal) => {
+])('the bound of the search for %s never overestimates', async (_, game, goal) => {
   // That follows if it is 0 at the goal, and no move lowers it by more than 1.
   let wins = 0;
   const walk = (draws: readonly number[]) => {
@@ -158,7 +158,7 @@ test.each([
       state = choices[(draw >> 2) % choices.length]!;
     }
   };
-  fc.assert(fc.property(fc.array(fc.nat(999), { minLength: 30, maxLength: 30 }), walk), {
+  await fc.assert(fc.property(fc.array(fc.nat(999), { minLength: 30, maxLength: 30 }), walk), {
     seed: SEED,
     numRuns: scaleRuns(60),
   });

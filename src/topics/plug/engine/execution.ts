@@ -71,7 +71,7 @@ function truncate(draft: Draft, inode: number, length: number): void {
 /** Issues one operation for each page, or for a whole extension if that is atomic. */
 function write(draft: Draft, inode: number, pages: string, start: number): void {
   const { length } = getContent(draft.memory, inode);
-  for (let i = 0; i < pages.length; ) {
+  for (let i = 0; i < pages.length;) {
     const isExtending = start + i >= length;
     const takesRest = isExtending && draft.fileSystem.extendsAtomically;
     const part = pages.slice(i, takesRest ? undefined : i + 1);

@@ -22,14 +22,16 @@ const BOTTOM = getY('database') + LANE.height;
 {/each}
 <text class="small" x="-8" y="15" text-anchor="end">time →</text>
 {#each calls as [kind, file], i (`${i} ${kind} ${file}`)}
-  {@const id = `call ${i} ${kind} ${file}`}
-  {@const op = execution.ops.find(({ call }) => call === i)}
+  {const id = $derived(`call ${i} ${kind} ${file}`)}
+  {const op = $derived(execution.ops.find(({ call }) => call === i))}
   {#if op}
-    {@const y = getY(file) + (op.durableAfter < callCount ? 2 : -LANE.height + 2)}
+    {const y = $derived(getY(file) + (op.durableAfter < callCount ? 2 : -LANE.height + 2))}
     <rect
-      class="change {kind}"
-      class:durable={kind === 'write' && op.durableAfter < callCount}
-      class:ahead={i >= callCount}
+      class={[
+        'change',
+        kind,
+        { durable: kind === 'write' && op.durableAfter < callCount, ahead: i >= callCount },
+      ]}
       data-shared-id={id}
       x={getX(i + 0.08)}
       {y}
@@ -39,7 +41,7 @@ const BOTTOM = getY('database') + LANE.height;
     />
   {:else if kind === 'ack'}
     <svg x={getX(i + 0.5)} overflow="visible">
-      <g class:ahead={i >= callCount} data-shared-id={id}>
+      <g class={{ ahead: i >= callCount }} data-shared-id={id}>
         <line class="ack" y1="4" y2={BOTTOM} />
         <text class="ack" x="-4" y="15" text-anchor="end">commit</text>
       </g>
@@ -47,8 +49,7 @@ const BOTTOM = getY('database') + LANE.height;
   {:else if kind !== 'trunc'}
     <svg x={getX(i + 0.5)} y={getY(file)} overflow="visible">
       <path
-        class="sync"
-        class:ahead={i >= callCount}
+        class={['sync', { ahead: i >= callCount }]}
         data-shared-id={id}
         d="M0 -22V18M-3 13L0 20L3 13"
       />

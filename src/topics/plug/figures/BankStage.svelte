@@ -102,7 +102,7 @@ describePicture(() => ({
       <rect class="well" {...getBox(disks.length + i)} />
     {/each}
     {#each disks as { verdict }, i (i)}
-      <rect class="tile {verdict}" class:selected={i === selected} {...getBox(i)} />
+      <rect class={['tile', verdict, { selected: i === selected }]} {...getBox(i)} />
       {#each STROKES[verdict] as rise (rise)}
         <line class="mark {verdict}" {...getStroke(i, rise)} />
       {/each}
@@ -153,7 +153,7 @@ describePicture(() => ({
         <path class="sync" d="M0 -8V6M-3 1L0 8L3 1" />
       </LegendItem>
       {#each BANK_VERDICTS as verdict (verdict)}
-        {@const count = countVerdict(disks, verdict)}
+        {const count = $derived(countVerdict(disks, verdict))}
         <li>
           <i class={verdict} aria-hidden="true">{MARKS[verdict]}</i>{count}
           {VERDICT_NAMES[verdict]}

@@ -35,9 +35,9 @@ describePicture(() => ({
 <Stage height={BASELINE + 44} panelWidth={250} isPanelBrief>
   {#snippet picture()}
     {#each VOLUMES as { checkpointCount, bytes, recorded }, i (i)}
-      {@const box = { x: getX(i + 0.1), width: getX(0.8) }}
-      {@const height = getHeight(i <= index ? bytes : 0)}
-      {@const base = Math.min(height, getHeight(RECORD_BYTES))}
+      {const box = $derived({ x: getX(i + 0.1), width: getX(0.8) })}
+      {const height = $derived(getHeight(i <= index ? bytes : 0))}
+      {const base = $derived(Math.min(height, getHeight(RECORD_BYTES)))}
       <rect class="images" data-shared-id="images {i}" {...box} y={BASELINE - height} {height} />
       <rect
         class="records"
@@ -56,7 +56,7 @@ describePicture(() => ({
           </g>
         </svg>
       {/if}
-      <text class="middle" class:value={i === index} x={getX(i + 0.5)} y={BASELINE + 19}>
+      <text class={['middle', { value: i === index }]} x={getX(i + 0.5)} y={BASELINE + 19}>
         {checkpointCount}
       </text>
     {/each}

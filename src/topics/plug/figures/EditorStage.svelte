@@ -36,11 +36,13 @@ const moves = $derived([
   {#snippet program()}
     <ol aria-label="Your program">
       {#each execution.program.calls as call, at (at)}
-        {@const text = formatCall(call)}
+        {const text = $derived(formatCall(call))}
         <li
-          class:cursor={at === cursor}
-          class:failed={execution.failedCalls.includes(at)}
-          class:ack={call[0] === 'ack'}
+          class={{
+            cursor: at === cursor,
+            failed: execution.failedCalls.includes(at),
+            ack: call[0] === 'ack',
+          }}
         >
           <button
             type="button"

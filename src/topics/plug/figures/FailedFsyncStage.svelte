@@ -57,7 +57,7 @@ describePicture(() => ({
 <Stage height={2 * ROW.pitch + ROW.height}>
   {#snippet picture()}
     {#each TITLES as title, row (title)}
-      {@const y = row * ROW.pitch}
+      {const y = $derived(row * ROW.pitch)}
       <rect class="well" {y} width="100%" height={ROW.height} rx="5" />
       <text class="title" x="1.4%" y={y + 16}>{title}</text>
       {#each { length: MAX_COLUMNS - steps.length }, i (i)}
@@ -75,7 +75,7 @@ describePicture(() => ({
     {#each steps as { index, state }, column (index)}
       {#each listCells(state) as [upper, lower, tone], row (row)}
         <SharedElement name="step {index} {row}" x={getX(column)} y={row * ROW.pitch + ROW.top}>
-          <g class="cell {tone}" class:current={index === frame.index}>
+          <g class={['cell', tone, { current: index === frame.index }]}>
             <rect width="{PITCH - 0.8}%" height={ROW.box} rx="4" />
             <text class="upper" x="{PITCH / 2 - 0.4}%" y={lower ? 20 : 29}>{upper}</text>
             {#if lower}<text x="{PITCH / 2 - 0.4}%" y="38">{lower}</text>{/if}

@@ -34,7 +34,7 @@ const { remedies, selected, onselect }: Props = $props();
       {#if reliesOnFlush && damagedCount === 0}
         <b class="count bad unreliable">not reliably</b>
       {:else}
-        <b class="count" class:bad={damagedCount > 0}>{damagedCount} of {total}</b>
+        <b class={['count', { bad: damagedCount > 0 }]}>{damagedCount} of {total}</b>
         <span>{guarantees.durable}</span>
       {/if}
     </svelte:element>

@@ -23,7 +23,7 @@ const isWide = $derived(width > 0.4);
 </script>
 
 {#each HALVES as half, i (`${half} ${page[half].lsn}`)}
-  {@const { lsn } = page[half]}
+  {const { lsn } = $derived(page[half])}
   <SharedElement
     name="{place} {half} {lsn}"
     from="{from} {half} {lsn}"

@@ -59,7 +59,7 @@ describePicture(() => ({
 
 <Stage height={SHELF.diskTop + SHELF.height + 18} panelWidth={350} isPanelBrief>
   {#snippet picture()}
-    {@const y = SHELF.diskTop + SHELF.pageTop}
+    {const y = $derived(SHELF.diskTop + SHELF.pageTop)}
     <rect class="well" width="100%" height={SHELF.height} rx="5" />
     <text class="bold" x="12" y="20">Page in memory</text>
     <rect class="well" y={SHELF.diskTop} width="100%" height={SHELF.height + 18} rx="5" />

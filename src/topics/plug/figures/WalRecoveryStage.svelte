@@ -70,8 +70,8 @@ describePicture(() => ({
 <Stage height={LOG.top + LOG.height} panelWidth={290}>
   {#snippet picture()}
     {#each zones as { id, title, lsns }, row (id)}
-      {@const y = row * ZONE.pitch}
-      {@const isLost = id === 'memory' && wal.phase === 'crashed'}
+      {const y = $derived(row * ZONE.pitch)}
+      {const isLost = $derived(id === 'memory' && wal.phase === 'crashed')}
       <rect class="well" {y} width="100%" height={ZONE.height} rx="5" />
       <text class="title" x="1.5%" y={y + 17}>{title}</text>
       {#each PAGES as page, i (`${page} ${isLost || lsns[page]}`)}
@@ -96,18 +96,20 @@ describePicture(() => ({
     <rect class="well" y={LOG.top} width="100%" height={LOG.height} rx="5" />
     <text class="title" x="1.5%" y={LOG.top + 17}>WAL on the disk, by LSN</text>
     {#each UPDATES as _, i (i)}
-      {@const record = wal.records[i]}
-      {@const height = record?.hasImage ? LOG.image : LOG.record}
-      {@const box = { width: toPercent(RECORD_WIDTH * 0.86), height, rx: 3 }}
+      {const record = $derived(wal.records[i])}
+      {const height = $derived(record?.hasImage ? LOG.image : LOG.record)}
+      {const box = $derived({ width: toPercent(RECORD_WIDTH * 0.86), height, rx: 3 })}
       {#if record}
         <SharedElement name="record {i + 1}" x={getRecordX(i + 0.07)} y={LOG.base - height}>
           <g
-            class={i < wal.redoPoint
-              ? 'obsolete'
-              : wal.replays[i - wal.redoPoint]
-                ? 'replayed'
-                : 'durable'}
-            class:current={i + 1 === currentLsn}
+            class={[
+              i < wal.redoPoint
+                ? 'obsolete'
+                : wal.replays[i - wal.redoPoint]
+                  ? 'replayed'
+                  : 'durable',
+              { current: i + 1 === currentLsn },
+            ]}
           >
             <rect {...box} />
             <text class="title middle" x={toPercent(RECORD_WIDTH * 0.43)} y={height - 7}>
@@ -122,7 +124,7 @@ describePicture(() => ({
     {/each}
     <SharedElement name="redo point" x={getRecordX(wal.redoPoint)} y={LOG.top + 26}>
       <line class="redo" y2={LOG.base - LOG.top - 22} />
-      <text class="redo" class:end={wal.redoPoint > 8} x={wal.redoPoint > 8 ? -5 : 5} y="12">
+      <text class={['redo', { end: wal.redoPoint > 8 }]} x={wal.redoPoint > 8 ? -5 : 5} y="12">
         redo point
       </text>
     </SharedElement>

@@ -35,13 +35,15 @@ function toggleRemedy(id: RemedyId): void {
 }
 </script>
 
-<div class="yours" class:fits-row={fitsRow} style:--low-height="{LOW_ROW.height}px">
+<div class={['yours', { 'fits-row': fitsRow }]} style:--low-height="{LOW_ROW.height}px">
   <div class="program">
     <ol aria-label="System calls">
       {#each save.calls as call, i (i)}
         <li
-          class:cause={i === cause}
-          class:added={call[0] !== 'ack' && !yours.config.calls.includes(call)}
+          class={{
+            cause: i === cause,
+            added: call[0] !== 'ack' && !yours.config.calls.includes(call),
+          }}
         >
           {formatShort(call)}
         </li>
@@ -54,7 +56,7 @@ function toggleRemedy(id: RemedyId): void {
     </p>
     <Stage height={HEIGHT} panelWidth={340}>
       {#snippet picture()}
-        {@const tiles = { outcomes: analysis.outcomes, isOpen: !yours.isCut }}
+        {const tiles = $derived({ outcomes: analysis.outcomes, isOpen: !yours.isCut })}
         <g class="usual"><TileGrid {...tiles} height={HEIGHT} /></g>
         {#if fitsRow}
           <g class="low">

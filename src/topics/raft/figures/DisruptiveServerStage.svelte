@@ -28,7 +28,7 @@ let selected = $state(2);
       <div class="by-hand">
         <ButtonRow columns={2}>
           {#each ['timeout', 'cable'] as const as type (type)}
-            {@const action = { type, server: selected + 1 }}
+            {const action = $derived({ type, server: selected + 1 })}
             <Button onclick={() => controller.act(action)}>
               {scenario.engine.describe(frame.state, action)}
             </Button>

@@ -33,9 +33,7 @@ const outline = $derived(OUTLINES[entry.tone](WIDTH / 2, HEIGHT / 2));
 </script>
 
 <g
-  class="entry {entry.tone} {state}"
-  class:saved={isCommitted}
-  class:long={entry.text.length > 1}
+  class={['entry', entry.tone, state, { saved: isCommitted, long: entry.text.length > 1 }]}
   data-shared-id={name}
   data-from={from}
 >

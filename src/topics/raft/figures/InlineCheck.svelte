@@ -16,7 +16,7 @@ onMount(() =>
 );
 </script>
 
-<span class="result" class:finished={verdict}>
+<span class={['result', { finished: verdict }]}>
   {#if verdict ?? job.error}{verdict ?? job.error?.message}
   {:else}Checking three servers with every rule on … <span aria-hidden="true">
       {formatInteger(job.progress?.distinct ?? 0)} positions so far.

@@ -71,8 +71,7 @@ describePicture(() =>
               </g>
               {#each terms as term (term)}
                 <rect
-                  class="cell"
-                  class:shut={term < currentTerm}
+                  class={['cell', { shut: term < currentTerm }]}
                   data-shared-id="{id} cell {server} {term}"
                   data-motion-phase="2"
                   style:--term={term}

@@ -139,7 +139,7 @@ describePicture(() => {
       />
     {/if}
     {#each beats as beat, i (beat)}
-      {@const began = beats[i - 1] ?? 0}
+      {const began = $derived(beats[i - 1] ?? 0)}
       <rect
         class="cut"
         data-shared-id="wait until {beat}"
@@ -168,7 +168,7 @@ describePicture(() => {
     {/if}
     {#if !isFullDisk}
       {#each [LANES.a, LANES.b] as y, i (y)}
-        {@const isNew = i === 1 && rivalMayCommit(lease)}
+        {const isNew = $derived(i === 1 && rivalMayCommit(lease))}
         <SharedElement name="held by {'AB'[i]}" x="100%" y={y + BAR_HEIGHT / 2} isDelayed={isNew}>
           <g transform="translate(-20 0)"><Value colour={isNew ? 'green' : 'blue'} size={30} /></g>
         </SharedElement>

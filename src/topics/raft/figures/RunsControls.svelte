@@ -65,8 +65,7 @@ const failure = $derived.by(() => {
 </script>
 
 <div
-  class="figure-controls"
-  class:over
+  class={['figure-controls', { over }]}
   role="group"
   aria-label="Open a recorded run"
   ondragover={(event) => {

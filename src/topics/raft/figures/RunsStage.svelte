@@ -101,7 +101,13 @@ describePicture(() => ({
                 height="100%"
                 rx="3"
               />{/if}
-            <rect class="top" class:open={!isCommitted} x="1.5" width="92%" height="100%" rx="3" />
+            <rect
+              class={['top', { open: !isCommitted }]}
+              x="1.5"
+              width="92%"
+              height="100%"
+              rx="3"
+            />
             <text x="48%" y={cell / 2 + 5} text-anchor="middle">{term}</text>
           </g>
         </svg>

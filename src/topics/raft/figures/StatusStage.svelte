@@ -63,8 +63,7 @@ describePicture(() => ({
 </script>
 
 <div
-  class="cluster"
-  class:many={members.length > 5}
+  class={['cluster', { many: members.length > 5 }]}
   style:--digits={isLong ? '20px' : '24px'}
   style:--members={members.length}
   style:--fit={Math.min(1, 3.2 / members.length)}
@@ -73,10 +72,9 @@ describePicture(() => ({
   <Stage height={284} panelWidth={340}>
     {#snippet picture()}
       {#each members as { leads, learner, answered, term, index, unstarted }, at (at)}
-        {@const about = finding?.memberIndexes.includes(at) ? finding : null}
+        {const about = $derived(finding?.memberIndexes.includes(at) ? finding : null)}
         <rect
-          class="member"
-          class:acting={about}
+          class={['member', { acting: about }]}
           x="{(100 * at) / members.length + 0.4}%"
           width="{100 / members.length - 0.8}%"
           height="284"
@@ -107,12 +105,10 @@ describePicture(() => ({
           </g>
           <g class="below">
             {#each Object.entries(NAME_BUDGET_CHARS) as [where, room] (where)}
-              {@const name = truncateName(names[at]!, Math.floor(room / members.length))}
+              {const name = $derived(truncateName(names[at]!, Math.floor(room / members.length)))}
               <g class={where} style:--letters={name.length}>
                 <rect
-                  class="plate"
-                  class:about
-                  class:bad={about?.tone === 'bad'}
+                  class={['plate', { about, bad: about?.tone === 'bad' }]}
                   y="-18"
                   height="26"
                   rx="4"
@@ -138,8 +134,10 @@ describePicture(() => ({
     {/snippet}
     {#snippet panel()}
       <div class="help">
-        <p class:other={finding}>Step to see each finding, and what to do about it.</p>
-        {#each findings as { id, help } (id)}<p class:other={id !== finding?.id}>{help}</p>{/each}
+        <p class={{ other: finding }}>Step to see each finding, and what to do about it.</p>
+        {#each findings as { id, help } (id)}<p class={{ other: id !== finding?.id }}>
+            {help}
+          </p>{/each}
       </div>
       {#if findings.length > 1}
         <ol>
@@ -147,7 +145,7 @@ describePicture(() => ({
             <li class={tone}>
               <button
                 type="button"
-                class:on={i === shownCount - 1}
+                class={{ on: i === shownCount - 1 }}
                 disabled={!controller}
                 onclick={() => controller?.goToFrame(i + 1)}
               >

@@ -82,9 +82,9 @@ describePicture(() => ({
         <circle cx={toX(commitMs)} cy={LANE_Y.A} r="7" />
       {/if}
       {#each bars as { name, verb, fromMs, ms, tone }, i (name)}
-        {@const y = 152 + 44 * i}
-        {@const startMs = ms > 0 ? fromMs : 0}
-        {@const isInside = ms >= 60}
+        {const y = $derived(152 + 44 * i)}
+        {const startMs = $derived(ms > 0 ? fromMs : 0)}
+        {const isInside = $derived(ms >= 60)}
         <text class="name" x="-76" y={y + 15}>{name}</text>
         <text class="small" x="-76" y={y + 31}>{verb}</text>
         <rect class="well" {y} width="100%" height="36" rx="3" />

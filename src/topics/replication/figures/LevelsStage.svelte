@@ -60,7 +60,7 @@ function showFailure(level: Level, commitFrame: number, failure: Failure): void 
                 </button>
               </th>
               {#each COLUMNS as [failure, heading] (failure)}
-                {@const outcome = survives[failure] ? 'kept' : 'lost'}
+                {const outcome = $derived(survives[failure] ? 'kept' : 'lost')}
                 <td>
                   <button
                     type="button"

@@ -36,17 +36,17 @@ const reads = $derived(
         <thead><tr><th>Read from</th><th>Kind</th><th>Result</th></tr></thead>
         <tbody>
           {#each { length: ROW_COUNT }, i}
-            {@const read = reads[i]}
+            {const read = $derived(reads[i])}
             {#if read}
-              {@const { node, mode, result, ids } = read.events[0]!}
-              {@const isStale = read.state.missedIds !== ''}
+              {const { node, mode, result, ids } = $derived(read.events[0]!)}
+              {const isStale = $derived(read.state.missedIds !== '')}
               <tr
-                class:current={read.index === stage.frame.index}
+                class={{ current: read.index === stage.frame.index }}
                 data-current={read === reads.at(-1) || undefined}
               >
                 <td>{node}</td>
                 <td>{modeTexts[mode!]}</td>
-                <td class:stale={isStale}>
+                <td class={{ stale: isStale }}>
                   {result === 'behind'
                     ? 'must wait'
                     : [...ids].map(nameWrite).join(' ') || 'nothing'}{isStale ? ' (stale)' : ''}

@@ -26,7 +26,7 @@ function formatCondition(name: keyof SafetyConditions): string {
 }
 </script>
 
-<div data-safe={isProtected} class:with-settings={settings}>
+<div data-safe={isProtected} class={{ 'with-settings': settings }}>
   <h3 class={isProtected ? 'good' : 'bad'}>
     {isProtected ? 'No committed write can be lost' : 'A committed write can be lost'}
   </h3>

@@ -43,7 +43,7 @@ describePicture(() => ({
 </script>
 
 {#each parties as { name, ...cell } (name)}
-  {@const centre = toPercent(cell.left + SIDE_WIDTH / 2)}
+  {const centre = $derived(toPercent(cell.left + SIDE_WIDTH / 2))}
   <text class="lane" x={centre} y="14" text-anchor="middle">{name}</text>
   <svg x={centre} y="36" overflow="visible"><Machine width={28} isHeadOnly /></svg>
   <DataCell {name} {...cell} width={SIDE_WIDTH} y={58} height={46} />

@@ -85,7 +85,7 @@ describePicture(() => ({
       <Network {system} />
       <text class="small" y="122">Events that the simulator can pick next</text>
       {#each ['push', 'serve', 'deliver', system.isOnline ? 'offline' : 'online'] as const as event, column (column)}
-        {@const [letter, name] = NAMES[event]}
+        {const [letter, name] = $derived(NAMES[event])}
         <DataCell
           name="event {column}"
           left={[0.002, 0.222, 0.462, 0.702][column]!}
@@ -100,7 +100,7 @@ describePicture(() => ({
         <text class="lane {result}" x="100%" y="178" text-anchor="end">Test {result}</text>
       {/if}
       {#each { length: MAX_STEPS }, step (step)}
-        {@const draw = draws[step]}
+        {const draw = $derived(draws[step])}
         <DataCell
           name="draw {step}"
           left={0.002 + step / MAX_STEPS}

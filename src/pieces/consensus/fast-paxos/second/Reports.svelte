@@ -29,8 +29,8 @@ provideFacts(() => [
   </thead>
   <tbody>
     {#each reporters as { length: count }, value (value)}
-      {@const isPossible = count + nonResponders.length >= needed}
-      <tr class:possible={isPossible && count > 0}>
+      {const isPossible = $derived(count + nonResponders.length >= needed)}
+      <tr class={{ possible: isPossible && count > 0 }}>
         <th scope="row">{valueName(value)}</th>
         <td>{count}</td>
         <td>{nonResponders.length}</td>

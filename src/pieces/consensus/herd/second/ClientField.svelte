@@ -35,13 +35,13 @@ describePicture(() => ({
 </text>
 <g data-shared-id="clients {lock.recipe}">
   {#each line.slice(1) as client, i (client)}
-    {@const from = locate(client)}
-    {@const to = isQueue ? locate(line[i]!) : { x: '50%', y: ZNODE_BOTTOM }}
-    <line class:many={!isQueue} x1={from.x} y1={from.y} x2={to.x} y2={to.y} />
+    {const from = $derived(locate(client))}
+    {const to = $derived(isQueue ? locate(line[i]!) : { x: '50%', y: ZNODE_BOTTOM })}
+    <line class={{ many: !isQueue }} x1={from.x} y1={from.y} x2={to.x} y2={to.y} />
   {/each}
   {#each { length: clients }, client (client)}
-    {@const { x, y } = locate(client)}
-    {@const { name, face, ink } = getClientStatus(lock, line, client)}
+    {const { x, y } = $derived(locate(client))}
+    {const { name, face, ink } = $derived(getClientStatus(lock, line, client))}
     <circle class={name} cx={x} cy={y} r="13" style:fill="var(--{face})" />
     <text class="client" {x} y={y + 4.5} style:fill="var(--{ink})">
       {name === 'gone' ? '–' : client + 1}

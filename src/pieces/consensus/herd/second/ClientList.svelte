@@ -27,8 +27,8 @@ describePicture(() => ({
 <text class="small" x="32%" y="13">Its znode</text>
 <text class="small" x="58%" y="13">State</text>
 {#each { length: clients }, client (client)}
-  {@const { name, face, ink } = getClientStatus(lock, line, client)}
-  {@const y = getY(client)}
+  {const { name, face, ink } = $derived(getClientStatus(lock, line, client))}
+  {const y = $derived(getY(client))}
   <g data-shared-id="client {client}" style:--text="var(--{ink})">
     <rect x="26" y={y - 17} height="34" rx="4" style:fill="var(--{face})" />
     <text class="name" x="34" y={y + 5}>{client + 1}</text>
@@ -37,7 +37,7 @@ describePicture(() => ({
     </text>
     <text x="58%" y={y + 5}>{describeClient(client)}</text>
     {#if name === 'waiting' || name === 'notified'}
-      {@const target = getY(line[line.indexOf(client) - 1]!) + 6}
+      {const target = $derived(getY(line[line.indexOf(client) - 1]!) + 6)}
       <path d="M26 {y - 6}C4 {y - 6} 4 {target} 24 {target}m-7-4l7 4-6 5" />
     {/if}
   </g>

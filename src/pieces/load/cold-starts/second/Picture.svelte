@@ -94,9 +94,9 @@ describePicture(() => ({
     <text class="heading" x="100%" y="119" text-anchor="end">requests</text>
     <text class="small" y="119">most recently used first</text>
     {#each loaded as scripts, server (server)}
-      {@const y = MEMORY.top + rowPitch * server + noteHeight}
-      {@const middle = y + cellHeight / 2}
-      {@const share = served[server]! / (requests || 1)}
+      {const y = $derived(MEMORY.top + rowPitch * server + noteHeight)}
+      {const middle = $derived(y + cellHeight / 2)}
+      {const share = $derived(served[server]! / (requests || 1))}
       <svg x="3.5%" y={middle} overflow="visible">
         <rect class="server" x="-12" y="-14" width="24" height="28" rx="3" />
         <path class="face" d="M-6-11h3v4h-3zM3-11h3v4H3zM-9-4H9v1H-9z" />
@@ -126,8 +126,7 @@ describePicture(() => ({
         {/each}
       </g>
       <text
-        class="label"
-        class:wrong={requests >= BATCH && share > 2 / config.servers}
+        class={['label', { wrong: requests >= BATCH && share > 2 / config.servers }]}
         x="100%"
         y={middle + 5}
         text-anchor="end"
@@ -136,7 +135,7 @@ describePicture(() => ({
       </text>
       {#if hasNotes && latest?.server === server}
         <g data-shared-id="note {requests}">
-          <text class="heading" class:wrong={latest.isCold} x={toPercent(MEMORY.left)} y={y - 5}>
+          <text class={['heading', { wrong: latest.isCold }]} x={toPercent(MEMORY.left)} y={y - 5}>
             Server {server + 1}: {latest.isCold
               ? 'cold start'
               : 'warm instance reused'}{latest.evicted ? `, script ${latest.evicted} evicted` : ''}

@@ -32,7 +32,7 @@ describePicture(() => ({
   Server with a stall<tspan class="small" font-weight="400">{' '}log scale</tspan>
 </text>
 {#each [10, 100, 1000] as ms (ms)}
-  {@const y = BASE.stalling - getHeight(ms)}
+  {const y = $derived(BASE.stalling - getHeight(ms))}
   <line class="rule" x2="100%" y1={y} y2={y} />
   <text class="small" y={y - 4}>{formatMs(ms)}</text>
 {/each}
@@ -66,7 +66,7 @@ describePicture(() => ({
       <line class="mean" x2="100%" y1={height} y2={height} />
     {/each}
   {:else}
-    <circle class:new={isNew} cx={getX(column)} cy={y} r="4.5" />
+    <circle class={{ new: isNew }} cx={getX(column)} cy={y} r="4.5" />
   {/if}
   <text class="mark" x={getX(textColumn)} y={textY}>{text}</text>
 {/each}

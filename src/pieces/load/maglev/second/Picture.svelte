@@ -60,8 +60,8 @@ const getHighestLoad = (slots: Slots) =>
     {name}{#if second}: before<tspan class="is-wide-only">&nbsp;the crash (upper row)</tspan> and after{/if}
   </text>
   {#if second}
-    {@const moved = countDisrupted(first, second, crashed)}
-    <text class="heading" class:wrong={moved > 0} x="100%" y={titleY} text-anchor="end">
+    {const moved = $derived(countDisrupted(first, second, crashed))}
+    <text class={['heading', { wrong: moved > 0 }]} x="100%" y={titleY} text-anchor="end">
       {second.includes(null) ? 'rebuilding' : `${moved} disrupted`}
     </text>
     <LetterRow
@@ -80,7 +80,7 @@ const getHighestLoad = (slots: Slots) =>
 
 <Stage height={366}>
   {#snippet picture()}
-    {@const rival = rivals[RIVALS.findIndex(([id]) => id === config.rival)]!}
+    {const rival = $derived(rivals[RIVALS.findIndex(([id]) => id === config.rival)]!)}
     <Preferences maglev={frame.state} />
     <LetterRow
       title="Maglev table: server of each slot"

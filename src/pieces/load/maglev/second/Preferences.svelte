@@ -43,7 +43,7 @@ function listCells(server: number) {
 </text>
 <text class="heading" x="100%" y="13" text-anchor="end">Share</text>
 {#each NAMES as name, server (name)}
-  {@const y = 21 + 29 * server}
+  {const y = $derived(21 + 29 * server)}
   <svg x="10" y={y + 11} overflow="visible">
     <Machine width={20} isHeadOnly isSilent={server === crashed} />
   </svg>

@@ -24,19 +24,17 @@ const iterations = $derived(listIterations(state));
 </script>
 
 {#each { length: LINES }, line (line)}
-  {@const box = locate(line * LINE_BYTES, LINE_BYTES)}
-  {@const loadedAt = iterations.findIndex((iteration) => iteration.line === line)}
-  {@const status = line * LINE_BYTES < RECORDS * stride ? '' : ': no x'}
-  <text class="small" class:missed={loadedAt >= state.doneBefore} x={box.x} y={box.y - 3}>
+  {const box = $derived(locate(line * LINE_BYTES, LINE_BYTES))}
+  {const loadedAt = $derived(iterations.findIndex((iteration) => iteration.line === line))}
+  {const status = $derived(line * LINE_BYTES < RECORDS * stride ? '' : ': no x')}
+  <text class={['small', { missed: loadedAt >= state.doneBefore }]} x={box.x} y={box.y - 3}>
     <tspan class="is-wide-only">line{' '}</tspan>{line}{loadedAt < 0 ? status : ': 1 miss'}
   </text>
-  <rect class="line" class:cached={loadedAt >= 0} {...box} />
+  <rect class={['line', { cached: loadedAt >= 0 }]} {...box} />
 {/each}
 {#each { length: RECORDS }, i (i)}
   <rect
-    class="field"
-    class:read={i < state.done}
-    class:latest={i < state.done && i >= state.doneBefore}
+    class={['field', { read: i < state.done, latest: i < state.done && i >= state.doneBefore }]}
     {...locate(i * stride, FIELD_BYTES)}
   />
 {/each}

@@ -108,7 +108,7 @@ describePicture(() => ({
     <text class="small" y="33">The outcome is “skip” if x is below 128.</text>
     <TwoLayouts>
       {#snippet children(layout)}
-        {@const isWide = layout === 'wide'}
+        {const isWide = $derived(layout === 'wide')}
         <Cells
           title={null}
           name="{layout} record"

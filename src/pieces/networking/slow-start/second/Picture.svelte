@@ -46,7 +46,7 @@ describePicture(() => ({
 </script>
 
 {#snippet gauge(name: string, { left, width }: typeof PATH, share: number)}
-  {@const box = { x: toPercent(left), y: 67, height: 11, rx: 2 }}
+  {const box = $derived({ x: toPercent(left), y: 67, height: 11, rx: 2 })}
   <rect class="well" {...box} width={toPercent(width)} />
   <rect data-shared-id="{name} gauge" {...box} width={toPercent(width * share)} fill="var(--ink)" />
 {/snippet}
@@ -101,7 +101,7 @@ describePicture(() => ({
     {@render gauge('buffer', BUFFER, inBuffer / config.buffer)}
     {@render gauge('path', PATH, onPath / config.bdp)}
     <text class="small" x="9.5%" y="92" text-anchor="middle">sender</text>
-    <text class="heading" class:wrong={lost > 0} x="34%" y="92" text-anchor="middle">
+    <text class={['heading', { wrong: lost > 0 }]} x="34%" y="92" text-anchor="middle">
       {lost} lost
     </text>
     <text class="small" x="60.5%" y="92" text-anchor="middle">1 per ms</text>

@@ -42,7 +42,7 @@ function getValueY(window: number): number {
   <text class="small" x={getX(i + 0.5)} y={BOTTOM_PX + 15} text-anchor="middle">{i}</text>
 {/each}
 {#each bars as { window, lost }, i (i)}
-  {@const box = { x: getX(i + 0.14), width: getX(0.72) }}
+  {const box = $derived({ x: getX(i + 0.14), width: getX(0.72) })}
   <rect
     class="bar"
     data-shared-id="kept {i}"

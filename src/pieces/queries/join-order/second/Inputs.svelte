@@ -47,10 +47,10 @@ describePicture(() => ({
 
 <text class="lane" y="83">Matching rows, used by both plans</text>
 {#each TABLES as name, table (name)}
-  {@const y = 86 + 36 * table}
-  {@const estimated = estimates[table]! > 0 ? estimateRows(config, table).filtered : 0}
-  {@const actual = isFiltered ? getActual(table) : 0}
-  {@const isJustEstimated = estimated > 0 && previous.estimates[table] === 0}
+  {const y = $derived(86 + 36 * table)}
+  {const estimated = $derived(estimates[table]! > 0 ? estimateRows(config, table).filtered : 0)}
+  {const actual = $derived(isFiltered ? getActual(table) : 0)}
+  {const isJustEstimated = $derived(estimated > 0 && previous.estimates[table] === 0)}
   {#if isJustEstimated || isFiltered !== previous.isFiltered}
     <rect class="active" {y} width="100%" height="36" rx="4" />
   {/if}
@@ -59,7 +59,7 @@ describePicture(() => ({
     <tspan class="is-wide-only">{'estimated '}</tspan>{TABLE_ROWS}{getFactors(table)} = {estimated ||
       '?'}
   </text>
-  <text class="count" class:wrong={actual > estimated} x="99%" y={y + 14} text-anchor="end">
+  <text class={['count', { wrong: actual > estimated }]} x="99%" y={y + 14} text-anchor="end">
     actual: {actual || '?'}<tspan class="is-wide-only">
       {actual > estimated ? ', because Rome is in Italy' : ''}
     </tspan>

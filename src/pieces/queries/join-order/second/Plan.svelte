@@ -62,9 +62,7 @@ describePicture(() => ({
 {/snippet}
 
 <rect
-  class="well"
-  class:chosen={chosen === plan}
-  class:active={getAdded('estimates') === 2}
+  class={['well', { chosen: chosen === plan, active: getAdded('estimates') === 2 }]}
   x={getX(0)}
   y="172"
   width={toPercent(WIDTH)}
@@ -74,8 +72,7 @@ describePicture(() => ({
 <text class="lane" x={getX(PADDING)} y="191">Plan {PLAN_NAMES[plan]}</text>
 {#if chosen === plan}
   <text
-    class="count verdict"
-    class:wrong={isWrongChoice}
+    class={['count verdict', { wrong: isWrongChoice }]}
     x={getX(WIDTH - PADDING)}
     y="191"
     text-anchor="end"
@@ -102,13 +99,13 @@ describePicture(() => ({
   {actual}
   max={Math.max(intermediate, otherIntermediate)}
 />
-<text class="count" class:wrong={actual > estimated} x={getX(BAR_X)} y="298">
+<text class={['count', { wrong: actual > estimated }]} x={getX(BAR_X)} y="298">
   actual<tspan class="is-wide-only">{' intermediate rows'}</tspan>: {formatRows(actual)}
 </text>
 {@render join(310, 2, `join ${TABLES[1 - plan]}`)}
 {@render arrow(336, 376)}
 {#if joins[plan] === 2}
-  <text class="count" class:wrong={isWrongChoice} x={getX(BAR_X)} y="355">
+  <text class={['count', { wrong: isWrongChoice }]} x={getX(BAR_X)} y="355">
     discards {formatNumber(intermediate - result)}<tspan class="is-wide-only">
       {` of ${formatNumber(intermediate)} rows`}
     </tspan>

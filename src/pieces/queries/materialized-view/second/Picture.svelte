@@ -72,11 +72,13 @@ describePicture(() => ({
 </script>
 
 {#snippet arrow(x: string, y: number, length: number, isUsed: boolean)}
-  <svg {x} {y} overflow="visible"><path class:used={isUsed} d="M0 0v{length}m-5-6 5 6 5-6" /></svg>
+  <svg {x} {y} overflow="visible">
+    <path class={{ used: isUsed }} d="M0 0v{length}m-5-6 5 6 5-6" />
+  </svg>
 {/snippet}
 
 {#snippet table(left: number, width: number, name: string, cells: string, parts: number)}
-  {@const x = toPercent(left)}
+  {const x = $derived(toPercent(left))}
   <rect class="card" {x} y="78" width={toPercent(width)} height="170" rx="5" />
   <text class="lane" {x} dx="6" y="96">{name}</text>
   <text class="small" {x} dx="6" y="112">{cells}</text>
@@ -122,7 +124,7 @@ describePicture(() => ({
     {/each}
     {@render arrow('27%', 50, 26, isInserting)}
 
-    <rect class="card" class:absent={!hasView} x="62%" y="1" width="37.8%" height="48" rx="5" />
+    <rect class={['card', { absent: !hasView }]} x="62%" y="1" width="37.8%" height="48" rx="5" />
     <text class="lane" x="62%" dx="6" y="21">
       {#if hasView}View{:else}No view yet{/if}
     </text>
@@ -130,9 +132,9 @@ describePicture(() => ({
       <text class="small" x="62%" dx="6" y="39">
         counts<tspan class="is-wide-only">{' by package in'}</tspan> the block
       </text>
-      <line class:used={isInserting} x1="55%" x2="61.5%" y1="25" y2="25" />
+      <line class={{ used: isInserting }} x1="55%" x2="61.5%" y1="25" y2="25" />
       <svg x="61.5%" y="25" overflow="visible">
-        <path class:used={isInserting} d="m-6-5 6 5-6 5" />
+        <path class={{ used: isInserting }} d="m-6-5 6 5-6 5" />
       </svg>
       {@render arrow('81%', 50, 26, isInserting)}
     {/if}
@@ -169,14 +171,14 @@ describePicture(() => ({
         />
       {/each}
     {/each}
-    <text class="lane" class:wrong={isWrong} x={toPercent(TARGET_LEFT)} dx="6" y="241">
+    <text class={['lane', { wrong: isWrong }]} x={toPercent(TARGET_LEFT)} dx="6" y="241">
       Sum: {totals.flat().length}{isWrong ? `, not ${correctSum}` : ''}
     </text>
 
     <text class="heading" x="8" y="267">Errors in the target’s sum</text>
     {#each reasons as [reason, sign, ids], i (reason)}
-      {@const y = 285 + 18 * i}
-      <g class="reason" class:wrong={ids.length > 0} data-shared-id={reason}>
+      {const y = $derived(285 + 18 * i)}
+      <g class={['reason', { wrong: ids.length > 0 }]} data-shared-id={reason}>
         <text x="32" {y} text-anchor="end">{ids.length > 0 ? `${sign}${ids.length}` : '0'}</text>
         <text x="40" {y}>{reason}{ids.length > 0 ? `: ${listRows(ids)}` : ''}</text>
       </g>

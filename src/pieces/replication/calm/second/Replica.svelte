@@ -50,13 +50,13 @@ describePicture(() => ({
     </svg>
   {/each}
   {#each MESSAGES, message (message)}
-    {@const slot = received.indexOf(message)}
+    {const slot = $derived(received.indexOf(message))}
     <SharedElement
       name="message {replica} {message}"
       x={getX(slot < 0 ? message : slot)}
       y={slot < 0 ? 51 : 103}
     >
-      <g class="message" class:latest={isActive && received.at(-1) === message}>
+      <g class={['message', { latest: isActive && received.at(-1) === message }]}>
         <rect x="-16" y="-11" width="32" height="22" rx="4" />
         <text y="5" text-anchor="middle">{abbreviate(message)}</text>
       </g>
@@ -68,8 +68,8 @@ describePicture(() => ({
   {#if config.hasManifest}
     <text class="small" x="8" y="131">Manifest</text>
     {#each MESSAGES, message (message)}
-      {@const left = getEntryLeft(message)}
-      <g class="entry" class:arrived={received.includes(message)}>
+      {const left = $derived(getEntryLeft(message))}
+      <g class={['entry', { arrived: received.includes(message) }]}>
         <rect
           x={toPercent(left)}
           y="118"

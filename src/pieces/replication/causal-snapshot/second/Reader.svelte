@@ -39,10 +39,10 @@ describePicture(() => ({
 <text class="lane" x="8" y="133">Reader</text>
 <text class="small" x="100%" dx="-8" y="133" text-anchor="end">{method}</text>
 {#each reads as [name, results], i (name)}
-  {@const y = 154 + 20 * i}
+  {const y = $derived(154 + 20 * i)}
   <text class="small" x="8" {y}>{name}</text>
   {#if results}
-    <text class="sum" class:fractured={getOutcome({ results }) === 'fractured'} x="90" {y}>
+    <text class={['sum', { fractured: getOutcome({ results }) === 'fractured' }]} x="90" {y}>
       {formatSum(results)}{#if getOutcome({ results }) === 'fractured'}<tspan>
           , not $200
         </tspan>{/if}

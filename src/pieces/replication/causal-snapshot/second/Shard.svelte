@@ -26,8 +26,8 @@ describePicture(() => ({
   <g transform="translate(20 19)"><Machine width={24} isHeadOnly /></g>
   <text class="lane" x="39" y="25">Shard {name}: {owner}</text>
   {#each [1, 2] as version (version)}
-    {@const x = toPercent(getCentre(version))}
-    <g class="version" class:missing={version > newest} class:read={version === result}>
+    {const x = $derived(toPercent(getCentre(version)))}
+    <g class={['version', { missing: version > newest, read: version === result }]}>
       <rect x={toPercent(getCentre(version) - 0.225)} y="42" width="45%" height="48" rx="4" />
       <text {x} y="60">{version > newest ? 'in transit' : `version ${version}`}</text>
       <text class="strong" {x} y="81">${getBalance(shard, version)}</text>

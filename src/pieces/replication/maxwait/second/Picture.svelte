@@ -65,7 +65,7 @@ describePicture(() => ({
 <Stage height={306} panelWidth={350} isPanelBrief>
   {#snippet picture()}
     {#each parties as [name, status, isWrong], i (name)}
-      <svg x={toPercent(i * 0.34)} width="32%" overflow="visible" class:wrong={isWrong}>
+      <svg x={toPercent(i * 0.34)} width="32%" overflow="visible" class={{ wrong: isWrong }}>
         <rect class="card" width="100%" height="48" rx="5" />
         <text class="lane" x="50%" y="20">{name}</text>
         <text class="status" x="50%" y="39">{status}</text>

@@ -36,7 +36,7 @@ const describe = (round: Round): string =>
 <text class="small" x="28%" y={TOP - 8} text-anchor="end">Radar delay</text>
 <text class="small" x="100%" dx="-4" y={TOP - 8} text-anchor="end">Result</text>
 {#each DELAYS_MS, i (i)}
-  {@const round = rounds[i]}
+  {const round = $derived(rounds[i])}
   <g transform="translate(0 {TOP + i * ROW_HEIGHT})">
     <rect
       class={i === rounds.length - 1 ? 'current' : round ? 'past' : 'well'}
@@ -50,8 +50,7 @@ const describe = (round: Round): string =>
         {round.delay === null ? '?' : `${round.delay} ms`}
       </text>
       <text
-        class="cell"
-        class:wrong={missesDeadline(round) || !hasBothInputs(round)}
+        class={['cell', { wrong: missesDeadline(round) || !hasBothInputs(round) }]}
         x="100%"
         dx="-4"
         y="13"
@@ -84,17 +83,17 @@ const describe = (round: Round): string =>
     {/if}
   {/if}
   {#each rounds as round, i (i)}
-    {@const y = getY(i)}
+    {const y = $derived(getY(i))}
     <rect class="wait" y={y - 5} width={x(round.waited)} height="10" />
     {#if round.delay !== null}
       {#if isTardy(round)}
         <line class="overdue" x1={x(round.waited)} x2={x(round.delay)} y1={y} y2={y} />
       {/if}
-      <circle class:tardy={isTardy(round)} cx={x(round.delay)} cy={y} r="4.5" />
+      <circle class={{ tardy: isTardy(round) }} cx={x(round.delay)} cy={y} r="4.5" />
     {/if}
   {/each}
   {#if nextDelay !== null}
-    {@const y = getY(rounds.length)}
+    {const y = $derived(getY(rounds.length))}
     <line class="maxwait" x1={x(nextDelay - EXTRA_DELAY_MS)} x2={x(nextDelay)} y1={y} y2={y} />
     <circle class="added" cx={x(nextDelay)} cy={y} r="4.5" />
   {/if}

@@ -42,9 +42,9 @@ describePicture(() => ({
 </script>
 
 {#each CLIENTS as name, client (name)}
-  {@const isActive = current.clients[client] !== previous.clients[client]}
+  {const isActive = $derived(current.clients[client] !== previous.clients[client])}
   <svg x={toPercent(client * 0.51)} y="1" overflow="visible">
-    <rect class="card" class:active={isActive} width="49%" height="176" rx="5" />
+    <rect class={['card', { active: isActive }]} width="49%" height="176" rx="5" />
     <g transform="translate(16 15)"><Machine width={17} isHeadOnly /></g>
     <text class="lane" x="30" y="20">Client {name}</text>
     {#each listRequests(client).slice(-MAX_REQUESTS) as { request, reply }, i (i)}

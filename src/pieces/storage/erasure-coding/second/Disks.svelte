@@ -92,7 +92,9 @@ describePicture(() => ({
 {/if}
 <g class="shards">
   {#each { length: isReplicated ? 1 : usedDisks }, disk (disk)}
-    {@const shard = isReplicated || shards[disk] || isRebuilt(disk) ? complete[disk] : null}
+    {const shard = $derived(
+      isReplicated || shards[disk] || isRebuilt(disk) ? complete[disk] : null,
+    )}
     <DataCell
       name="shard {disk}"
       left={disk / DISK_COUNT + 0.005}
@@ -106,7 +108,7 @@ describePicture(() => ({
 </g>
 
 {#each { length: DISK_COUNT }, disk (disk)}
-  {@const x = toPercent((disk + 0.5) / DISK_COUNT)}
+  {const x = $derived(toPercent((disk + 0.5) / DISK_COUNT))}
   {#if access.read.includes(disk)}
     <svg {x} y="146" overflow="visible"><path d="M0 16v-32m-7 8 7-8 7 8" /></svg>
   {:else if access.written.includes(disk)}
@@ -126,8 +128,7 @@ describePicture(() => ({
   />
   {#each describeDisk(disk) as word, line (line)}
     <text
-      class="small"
-      class:wrong={shards[disk] === null}
+      class={['small', { wrong: shards[disk] === null }]}
       {x}
       y={285 + 15 * line}
       text-anchor="middle"

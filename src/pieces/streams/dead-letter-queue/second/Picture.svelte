@@ -173,8 +173,8 @@ describePicture(() => ({
     <text class="small" x={toPercent(X.writes)} y="159">writes</text>
     <text class="small" x="100%" dx="-6" y="159" text-anchor="end">current</text>
     {#each KEYS as key, i (key)}
-      {@const y = 166 + 39 * i}
-      {@const stored = getStored(frame.state, key)}
+      {const y = $derived(166 + 39 * i)}
+      {const stored = $derived(getStored(frame.state, key))}
       <text class="lane" x={toPercent((X.database + X.writes) / 2)} y={y + 22} text-anchor="middle">
         {key}
       </text>
@@ -189,8 +189,7 @@ describePicture(() => ({
         cells={getWriteCells(key)}
       />
       <text
-        class="strong"
-        class:wrong={key === staleKey}
+        class={['strong', { wrong: key === staleKey }]}
         x="100%"
         dx="-6"
         y={y + 23}
@@ -199,7 +198,7 @@ describePicture(() => ({
         {stored ? `v${stored.version}` : '–'}
       </text>
     {/each}
-    <text class="note" class:wrong={staleKey} x="100%" dx="-6" y="298" text-anchor="end">
+    <text class={['note', { wrong: staleKey }]} x="100%" dx="-6" y="298" text-anchor="end">
       {note}
     </text>
   {/snippet}

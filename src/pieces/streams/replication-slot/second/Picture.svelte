@@ -99,8 +99,7 @@ describePicture(() => ({
     />
 
     <rect
-      class="card"
-      class:failed={connector === 'refused'}
+      class={['card', { failed: connector === 'refused' }]}
       x="0.3%"
       y="154"
       width="99.4%"
@@ -111,7 +110,7 @@ describePicture(() => ({
       <Machine width={32} isHeadOnly isSilent={!isRunning(frame.state)} />
     </g>
     <text class="lane" x="52" y="174">Debezium connector</text>
-    <text class="status" class:wrong={connector === 'refused'} x="52" y="193">{status}</text>
+    <text class={['status', { wrong: connector === 'refused' }]} x="52" y="193">{status}</text>
 
     <text class="lane" y="230">
       Kafka<tspan class="small" font-weight="400">{' '}received</tspan>

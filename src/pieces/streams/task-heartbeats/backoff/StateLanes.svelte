@@ -52,15 +52,16 @@ describePicture(() => ({
 </script>
 
 {#each WORKERS as { worker, tone, y, noteY, from, to } (worker)}
-  {@const own = attempts.filter((attempt) => attempt.worker === worker)}
-  {@const bars = own.map(({ start, end }) => ({ from: start, to: Math.min(end, now), tone }))}
+  {const own = $derived(attempts.filter((attempt) => attempt.worker === worker))}
+  {const bars = $derived(
+    own.map(({ start, end }) => ({ from: start, to: Math.min(end, now), tone })),
+  )}
   <Gantt title={null} lanes={[{ name: `Worker ${worker}`, bars }]} {scale} {y} height={LANE} />
   {#each own as attempt (attempt.start)}
     <Signals {attempt} {now} {getX} {from} {to} />
     {#if attempt.end <= now}
       <text
-        class="note"
-        class:wrong={attempt.outcome !== 'completed'}
+        class={['note', { wrong: attempt.outcome !== 'completed' }]}
         x={getX(attempt.end)}
         y={noteY}
         text-anchor={attempt.outcome === 'crashed' ? 'start' : 'end'}
@@ -97,15 +98,15 @@ describePicture(() => ({
   />
 {/if}
 {#each periods as { state, from }, i (i)}
-  {@const y = getRowTop(state) + MIDDLE}
+  {const y = $derived(getRowTop(state) + MIDDLE)}
   {#if i > 0}
     <line x1={getX(from)} x2={getX(from)} y1={getRowTop(periods[i - 1]!.state) + MIDDLE} y2={y} />
   {/if}
 {/each}
 {#each periods as { state, from }, i (i)}
-  {@const isSuccess = state === 'success'}
+  {const isSuccess = $derived(state === 'success')}
   <circle
-    class:success={isSuccess}
+    class={{ success: isSuccess }}
     cx={getX(from)}
     cy={getRowTop(state) + MIDDLE}
     r={isSuccess ? 7 : 3}

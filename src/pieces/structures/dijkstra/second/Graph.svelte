@@ -79,8 +79,8 @@ describePicture((mark) => ({
 
 <NodeLink title={null} {nodes} {links} />
 {#each EDGES as edge, i (edge)}
-  {@const [x, y] = LABELS[edge]}
-  {@const isBeside = x === 0.5}
+  {const [x, y] = $derived(LABELS[edge])}
+  {const isBeside = $derived(x === 0.5)}
   <text x={toPercent(x)} dx={isBeside ? 8 : 0} {y} text-anchor={isBeside ? 'start' : 'middle'}>
     {weights[i]}
   </text>

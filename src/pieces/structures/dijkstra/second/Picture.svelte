@@ -87,7 +87,7 @@ describePicture(() => ({
     <Graph {visit} {weights} />
     <rect class="well" y="227" width="100%" height="62" rx="4" />
     {#each visit.offers as offer, i (i)}
-      <text class="offer" class:late={offer.result === 'late'} x="8" y={245 + 18 * i}>
+      <text class={['offer', { late: offer.result === 'late' }]} x="8" y={245 + 18 * i}>
         {describeOffer(offer)}
       </text>
     {:else}

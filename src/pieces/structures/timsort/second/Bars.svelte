@@ -24,7 +24,7 @@ const max = $derived(Math.max(1, ...items.map(({ value }) => value)));
   value
 </text>
 {#each items as item, position (item.id)}
-  {@const length = MIN_HEIGHT + ((height - MIN_HEIGHT) * item.value) / max}
+  {const length = $derived(MIN_HEIGHT + ((height - MIN_HEIGHT) * item.value) / max)}
   <rect
     data-shared-id="{name} {item.id}"
     x={toPercent(getX(position + 0.1))}

@@ -16,7 +16,7 @@ export function listRows(): readonly string[] {
     return `${SHOPS[shop]}>${SHOPS[(shop + 1 + draw(2)) % 3]}${1 + draw(3)}`;
   };
   const rows: string[] = [];
-  for (let left = OPERATION_COUNT; left > 0; ) {
+  for (let left = OPERATION_COUNT; left > 0;) {
     const length = Math.min(left, 4 + draw(7));
     rows.push(Array.from({ length }, drawOperation).join(' '));
     left -= length;

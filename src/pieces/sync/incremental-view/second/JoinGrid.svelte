@@ -53,8 +53,8 @@ describePicture(() =>
 
 <g class="join">
   {#each PARTS as part (part)}
-    {@const { left, width } = COLUMNS[part]}
-    {@const tone = part === 'old' ? 'data' : 'plain'}
+    {const { left, width } = $derived(COLUMNS[part])}
+    {const tone = $derived(part === 'old' ? 'data' : 'plain')}
     <text class="small" x={toPercent(left + width / 2)} y="13" text-anchor="middle">
       {part === 'old' ? 'Old' : 'Changed'} shows
     </text>
@@ -90,12 +90,10 @@ describePicture(() =>
     {/each}
   {/each}
   {#each listBlocks(now, changedPairs) as { block, name, isOld, isActive, matches } (block.join())}
-    {@const [rows, columns] = block}
-    {@const { left, width } = COLUMNS[columns]}
+    {const [rows, columns] = $derived(block)}
+    {const { left, width } = $derived(COLUMNS[columns])}
     <rect
-      class="block"
-      class:is-old={isOld}
-      class:is-active={isActive}
+      class={['block', { 'is-old': isOld, 'is-active': isActive }]}
       x={toPercent(left)}
       y={ROWS[rows].top}
       width={toPercent(width)}
@@ -111,7 +109,7 @@ describePicture(() =>
       {name}
     </text>
     {#each now.bookings[rows] as booking (getId(booking))}
-      {@const y = placeRow(rows, booking).y + (ROW_HEIGHT - 2) / 2}
+      {const y = $derived(placeRow(rows, booking).y + (ROW_HEIGHT - 2) / 2)}
       <line class="rule" x1={toPercent(left)} x2={toPercent(left + width)} y1={y} y2={y} />
     {/each}
     {#each matches as match (getMatchId(match))}

@@ -78,12 +78,12 @@ describePicture(() => ({
 <Stage height={342} panelWidth={330} isPanelBrief>
   {#snippet picture()}
     <JoinGrid {now} {changedPairs} />
-    <text class="lane" class:wrong={isWrong} y="290">
+    <text class={['lane', { wrong: isWrong }]} y="290">
       {isWrong ? 'View: wrong count' : 'View: stored counts'}
     </text>
     <text class="lane" x={toPercent(0.53)} y="290">Full query, as a check</text>
     {#each CITIES as city, index (city)}
-      {@const box = { width: 0.228, y: 297, height: 44, heading: city }}
+      {const box = $derived({ width: 0.228, y: 297, height: 44, heading: city })}
       <DataCell
         name="view {city}"
         left={0.002 + index * 0.24}

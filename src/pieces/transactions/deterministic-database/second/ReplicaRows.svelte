@@ -83,8 +83,7 @@ describePicture(() => ({
 <text class="lane" x="32" y={top + 17}>Replica {replica + 1}</text>
 {#if status}
   <text
-    class="lane"
-    class:wrong={isStuck || different.length > 0}
+    class={['lane', { wrong: isStuck || different.length > 0 }]}
     x="100%"
     y={top + 17}
     text-anchor="end"
@@ -106,7 +105,7 @@ describePicture(() => ({
   />
 {/each}
 {#each ROWS as name, row (name)}
-  {@const y = top + 46 + row * 28.5}
+  {const y = $derived(top + 46 + row * 28.5)}
   <text class="label" y={y + 19}>row {name}</text>
   <g class="cells">
     {#each listCells(row) as { transaction, ...cell } (transaction)}

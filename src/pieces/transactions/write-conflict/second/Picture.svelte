@@ -133,8 +133,8 @@ describePicture(() => ({
           height={42}
         />{/each}
       {#each ['x', 'y'] as const as key, index (key)}
-        {@const writer = transactions.findIndex(
-          ({ status, writes }) => status === 'open' && writes.includes(key),
+        {const writer = $derived(
+          transactions.findIndex(({ status, writes }) => status === 'open' && writes.includes(key)),
         )}
         <DataCell
           title

@@ -5,8 +5,7 @@ type Documents = Readonly<Record<Key, number>>;
 export type Programs = readonly string[];
 
 export type Operation =
-  | { readonly kind: 'read' | 'write'; readonly key: Key }
-  | { readonly kind: 'commit' };
+  { readonly kind: 'read' | 'write'; readonly key: Key } | { readonly kind: 'commit' };
 
 export interface Step {
   readonly transaction: number;

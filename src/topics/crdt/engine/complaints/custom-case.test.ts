@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import {
@@ -84,7 +84,7 @@ test.each([TEA, ENTER, LISTS, PARAGRAPHS])(
   },
 );
 
-test('outcomes equal the results of the plain algorithms', () => {
+test('outcomes equal the results of the plain algorithms', async () => {
   const text = fc.string({
     unit: fc.constantFrom('a', 'b', ' ', '\n', '👩‍👩‍👧', '\u0301'),
     maxLength: 12,
@@ -103,7 +103,7 @@ test('outcomes equal the results of the plain algorithms', () => {
       expect(outcomes.map(([, second]) => second)).toEqual(mergeWithEachAlgorithm(swapped));
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 60 });
+  await fc.assert(property, { seed: 1, numRuns: 60 });
 });
 
 test('the editor is blamed if the other granularity gives the expected text', () => {

@@ -43,7 +43,7 @@ export function diffTokens(
     if (hunks.at(-1)?.kind === kind) hunks.at(-1)!.tokens.push(token);
     else hunks.push({ kind, tokens: [token] });
   };
-  for (let i = 0, j = 0; i < before.length || j < after.length; ) {
+  for (let i = 0, j = 0; i < before.length || j < after.length;) {
     if (i < before.length && before[i] === after[j]) {
       add('equal', before[i]!);
       i += 1;

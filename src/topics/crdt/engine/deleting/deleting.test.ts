@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { findViolation } from '#core/engine.ts';
 import { getText } from '../algorithm.ts';
@@ -180,10 +180,10 @@ function walk(rule: DeleteRule, authors: readonly string[], choices: readonly nu
 }
 
 describe.each(RULES)('by the rule %s', (rule) => {
-  test('every enabled action is legal and has a caption, and states are plain data', () => {
+  test('every enabled action is legal and has a caption, and states are plain data', async () => {
     const choices = fc.array(fc.nat(60), { maxLength: 14 });
     const authors = fc.constantFrom(['Ada', 'Ben'], ['Ada', 'Ben', 'Cleo']);
-    fc.assert(
+    await fc.assert(
       fc.property(authors, choices, (names, picked) => {
         const state = walk(rule, names, picked);
         expect(JSON.parse(JSON.stringify(state))).toEqual(state);
@@ -193,7 +193,7 @@ describe.each(RULES)('by the rule %s', (rule) => {
   });
 });
 
-test('with tombstones no random walk violates an invariant', () => {
+test('with tombstones no random walk violates an invariant', async () => {
   const noRules = (choices: readonly number[]) => {
     let state = deletingEngine.init(createCatConfig('tombstone', ['Ada', 'Ben', 'Cleo']), 1);
     for (const choice of choices) {
@@ -203,7 +203,7 @@ test('with tombstones no random walk violates an invariant', () => {
       expect(findViolation(deletingEngine, state)).toBeNull();
     }
   };
-  fc.assert(fc.property(fc.array(fc.nat(60), { maxLength: 24 }), noRules), {
+  await fc.assert(fc.property(fc.array(fc.nat(60), { maxLength: 24 }), noRules), {
     seed: 3,
     numRuns: 80,
   });

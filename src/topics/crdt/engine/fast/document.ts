@@ -95,7 +95,7 @@ export class FastText {
         `${count} characters cannot be deleted at ${at}: the text has ${length}.`,
       );
     }
-    for (let rest = count; rest > 0; ) rest -= this.#deleteWithinRun(at, rest);
+    for (let rest = count; rest > 0;) rest -= this.#deleteWithinRun(at, rest);
   }
 
   /** Deletes up to `maxLength` elements within one run, and returns their number. */
@@ -146,7 +146,7 @@ export class FastText {
       return operation.parent === null || store.findRun(operation.parent) !== null;
     }
     const { target, length } = operation;
-    for (let i = 0; i < length; ) {
+    for (let i = 0; i < length;) {
       const run = store.findRun({ replica: target.replica, counter: target.counter + i });
       if (run === null) return false;
       i = run.counter + run.length - target.counter;
@@ -172,7 +172,7 @@ export class FastText {
   #applyDelete({ target, length }: DeleteRun): void {
     const { store } = this;
     const end = target.counter + length;
-    for (let counter = target.counter; counter < end; ) {
+    for (let counter = target.counter; counter < end;) {
       const run = store.findRun({ replica: target.replica, counter })!;
       const offset = counter - run.counter;
       const count = Math.min(end - counter, run.length - offset);

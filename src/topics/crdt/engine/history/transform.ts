@@ -5,9 +5,7 @@ import { collectAncestors, type EditEvent, type EventGraph } from './graph.ts';
  * graphemes, from the start of the text on. Text after the last component is retained.
  */
 export type OperationComponent =
-  | { readonly keep: number }
-  | { readonly remove: number }
-  | { readonly insert: readonly string[] };
+  { readonly keep: number } | { readonly remove: number } | { readonly insert: readonly string[] };
 export type TextOperation = readonly OperationComponent[];
 
 const getLength = (component: OperationComponent): number =>
@@ -49,7 +47,7 @@ export function transform(
       result.push({ keep: component.insert.length });
       continue;
     }
-    for (let left = getLength(component); left > 0; ) {
+    for (let left = getLength(component); left > 0;) {
       const next = rest.shift() ?? { keep: left };
       if ('insert' in next) {
         result.push(next);

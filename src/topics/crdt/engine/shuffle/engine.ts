@@ -31,8 +31,7 @@ export interface ShuffleState {
 }
 
 type ShuffleEvent =
-  | { readonly kind: 'typed' | 'deleted'; readonly author: number }
-  | { readonly kind: 'merged' };
+  { readonly kind: 'typed' | 'deleted'; readonly author: number } | { readonly kind: 'merged' };
 
 export const isTargetReached = ({ config, keys, isMerged }: ShuffleState): boolean =>
   isMerged && getMergedText(causalTree, config.words, keys) === config.target;

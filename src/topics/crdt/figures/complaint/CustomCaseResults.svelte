@@ -32,7 +32,7 @@ const TAGS = { plain: 'span', inserted: 'ins', deleted: 'del', unwanted: 'mark' 
   <ul class="edits">
     {#each listEditBoxes(current) as box, i (i)}{@render textBox(box)}{/each}
   </ul>
-  <ul class="results" class:is-judged={current.blame !== null}>
+  <ul class={['results', { 'is-judged': current.blame !== null }]}>
     {#each listResultBoxes(current) as box, i (i)}{@render textBox(box)}{/each}
   </ul>
 {/key}

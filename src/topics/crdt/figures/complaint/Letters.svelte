@@ -53,7 +53,7 @@ const isTyping = $derived(
           (the base text is empty)
         </text>{/if}
       {#each layout.letters as { x, value, isDeletedBy } (x)}
-        <g class:gone={isDeletedBy.some(Boolean)}>
+        <g class={{ gone: isDeletedBy.some(Boolean) }}>
           <rect
             class="side"
             x={x * advance + 1}
@@ -83,7 +83,7 @@ const isTyping = $derived(
         />
       {/each}
       {#each layout.insertions as { author, x, letters } (`${author} ${x}`)}
-        {@const { typed: y } = TRACKS[author]!}
+        {const { typed: y } = $derived(TRACKS[author]!)}
         <g class="typed by-{author}">
           <rect
             class="side"
@@ -110,7 +110,7 @@ const isTyping = $derived(
       {/each}
     </g>
     {#each descriptions as words, by (by)}
-      {@const { label, near } = TRACKS[by]!}
+      {const { label, near } = $derived(TRACKS[by]!)}
       <text class="intent by-{by}" y={isTyping[by] ? label : near}>{AUTHOR_NAMES[by]} {words}</text>
     {/each}
   </g>

@@ -23,11 +23,11 @@ const getFontSize = (length: number) =>
     overflow="visible"
   >
     <g data-shared-id="cell {key}" data-from="cell wanted">
-      <rect class:expected={key === 'wanted'} width="100%" height={ROW_HEIGHT - 4} rx="3" />
+      <rect class={{ expected: key === 'wanted' }} width="100%" height={ROW_HEIGHT - 4} rx="3" />
       <text class="small" x="8" y="16">{title}</text>
       <text class="result" x="8" y="34" style:font-size={getFontSize(length)}>
         {#each spans as { text, isDifferent }, j (j)}<tspan
-            class:different={isDifferent}
+            class={{ different: isDifferent }}
             text-decoration={isDifferent ? 'underline' : undefined}
           >
             {text}

@@ -27,14 +27,14 @@ describePicture(() => ({
 {#each cells as { key, title, library, spans }, i (key)}
   <svg y={y + i * rowHeight} overflow="visible">
     <g data-shared-id="row {key}" data-from="row wanted">
-      <rect class:expected={key === 'wanted'} width="100%" height={rowHeight - 3} rx="3" />
+      <rect class={{ expected: key === 'wanted' }} width="100%" height={rowHeight - 3} rx="3" />
       <text class="small" x="8" y={rowHeight / 2 + 3}>
         <tspan class="name">{title}</tspan>
         {library && `(${library})`}
       </text>
       <text class="result" x="190" y={rowHeight / 2 + 4} style:font-size={fontSize}>
         {#each spans as { text, isDifferent }, j (j)}<tspan
-            class:different={isDifferent}
+            class={{ different: isDifferent }}
             text-decoration={isDifferent ? 'underline' : undefined}
           >
             {text}

@@ -42,20 +42,18 @@ describePicture(() => ({
 </script>
 
 {#each BOXES.filter(({ id }) => !isCompact || id === verdict) as { id, title, description }, i (id)}
-  {@const isSelected = verdict === id}
+  {const isSelected = $derived(verdict === id)}
   <svg x="{i * 33.5}%" {y} width={isCompact ? '100%' : '33%'} height="46" overflow="visible">
     <rect
-      class="box"
+      class={['box', { on: isSelected }]}
       data-shared-id="{name} box {id}"
       data-motion-phase="2"
-      class:on={isSelected}
       width="100%"
       height="44"
       rx="4"
     />
     <text
-      class="title"
-      class:on={isSelected}
+      class={['title', { on: isSelected }]}
       data-shared-id="{name} fault {id}"
       data-motion-phase="2"
       x="12"
@@ -64,8 +62,7 @@ describePicture(() => ({
       {isSelected ? '✓ ' : ''}{title}
     </text>
     <text
-      class="description"
-      class:on={isSelected}
+      class={['description', { on: isSelected }]}
       data-shared-id="{name} says {id}"
       data-motion-phase="2"
       x="12"

@@ -71,7 +71,7 @@ const marker = $derived.by((): Point => {
     <text class="lane-label by-{lane}">{authorName}</text>
   </SharedElement>
   {#each edits as { key, text, at }, i (key)}
-    {@const [x, y] = getEditPoint(lane, i)}
+    {const [x, y] = $derived(getEditPoint(lane, i))}
     <SharedElement name="{name} edit {key}" x="{x}%" {y}>
       <Letter text={isHorizontal && maxEdits > 1 ? '' : text} author={lane} height={tileHeight} />
       {#if !isHorizontal && maxEdits < 3}<text class="small mono" x="12" y={tileHeight / 2 + 18}>

@@ -44,8 +44,7 @@ const { name, letters, top }: Props = $props();
     </SharedElement>
   {:else}
     <rect
-      class="spot by-{id.replica}"
-      class:deleted
+      class={['spot', `by-${id.replica}`, { deleted }]}
       x={(i % SPOT.columns) * SPOT.width}
       y={top + Math.floor(i / SPOT.columns) * SPOT.height}
       width={SPOT.width - 2}

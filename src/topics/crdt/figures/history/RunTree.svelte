@@ -43,8 +43,8 @@ const getHalfWidth = (text: string) => {
 </script>
 
 {#each runs as { key, parent, isLeading }, row (key)}
-  {@const x = getBranchX(row)}
-  {@const baseEdge = isLeading ? baseTop : baseTop + baseHeight - GAP}
+  {const x = $derived(getBranchX(row))}
+  {const baseEdge = $derived(isLeading ? baseTop : baseTop + baseHeight - GAP)}
   <line
     class="branch"
     data-shared-id="{name} down {key}"

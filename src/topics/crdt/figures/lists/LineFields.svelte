@@ -34,8 +34,7 @@ function onkeydown({ key, isComposing, target }: KeyboardEvent): void {
 {#each rows as row (getAge(row))}
   <input
     bind:this={fields[getAge(row)]}
-    class={author ? 'b' : 'a'}
-    class:new={row < 0}
+    class={[author ? 'b' : 'a', { new: row < 0 }]}
     style={placeControl({ wide: getPlace('wide', row), narrow: getPlace('narrow', row) })}
     aria-label="{AUTHORS[author]}’s {row < 0 ? 'new line' : `line ${row + 1}`}"
     placeholder={row < 0 ? 'Type a line…' : undefined}

@@ -41,7 +41,7 @@ function drawRibbon({ author, phone, y, copy }: (typeof lines)[number]): string 
 </script>
 
 {#each phones as { frame: [x, y, width, height] }, author (author)}
-  {@const isWide = name === 'wide'}
+  {const isWide = $derived(name === 'wide')}
   <rect class="phone" {x} {y} {width} {height} rx={isWide ? 26 : 16} />
   <text class="author-{author}" x={x + (isWide ? 26 : 14)} y={y + (isWide ? 35 : 22)}>
     <tspan class="strong">{AUTHORS[author]}</tspan>
@@ -58,7 +58,7 @@ function drawRibbon({ author, phone, y, copy }: (typeof lines)[number]): string 
     <path class="ribbon author-{line.author}" d={drawRibbon(line)} opacity={0.3 * merging} />
   {/each}
 {:else}
-  {@const y = phones[1].frame[1] - 4}
+  {const y = $derived(phones[1].frame[1] - 4)}
   <text class="label soft" x={merged.x + 2} y="24">Merged, both get</text>
   <path class="join author-0" d="M173 {y - 64}q10 0 10 12v38q0 14 12 14" />
   <path class="join author-1" d="M173 {y + 64}q10 0 10 -12v-38q0 -14 12 -14" />
@@ -66,12 +66,12 @@ function drawRibbon({ author, phone, y, copy }: (typeof lines)[number]): string 
 {/if}
 {#each lines as { author, age, text, phone, y, copy, opacity } (`${author} ${age}`)}
   {#if opacity > 0}
-    {@const [x, width] = [phone.x + 1, phone.width - 2]}
+    {const [x, width] = $derived([phone.x + 1, phone.width - 2])}
     <LinePill {author} {text} {x} {y} {width} height={ROW - 6} {opacity} />
   {/if}
   {#if merging > 0}
-    {@const height = merged.pitch - (merged.pitch < 34 ? 3 : 6)}
-    {@const width = mix(phone.width, merged.width)}
+    {const height = $derived(merged.pitch - (merged.pitch < 34 ? 3 : 6))}
+    {const width = $derived(mix(phone.width, merged.width))}
     <LinePill {author} {text} {...copy} {width} {height} opacity={clamp(6 * merging, 1)} />
   {/if}
 {/each}

@@ -48,9 +48,9 @@ function getLabelY({ insertion: { from }, sentAt, receivedAt }: Message): number
     <g transform="translate(22 20)"><ReplicaName {author} /></g>
   </svg>
   {#each list as { characters, event, isMisplaced }, row (row)}
-    {@const isReceived = event?.kind === 'received'}
+    {const isReceived = $derived(event?.kind === 'received')}
     {#each characters as { value, id, author: writer }, index (id)}
-      {@const isNew = index === event?.at}
+      {const isNew = $derived(index === event?.at)}
       <g style:transform={place(getX(author, index), getY(row))}>
         <g
           data-shared-id="{layout} {author} {row} {id}"
@@ -81,11 +81,15 @@ function getLabelY({ insertion: { from }, sentAt, receivedAt }: Message): number
       </g>
     {/each}
     <!-- A pointer shows where the position that has arrived lies in the receiver's text. -->
-    {#if isReceived && (isMisplaced || (addressing === 'id' && event.insertion.after))}
-      {@const from = getX(author, event.at - (isMisplaced ? 0.5 : 1))}
-      {@const [to, above, y] = [getX(author, event.at), getY(row - 1), getY(row) - radius - 6]}
-      {@const turn = above + radius + 22}
-      <g class="pointer" class:lost={isMisplaced} data-shared-id="{layout} pointer {addressing}">
+    {#if event?.kind === 'received' && (isMisplaced || (addressing === 'id' && event.insertion.after))}
+      {const from = $derived(getX(author, event.at - (isMisplaced ? 0.5 : 1)))}
+      {const [to, above, y] = $derived([
+        getX(author, event.at),
+        getY(row - 1),
+        getY(row) - radius - 6,
+      ])}
+      {const turn = $derived(above + radius + 22)}
+      <g class={['pointer', { lost: isMisplaced }]} data-shared-id="{layout} pointer {addressing}">
         {#if isMisplaced}
           <line x1="{from}%" x2="{from}%" y1={above - radius - 5} y2={turn} />
           <text x="{from}%" dx="-4" y={turn + 12}>index {event.at}</text>
@@ -99,11 +103,9 @@ function getLabelY({ insertion: { from }, sentAt, receivedAt }: Message): number
     {/if}
   {/each}
   {#if isMerged}
-    {@const isWrong = list.some(({ isMisplaced }) => isMisplaced)}
+    {const isWrong = $derived(list.some(({ isMisplaced }) => isMisplaced))}
     <text
-      class="outcome"
-      class:wrong={isWrong}
-      class:right={ada === ben}
+      class={['outcome', { wrong: isWrong, right: ada === ben }]}
       x="{getCardX(author) + cardWidth / 2}%"
       y={height - 14}
       data-shared-id="{layout} outcome {author}"
@@ -115,15 +117,14 @@ function getLabelY({ insertion: { from }, sentAt, receivedAt }: Message): number
 
 <text class="small centred" x="50%" y="24">time ↓</text>
 {#each messages as message, index (message.insertion.from)}
-  {@const { insertion, sentAt, receivedAt } = message}
-  {@const { from, character } = insertion}
-  {@const ends = [cardWidth, 100 - cardWidth]}
-  {@const side = receivedAt === null ? from : 1 - from}
-  {@const direction = isWide ? 2 * side - 1 : 0}
+  {const { insertion, sentAt, receivedAt } = $derived(message)}
+  {const { from, character } = $derived(insertion)}
+  {const ends = $derived([cardWidth, 100 - cardWidth])}
+  {const side = $derived(receivedAt === null ? from : 1 - from)}
+  {const direction = $derived(isWide ? 2 * side - 1 : 0)}
   <g style={getAuthorStyle(from)}>
     <g
-      class="path"
-      class:in-flight={receivedAt === null}
+      class={['path', { 'in-flight': receivedAt === null }]}
       data-shared-id="{layout} path {character.id} {receivedAt}"
     >
       <marker id="{uid}-{from}" orient="auto" overflow="visible">
@@ -163,9 +164,7 @@ function getLabelY({ insertion: { from }, sentAt, receivedAt }: Message): number
 {/each}
 {#if isMerged}
   <text
-    class="outcome sign"
-    class:wrong={ada !== ben}
-    class:right={ada === ben}
+    class={['outcome sign', { wrong: ada !== ben, right: ada === ben }]}
     x="50%"
     y={height - 11}
     data-shared-id="{layout} sign"

@@ -27,8 +27,11 @@ const place = (fraction: number, axis: number): string =>
 
 <rect class="card" width="100%" {height} rx="4" />
 {#if typed}
-  {@const text = current.texts[typed.author]!}
-  {@const [low, high] = [text[typed.at - 1]?.fraction ?? 0, text[typed.at + 1]?.fraction ?? 1]}
+  {const text = $derived(current.texts[typed.author]!)}
+  {const [low, high] = $derived([
+    text[typed.at - 1]?.fraction ?? 0,
+    text[typed.at + 1]?.fraction ?? 1,
+  ])}
   <rect
     class="gap"
     x="{getX(low)}%"
@@ -89,8 +92,7 @@ const place = (fraction: number, axis: number): string =>
 {/each}
 {#if merged.length > 0}
   <text
-    class="outcome"
-    class:wrong={isInterleaved(merged)}
+    class={['outcome', { wrong: isInterleaved(merged) }]}
     x="{getX(0.5)}%"
     y={height - 14}
     data-shared-id="{layout} outcome"

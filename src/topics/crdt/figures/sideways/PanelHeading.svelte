@@ -17,7 +17,7 @@ const [, symbol, words] = $derived(/^([✓✕] )?(.*)/s.exec(badge?.text ?? '')!
 <div class="heading">
   <b style:color={author === null ? undefined : `var(--${'abcde'[author]}-ink)`}>{title}</b>
   <span class="note">{note}</span>
-  {#if link === 'start'}<i class="link" class:online={badge === ONLINE}></i>{/if}
+  {#if link === 'start'}<i class={['link', { online: badge === ONLINE }]}></i>{/if}
   <span class="badge {badge?.tone}" hidden={!badge} data-shared-id="{title} {badge?.text}">
     <span class="symbol">{symbol}</span>{words}
   </span>

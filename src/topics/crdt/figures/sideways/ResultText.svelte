@@ -25,17 +25,21 @@ const intruderKey = $derived(intruder && toKey(intruder.id));
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex: a keyboard has to be able to scroll it -->
 <div
-  class="result"
-  class:list={place === 'list'}
-  class:page={place === 'page'}
-  class:short={visible.length <= SHORT_LENGTH && place === 'line'}
+  class={[
+    'result',
+    {
+      list: place === 'list',
+      page: place === 'page',
+      short: visible.length <= SHORT_LENGTH && place === 'line',
+    },
+  ]}
   role="group"
   aria-label="Result of {panel.title}"
   tabindex={visible.length > LONG_LENGTH || place === 'page' ? 0 : undefined}
   data-shared-id={id}
 >
   {#each lines as { key, spans }, i (i)}
-    <span class="line" class:intruder={key === intruderKey}>
+    <span class={['line', { intruder: key === intruderKey }]}>
       {#each spans as { author, text }, j (j)}<span style={getAuthorStyle(author.index)}>
           {text}
         </span>{/each}{#if i < lines.length - 1}<i>{BREAK}</i>{/if}

@@ -22,9 +22,7 @@ const hiddenCount = $derived(row.end - row.first - (cells?.length ?? 0));
 </script>
 
 <div
-  class="run"
-  class:open={cells}
-  class:crowded={cells && cells.length * cells.at(-1)!.id.length > 10}
+  class={['run', { open: cells, crowded: cells && cells.length * cells.at(-1)!.id.length > 10 }]}
   style={author === null ? undefined : getAuthorStyle(author)}
   data-shared-id={id}
   data-from={from}
@@ -38,9 +36,9 @@ const hiddenCount = $derived(row.end - row.first - (cells?.length ?? 0));
   </span>
   {#if cells}
     {#each cells as { value, id: name }, i (i)}
-      {@const mark = getHeldRow().cells?.find((cell) => cell.id === name)?.mark}
+      {const mark = $derived(getHeldRow().cells?.find((cell) => cell.id === name)?.mark)}
       <span class="cell" data-part={part}>
-        <span class="node {mark ?? ''}" class:deleted={row.isDeleted}>{value}</span>
+        <span class={['node', mark ?? '', { deleted: row.isDeleted }]}>{value}</span>
         <b class="id">{name}</b>
       </span>
     {/each}
@@ -49,9 +47,7 @@ const hiddenCount = $derived(row.end - row.first - (cells?.length ?? 0));
     <span class="backing">
       <span
         data-part={part}
-        class="node {getHeldRow().mark ?? ''}"
-        class:fold={author === null}
-        class:deleted={row.isDeleted}
+        class={['node', getHeldRow().mark ?? '', { fold: author === null, deleted: row.isDeleted }]}
       >
         {#if text.body}<span class="body">
             <span>{text.body}</span>

@@ -142,11 +142,15 @@ describePicture(() => describePanels(panels));
 </script>
 
 <div
-  class="run-picture"
-  class:grows={mayGrow}
-  class:fits-wide={neededHeight <= fullHeight - top}
-  class:trio={isTrio}
-  class:short-runs={hasShortRuns}
+  class={[
+    'run-picture',
+    {
+      grows: mayGrow,
+      'fits-wide': neededHeight <= fullHeight - top,
+      trio: isTrio,
+      'short-runs': hasShortRuns,
+    },
+  ]}
   style="--columns: span {6 /
     panels.length}; --wide-gap: {gap}px; --height: calc({height}px + var(--spare-height, 0px)); --above: {top}px"
 >
@@ -154,7 +158,7 @@ describePicture(() => describePanels(panels));
   <Stage {height} {...parts}>
     {#snippet picture()}
       {#each isTrio ? [] : panels, slot (slot)}
-        <rect class="card" class:second={slot === 1} y={top} rx="4" />
+        <rect class={['card', { second: slot === 1 }]} y={top} rx="4" />
       {/each}
       <svg x="50%" overflow="visible" class="arrows">
         {#each arrows as { line, head }, i (i)}

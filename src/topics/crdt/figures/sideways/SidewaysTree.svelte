@@ -80,8 +80,7 @@ function pick(event: MouseEvent): void {
   <div class="rows" style={scale} aria-hidden="true" bind:this={lines}>
     {#if transfer?.isSubtree}
       <div
-        class="subtree"
-        class:sent={isSender}
+        class={['subtree', { sent: isSender }]}
         style="{getSpan(copies)}; --depth: {copies[0]!.depth}"
       >
         {#if !isSender}<b>one subtree</b>{/if}
@@ -89,7 +88,12 @@ function pick(event: MouseEvent): void {
     {/if}
     <!-- Elements are reused, since an exit is expensive. An edge has its child's key, and moves with it. -->
     {#each { length: Math.max(maxRows, rows.length) }, i (i)}
-      {@const { key, top = 0, parentTop = 0, depth = 0 } = rows[i] ?? {}}
+      {const {
+        key,
+        top = 0,
+        parentTop = 0,
+        depth = 0,
+      }: Partial<(typeof rows)[number]> = $derived(rows[i] ?? {})}
       <i
         class="edge"
         data-upward={top < parentTop || undefined}
@@ -105,16 +109,20 @@ function pick(event: MouseEvent): void {
     <b class="start">start</b>
     {#each rows as row (row.key)}
       <div
-        class="row"
-        class:open={row.cells}
-        class:beside-bracket={panel.bracket && !leaders.includes(row)}
-        class:banded={row.cells && rows.some(({ parentTop }) => parentTop === row.top)}
-        class:boxed={transfer?.isSubtree && !isSender && copies.includes(row)}
+        class={[
+          'row',
+          {
+            open: row.cells,
+            'beside-bracket': panel.bracket && !leaders.includes(row),
+            banded: row.cells && rows.some(({ parentTop }) => parentTop === row.top),
+            boxed: transfer?.isSubtree && !isSender && copies.includes(row),
+          },
+        ]}
         style="--top: {row.top}; --depth: {row.depth}"
       >
         <RunNode {row} part={nameRun(row, panel.title)} id="{slot} {row.key}" {...getMotion(row)} />
         {#if leaders.includes(row)}
-          <i class="leader" class:pair={bracket} class:forced={bracket?.isForced}>
+          <i class={['leader', { pair: bracket, forced: bracket?.isForced }]}>
             {#if transfer && !isSender}<svg width="9" height="10">
                 <path d="M9 0 0 5l9 5z" />
               </svg>{/if}
@@ -123,7 +131,7 @@ function pick(event: MouseEvent): void {
       </div>
     {/each}
     {#if bracket}
-      <i class="bracket pair" class:forced={bracket.isForced} style={getSpan(bracket.rows)}></i>
+      <i class={['bracket pair', { forced: bracket.isForced }]} style={getSpan(bracket.rows)}></i>
     {/if}
   </div>
   {#if onpick && pressable.length > 0}

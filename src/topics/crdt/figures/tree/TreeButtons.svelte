@@ -68,8 +68,8 @@ function readScrollPosition(): void {
   <div class="track" style:width="{(100 * length) / columns}%">
     <div class="window">
       {#each onpick ? sources : [] as { doc, authors, algorithm }, i (i)}
-        {@const { top, height, span } = boxes[i]!}
-        {@const { left, columnWidth } = getColumns(boxes[i]!)}
+        {const { top, height, span } = $derived(boxes[i]!)}
+        {const { left, columnWidth } = $derived(getColumns(boxes[i]!))}
         <div role="group" aria-label={algorithm.title} {@attach attachArrowKeys(1)}>
           {#each doc.slice(span.first, span.end) as element, column (column)}
             <button

@@ -27,7 +27,7 @@ const fontSize = $derived(radius + 3);
   />
 {/snippet}
 
-<g class:deleted={isDeleted} style={getAuthorStyle(author)}>
+<g class={{ deleted: isDeleted }} style={getAuthorStyle(author)}>
   <!-- A node keeps its size, so that a mark does not change where its motion starts. -->
   {@render outline(mark ? `ring ${mark}` : 'unmarked', radius + 3)}
   {@render outline('node', radius - 1)}

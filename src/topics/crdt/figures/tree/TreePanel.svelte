@@ -75,7 +75,7 @@ describePicture(() => {
   <rect class="card" y={top} width="100%" height={box.height} rx="4" />
   <text x="8" y={top + 17}>
     <tspan class="title">{source.title ?? source.algorithm.title}</tspan>
-    {#if !(isNarrow && (corner || isCut))}<tspan class="note" class:long={!isNarrow} dx="6">
+    {#if !(isNarrow && (corner || isCut))}<tspan class={['note', { long: !isNarrow }]} dx="6">
         {note}
       </tspan>{/if}
   </text>
@@ -113,9 +113,9 @@ describePicture(() => {
     {/each}
   {/if}
   {#each view.nodes as node, column (column)}
-    {@const { key, x, y, author, label, isDeleted, isUnread } = node}
-    {@const mark = getHeldMarks().get(key) ?? null}
-    {@const colour = 'abcde'[author]}
+    {const { key, x, y, author, label, isDeleted, isUnread } = $derived(node)}
+    {const mark = $derived(getHeldMarks().get(key) ?? null)}
+    {const colour = $derived('abcde'[author])}
     <g style:transform="translate({x}%, {cellY}px)">
       <g data-shared-id={share(`cell ${key}`)}>
         {#if !isDeleted && !isUnread && cellY - y > radius + 24}
@@ -123,8 +123,7 @@ describePicture(() => {
         {/if}
         {#if !isUnread}
           <rect
-            class="cell {mark ?? ''}"
-            class:deleted={isDeleted}
+            class={['cell', mark ?? '', { deleted: isDeleted }]}
             style:--own-wash="var(--{colour}-wash)"
             x="{0.15 - columnWidth / 2}%"
             width="{columnWidth - 0.3}%"

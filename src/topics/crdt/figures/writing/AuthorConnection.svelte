@@ -38,7 +38,7 @@ const getUnsent = hold(() => {
   <span class="verb" aria-hidden="true">Send to</span>
   {#each authors as name, to (to)}
     {#if to !== author}
-      {@const count = getUnsent()[to]}
+      {const count = $derived(getUnsent()[to])}
       <Button
         aria-label="Send {authors[author]}’s operations to {name}"
         title="Operations that {name} lacks: {count}"

@@ -21,10 +21,10 @@ const isLinked = $derived(editing.isOnline || current.queue.length > 0);
 const status = $derived(editing.isOnline ? 'online' : isLinked ? 'syncing' : 'offline');
 </script>
 
-<div class="connection" class:linked={isLinked} data-undelivered={total}>
+<div class={['connection', { linked: isLinked }]} data-undelivered={total}>
   <b>{status}</b>
   {#each unsent as count, author (author)}
-    <span class="count" class:none={count === 0} style={getAuthorStyle(author)}>
+    <span class={['count', { none: count === 0 }]} style={getAuthorStyle(author)}>
       {author === 0 ? `${count} ›` : `‹ ${count}`}
     </span>
     {#if author === 0}
@@ -33,7 +33,7 @@ const status = $derived(editing.isOnline ? 'online' : isLinked ? 'syncing' : 'of
       </svg>
     {/if}
   {/each}
-  <span class="note" class:none={total === 0}>unsent</span>
+  <span class={['note', { none: total === 0 }]}>unsent</span>
   <button
     type="button"
     role="switch"

@@ -32,7 +32,7 @@ export const focusAddButton = (): void => tools?.querySelector<HTMLElement>('.bu
   {:else}
     <div class="tools by-hand small-controls" bind:this={tools}>
       {#each ['undo', 'redo'] as const as direction (direction)}
-        {@const verb = direction === 'undo' ? 'Undo' : 'Redo'}
+        {const verb = $derived(direction === 'undo' ? 'Undo' : 'Redo')}
         <button
           type="button"
           class="quiet {direction}"

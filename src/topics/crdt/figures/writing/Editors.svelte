@@ -168,11 +168,9 @@ function scrollToTop(paper: HTMLElement): void {
 </script>
 
 {#each fields as { author, text, lines }, i (i)}
-  {@const isRemote = editing.localAuthor === 1 - i}
+  {const isRemote = $derived(editing.localAuthor === 1 - i)}
   <div
-    class="editor"
-    class:local={i === (editing.localAuthor ?? 0)}
-    class:one-of-three={isTrio}
+    class={['editor', { local: i === (editing.localAuthor ?? 0), 'one-of-three': isTrio }]}
     inert={!controller}
     data-author={i}
     data-motionless={editing.progress || isLong ? '' : undefined}
@@ -222,7 +220,7 @@ function scrollToTop(paper: HTMLElement): void {
 {/each}
 {#if !isTrio}<Connection state={current} {editing} />{/if}
 {#if editing.progress}
-  {@const { label, share } = editing.progress}
+  {const { label, share } = $derived(editing.progress)}
   <p class="progress">{label}… <progress aria-label={label} value={share}></progress></p>
 {/if}
 

@@ -164,16 +164,18 @@ function scheduleFlush() {
 const onselect = () => !composing && props.onselect(field.selectionStart, field.selectionEnd);
 </script>
 
-<div class="text" class:awaiting={isAwaiting}>
+<div class={['text', { awaiting: isAwaiting }]}>
   <!-- One shared element: its lines cannot travel, since they have to match the textarea. -->
   <div class="lines" aria-hidden="true" data-shared-id="editor {author.index}">
     {#each isAwaiting ? getHeld().lines : props.lines as { key, spans, author: whole } (key)}
-      <div class="line" class:whole style={whole && getAuthorStyle(whole.index)}>
+      <div class={['line', { whole }]} style={whole && getAuthorStyle(whole.index)}>
         {#each spans as part, i (i)}<span
             style={getAuthorStyle(part.author.index)}
-            class:second={part.author.index === 1}
-            class:third={part.author.index === 2}
-            class:caret={part.isCaret}
+            class={{
+              second: part.author.index === 1,
+              third: part.author.index === 2,
+              caret: part.isCaret,
+            }}
           >
             {part.text}
           </span>{/each}<br />
@@ -184,7 +186,7 @@ const onselect = () => !composing && props.onselect(field.selectionStart, field.
     bind:this={field}
     bind:focused={hasFocus}
     style={getAuthorStyle(author.index)}
-    class:plain={isPlain}
+    class={{ plain: isPlain }}
     aria-label="{author.name}’s text"
     value={initialText}
     data-editor={author.name}

@@ -16,13 +16,7 @@ import { Walk } from './walk.ts';
  * search, so further decisions may be reachable.
  */
 export type InputValency =
-  | 'bivalent'
-  | 'zero'
-  | 'one'
-  | 'blocked'
-  | 'zero-found'
-  | 'one-found'
-  | 'none-found';
+  'bivalent' | 'zero' | 'one' | 'blocked' | 'zero-found' | 'one-found' | 'none-found';
 
 /** Valency of each input vector, such as “011”. */
 export type InputValencies = readonly (readonly [inputs: string, valency: InputValency])[];

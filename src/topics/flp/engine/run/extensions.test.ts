@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { flpEngine } from './engine.ts';
 import { listDeadlines, type ModelExtension } from './extensions.ts';
@@ -60,8 +60,8 @@ describe('interactive runs', () => {
     ['detector', paxos],
   ] as const)(
     'with %s there is always a step to take, no deadline passes, and all that live decide',
-    (extension, protocol) => {
-      fc.assert(
+    async (extension, protocol) => {
+      await fc.assert(
         fc.property(fc.array(fc.nat(), { minLength: 60, maxLength: 60 }), (choices) => {
           let state = flpEngine.init(createConfig(protocol, extension), 1);
           for (const spec of choices) {

@@ -35,7 +35,7 @@ const isCut = $derived(
 >
   <p class="heading"><b>{title}</b></p>
   {#each processes as process (process.p)}<ProcessCard {process} isLarge={false} />{/each}
-  <div class="buffer" class:sparse={isSparse}>
+  <div class={['buffer', { sparse: isSparse }]}>
     <p>
       Message buffer{#if isPreview}<b class="hint">
           &nbsp;of the selected configuration

@@ -25,15 +25,14 @@ const getOrigin = ({ sender, round }: MessageView) =>
   `from ${sender}${isLarge && round ? `, round ${round}` : ''}`;
 </script>
 
-<div class="inbox" class:large={isLarge} class:full={mayScroll} data-name="inbox-{process.p}">
+<div class={['inbox', { large: isLarge, full: mayScroll }]} data-name="inbox-{process.p}">
   {#each shown as message (message.id)}
     <button
       type="button"
-      class="message has-content keeps-shape"
-      class:large={isLarge}
-      class:dense={countsLate}
-      class:new={message.isNew}
-      class:late={message.isLate}
+      class={[
+        'message has-content keeps-shape',
+        { large: isLarge, dense: countsLate, new: message.isNew, late: message.isLate },
+      ]}
       data-name="message-{message.id}"
       data-shared-id="message {message.id}"
       data-from="process {message.from}"

@@ -39,7 +39,7 @@ describePicture(() => ({
 }));
 </script>
 
-<div class:dense={!isSparse} style:--rows={rows}>
+<div class={{ dense: !isSparse }} style:--rows={rows}>
   <Stage {height} {...parts}>
     {#snippet picture()}
       <rect class="well" y={BUFFER_TOP} width="100%" height={height - BUFFER_TOP} rx="4" />
@@ -50,7 +50,7 @@ describePicture(() => ({
       </text>
       <svg {height} overflow="visible">
         {#each processes as { p, isActive } (p)}
-          {@const x = (p + 0.5) / processes.length}
+          {const x = $derived((p + 0.5) / processes.length)}
           <Arrow
             from={{ x, y: BUFFER_TOP / height }}
             to={{ x, y: (CARD_HEIGHT + 2) / height }}

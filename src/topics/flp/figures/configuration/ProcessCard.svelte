@@ -10,7 +10,7 @@ const { p, name, party, role, state, output, outcome, hasCrashed, isActive } =
   $derived(getHeldProcess());
 </script>
 
-<div class="card" class:large={isLarge} data-active={isActive || undefined}>
+<div class={['card', { large: isLarge }]} data-active={isActive || undefined}>
   <svg viewBox="-17 -32 34 66" role="img" aria-label={name}>
     <Machine width={34} isSilent={hasCrashed}>
       <text y="7" text-anchor="middle">{name}</text>
@@ -23,7 +23,7 @@ const { p, name, party, role, state, output, outcome, hasCrashed, isActive } =
     {#if output === null}
       <span>undecided</span>
     {:else}
-      <b class="decision" class:one={output === 1}>
+      <b class={['decision', { one: output === 1 }]}>
         decided {output}{#if outcome}<span class="outcome">{` (${outcome})`}</span>{/if}
       </b>
     {/if}

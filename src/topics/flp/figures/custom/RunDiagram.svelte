@@ -131,7 +131,7 @@ describePicture(() => ({
     {/if}
   {/each}
   {#if currentMove && current < last}
-    {@const x = currentMove.x + DECISION_RADIUS + 4}
+    {const x = $derived(currentMove.x + DECISION_RADIUS + 4)}
     <rect class="future" x={toPercent(x)} width={toPercent(Math.max(0, width - x))} {height} />
   {/if}
   {#if loop}<text class="repeats" x="98%" y={height - 7}>these steps repeat</text>{/if}

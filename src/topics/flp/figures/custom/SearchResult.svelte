@@ -8,7 +8,11 @@ const verdict = $derived(summary && describeSearchSummary(summary));
 </script>
 
 <div class="result">
-  <div class="verdict" class:partial={summary?.limit} data-fate={summary?.fate.kind} role="status">
+  <div
+    class={['verdict', { partial: summary?.limit }]}
+    data-fate={summary?.fate.kind}
+    role="status"
+  >
     {#if verdict}<strong>{verdict.title}</strong><span>{verdict.detail}</span>{/if}
   </div>
   {#if !verdict}

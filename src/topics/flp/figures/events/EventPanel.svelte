@@ -40,13 +40,12 @@ function take({ detail }: MouseEvent, slot: number): void {
   <span class="narrow">∅: a step without a message</span>
 </header>
 <div class="enabled-events">
-  <div class="events" class:dense={isDense} data-arrows="" {@attach act && attachArrowKeys(1)}>
+  <div class={['events', { dense: isDense }]} data-arrows="" {@attach act && attachArrowKeys(1)}>
     {#each getShown() as { name, effect, tag, valency, hasEffect, next, action }, i (i)}
-      {@const result = showsValency && next ? formatValency(valency) : ''}
+      {const result = $derived(showsValency && next ? formatValency(valency) : '')}
       <button
         type="button"
-        class="has-content"
-        class:idle={!hasEffect || !next}
+        class={['has-content', { idle: !hasEffect || !next }]}
         style={getValencyStyle(showsValency ? valency : null)}
         data-name="event-{i}"
         title={effect}
@@ -57,7 +56,7 @@ function take({ detail }: MouseEvent, slot: number): void {
         <b class="event">{name}</b>
         <span class="effect">{effect}</span>
         <span class="result">
-          {#if result}<ValencyIcon {valency} /><b class:visually-hidden={hasRounds}>
+          {#if result}<ValencyIcon {valency} /><b class={{ 'visually-hidden': hasRounds }}>
               {result}
             </b>{/if}
           <span class="tag">{result ? `${hasRounds ? '' : '· '}${tag}` : effect}</span>

@@ -18,7 +18,7 @@ const emptySteps = $derived(
 
 <div class="process-buttons by-hand small-controls">
   {#each state.stopped as _, p (p)}
-    {@const step = emptySteps.find(({ action }) => action.p === p)}
+    {const step = $derived(emptySteps.find(({ action }) => action.p === p))}
     <div role="group" aria-label="p{p}">
       {#if step}
         <Button disabled={!act} onclick={() => act?.(step.action)}>

@@ -18,7 +18,15 @@ const NO_EDGE: Partial<NextEdge> = {};
 <div>
   <!-- Buttons are reused, since the exit of a removed one would cost a step two more layouts. -->
   {#each { length: Math.max(MIN_SLOTS, edges.length) }, slot (slot)}
-    {@const { id, name, shortName, valency = null, action, wide, narrow } = edges[slot] ?? NO_EDGE}
+    {const {
+      id,
+      name,
+      shortName,
+      valency = null,
+      action,
+      wide,
+      narrow,
+    } = $derived(edges[slot] ?? NO_EDGE)}
     <button
       type="button"
       data-wide={wide ? '' : undefined}

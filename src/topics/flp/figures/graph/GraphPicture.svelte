@@ -41,9 +41,10 @@ const frontier = $derived(
 {/each}
 {#each view.edges as { from, to, kind }, i (i)}
   <line
-    class="edge-{kind}"
-    class:dimmed={isDimmed(from.id) || isDimmed(to.id)}
-    class:ahead={to.x > frontier}
+    class={[
+      `edge-${kind}`,
+      { dimmed: isDimmed(from.id) || isDimmed(to.id), ahead: to.x > frontier },
+    ]}
     x1={toPercent(from.x)}
     y1={toPercent(from.y)}
     x2={toPercent(to.x)}
@@ -67,7 +68,7 @@ const frontier = $derived(
   {#if id !== current.id || id !== marker.id}
     <svg x={toPercent(x)} y={toPercent(y)} overflow="visible">
       {#if id === preview?.id}<circle class="pointed" r="14" />{/if}
-      <g class:dimmed={isDimmed(id)} class:ahead={x > frontier}>
+      <g class={{ dimmed: isDimmed(id), ahead: x > frontier }}>
         <Glyph {valency} x={0} y={0} r={8} />
       </g>
     </svg>
@@ -79,7 +80,7 @@ const frontier = $derived(
   </svg>
 {/each}
 <svg x={toPercent(marker.x)} y={toPercent(marker.y)} overflow="visible">
-  <g data-shared-id="current" class:dimmed={isDimmed(marker.id)}>
+  <g data-shared-id="current" class={{ dimmed: isDimmed(marker.id) }}>
     <circle class="current" r="16" />
     <Glyph valency={current.valency} x={0} y={0} r={10} />
   </g>

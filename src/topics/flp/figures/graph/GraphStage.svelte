@@ -77,7 +77,7 @@ describePicture(() => ({
 }));
 </script>
 
-<div class="graph" class:small={isSmall}>
+<div class={['graph', { small: isSmall }]}>
   <ConfigurationStrip
     frame={isElsewhere ? { state: preview!.state, events: [] } : frame}
     isPreview={isElsewhere}

@@ -6,7 +6,7 @@ import type { AdversaryPlay } from './adversary-play.svelte.ts';
 const { play }: { play: AdversaryPlay } = $props();
 </script>
 
-<div class:hinting={play.hint}>
+<div class={{ hinting: play.hint }}>
   {#if play.outcome === 'lost'}
     <Button isMain onclick={play.rewind}>Back to retry</Button>
   {:else if play.outcome === 'won'}

@@ -23,7 +23,7 @@ const DEFINITIONS: Partial<Record<Valency, string>> = {
 
 <Legend>
   {#each valencies as valency (valency)}
-    {@const name = formatValency(valency)}
+    {const name = $derived(formatValency(valency))}
     <LegendItem
       meaning={explainsTerms ? `${name}: ${DEFINITIONS[valency]}` : name}
       shortMeaning={explainsTerms ? name : undefined}

@@ -11,21 +11,21 @@ const { view, axes }: { view: LanesView; axes: LaneAxes } = $props();
 
 <SequenceDiagram scene={layOutLanes(view, axes)} />
 {#each layOutNotes(view, axes) as note, slot (slot)}
-  {@const { kind, lines, width, height } = note}
-  {@const { x, y } = stretch(note)}
+  {const { kind, lines, width, height } = $derived(note)}
+  {const { x, y } = $derived(stretch(note))}
   <svg {x} {y} overflow="visible" data-note={kind} data-value={lines.at(-1)!.at(-1)}>
     {#if kind === 'value'}
       <circle r={width / 2} />
       <text dy="0.36em">{lines[0]}</text>
     {:else if kind === 'state'}
-      {@const [across, down] = axes.layout === 'wide' ? [24, 24] : [width, height]}
+      {const [across, down] = $derived(axes.layout === 'wide' ? [24, 24] : [width, height])}
       <rect x={-across / 2} y={-down / 2} width={across} height={down} rx="4" />
       <text dy="0.36em">{axes.layout === 'wide' ? lines[1] : lines.join(' ')}</text>
       {#if axes.layout === 'wide'}<text class="reason" y={note.p === 2 ? 26 : -17}>
           {lines[0]}
         </text>{/if}
     {:else}
-      <g class="effect" class:in-cycle={view.cycle}>
+      <g class={['effect', { 'in-cycle': view.cycle }]}>
         <!-- Arrows cross the notes of the middle lane. -->
         {#if note.p === 1}<rect x={-width / 2} y={-height / 2} {width} {height} rx="4" />{/if}
         {#if lines[1]}<text class="reason" dy="-0.2em">{lines[0]}</text>{/if}

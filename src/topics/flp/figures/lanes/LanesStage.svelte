@@ -127,10 +127,14 @@ describePicture(() => {
 
 {#if play.outcome}<GameStatus {run} outcome={play.outcome} {isPlayer} {children} />{/if}
 <div
-  class="lanes"
-  class:is-story={isStory}
-  class:is-tall={past.view.cycle || isStory}
-  class:is-won={past.view.cycle && play.outcome === 'won'}
+  class={[
+    'lanes',
+    {
+      'is-story': isStory,
+      'is-tall': past.view.cycle || isStory,
+      'is-won': past.view.cycle && play.outcome === 'won',
+    },
+  ]}
   style:--past-height="{past.narrow.height}px"
   aria-busy={(showsValency && !readAnalysis(state)) || undefined}
 >
@@ -157,7 +161,7 @@ describePicture(() => {
       </TwoLayouts>
     {/snippet}
     {#snippet overlay()}
-      {@const received = state.visit?.received}
+      {const received = $derived(state.visit?.received)}
       <i
         class="now"
         hidden={frame.action?.type !== 'step'}
@@ -185,10 +189,15 @@ describePicture(() => {
     <HintPath {state} hint={play.hint} />
   {:else if showsValency}
     <p
-      class="decision-rule"
-      class:has-room={!past.view.cycle &&
-        !isStory &&
-        lanes.every(({ length }) => length <= MAX_CHIPS_BESIDE_RULE)}
+      class={[
+        'decision-rule',
+        {
+          'has-room':
+            !past.view.cycle &&
+            !isStory &&
+            lanes.every(({ length }) => length <= MAX_CHIPS_BESIDE_RULE),
+        },
+      ]}
     >
       {DECISION_RULE}
     </p>

@@ -47,22 +47,23 @@ function showOldest(lane: HTMLElement): void {
 </script>
 
 {#each lanes as all, p (p)}
-  {@const hintedIndex = all.findIndex(({ message }) => message === hinted)}
-  {@const chips = selectPage(all, hintedIndex, turns[p]!)}
+  {const hintedIndex = $derived(all.findIndex(({ message }) => message === hinted))}
+  {const chips = $derived(selectPage(all, hintedIndex, turns[p]!))}
   <div
-    class="lane"
+    class={[
+      'lane',
+      { full: chips.length > ALWAYS_FITTING, 'full-column': chips.length > ALWAYS_FITTING / 2 },
+    ]}
     onscroll={({ currentTarget }) => scrolledLanes.add(currentTarget)}
-    class:full={chips.length > ALWAYS_FITTING}
-    class:full-column={chips.length > ALWAYS_FITTING / 2}
     {@attach chips.length > ALWAYS_FITTING && showOldest}
     role="group"
     aria-label="In flight to p{p}"
   >
     <!-- Buttons are reused, since the exit of a removed one would cost a step two more layouts. -->
     {#each { length: Math.max(MIN_SLOTS, chips.length) }, slot (slot)}
-      {@const chip = chips[slot]}
-      {@const isDue = due !== undefined && chip?.message === due}
-      {@const isHinted = hinted !== null && chip?.message === hinted}
+      {const chip = $derived(chips[slot])}
+      {const isDue = $derived(due !== undefined && chip?.message === due)}
+      {const isHinted = $derived(hinted !== null && chip?.message === hinted)}
       <button
         type="button"
         class="has-content"

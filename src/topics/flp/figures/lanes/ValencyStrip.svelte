@@ -38,7 +38,7 @@ const rounds = $derived(cycle?.rounds === 1 ? 'one round' : `${cycle?.rounds} ro
 
 <line x1={getX(view.frames[0]!.state.steps)} x2={getX(steps)} y1={Y} y2={Y} />
 {#if cycle}
-  {@const [start, end] = [axes.getTime(cycle.start), axes.end]}
+  {const [start, end] = $derived([axes.getTime(cycle.start), axes.end])}
   <svg y={Y + 12} height="14" overflow="hidden">
     <rect x={toPercent(start)} y="-20" width={toPercent(end - start)} height="32" rx="8" />
   </svg>

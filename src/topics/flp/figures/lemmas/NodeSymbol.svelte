@@ -13,8 +13,8 @@ const MAX_SMALL_RADIUS = 16;
 
 {#if isContradiction}<circle class="impossible" r={r + RING_GAP} />{/if}
 {#if look === 'plain'}
-  <circle class="plain" class:faint={isFaint} {r} />
-  {#if name}<text class:large={r > MAX_SMALL_RADIUS} y="0.35em">{name}</text>{/if}
+  <circle class={['plain', { faint: isFaint }]} {r} />
+  {#if name}<text class={{ large: r > MAX_SMALL_RADIUS }} y="0.35em">{name}</text>{/if}
 {:else}
   <g transform="scale({r / SYMBOL_RADIUS})" opacity={isFaint ? 0.3 : 1}>
     <Glyph valency={look === 'unknown' ? 'open' : look} x={0} y={0} r={SYMBOL_RADIUS} />

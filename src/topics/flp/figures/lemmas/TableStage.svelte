@@ -28,7 +28,7 @@ describePicture(() => ({ [title]: rows, Note: note }));
                 {#if row === 0 || column === 0}
                   <th>{cell}</th>
                 {:else}
-                  <td class:changed={isChanged(cell, row, column)}>{cell}</td>
+                  <td class={{ changed: isChanged(cell, row, column) }}>{cell}</td>
                 {/if}
               {/each}
             </tr>

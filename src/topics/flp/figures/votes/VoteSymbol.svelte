@@ -18,8 +18,8 @@ const COLOURS = ['zero', 'one'] as const;
 {/snippet}
 
 {#if data.kind === 'tile'}
-  {@const { value, size, look, isNew } = data}
-  {@const box = { x: -size / 2, y: -size / 2, width: size, height: size, rx: size / 5 }}
+  {const { value, size, look, isNew } = $derived(data)}
+  {const box = $derived({ x: -size / 2, y: -size / 2, width: size, height: size, rx: size / 5 })}
   <g class={[value === null ? 'empty' : COLOURS[value], look]}>
     {#if isNew}<rect class="new" {...box} />{/if}
     <rect class="body" {...box} />
@@ -45,14 +45,14 @@ const COLOURS = ['zero', 'one'] as const;
     <g transform="translate(0 11.5)">{@render digit(data.value, 15)}</g>
   </g>
 {:else if data.kind === 'seat'}
-  {#if data.hasDisc}<circle class="disc" class:conflict={data.owners.length > 1} r="33" />{/if}
+  {#if data.hasDisc}<circle class={['disc', { conflict: data.owners.length > 1 }]} r="33" />{/if}
   {#each [data.owners[0], data.owners.at(-1)] as owner, half (half)}
     <g class={owner === undefined ? 'free' : COLOURS[owner]}>
       <path class="body seat" d={HALF_SEAT} transform="scale({half ? -1 : 1} 1)" />
     </g>
   {/each}
 {:else if data.kind === 'reaches-one'}
-  {@const r = data.radius * 1.2}
+  {const r = $derived(data.radius * 1.2)}
   <g class="empty vote"><path class="body" d="M0 {-r}L{-r} 0L0 {r}" /></g>
   <g class="one message">
     <path class="body" d="M0 {-r}L{r} 0L0 {r}Z" />

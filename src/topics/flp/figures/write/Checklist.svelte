@@ -27,7 +27,7 @@ function getStatus(index: number): keyof typeof MARKS {
 {#snippet list()}
   <ul>
     {#each requirements as id, i (id)}
-      {@const status = getStatus(i)}
+      {const status = $derived(getStatus(i))}
       <li data-status={status}>
         <b role="img" aria-label="{MARKS[status][1]}:">{MARKS[status][0]}</b>
         <span>{REQUIREMENT_TEXTS[id]}</span>

@@ -74,7 +74,7 @@ function describeVersion({ text, replacedAt }: Draft['earlier'][number]): string
   <div class="notice small-controls">
     <p role="status">
       {#if notice}
-        <span class:wrong={notice.kind === 'refusal'}>{notice.text}</span>
+        <span class={{ wrong: notice.kind === 'refusal' }}>{notice.text}</span>
         {#if notice.link}<a href={notice.link}>Copy this link instead.</a>{/if}
       {/if}
       {#if !editor.canSave}

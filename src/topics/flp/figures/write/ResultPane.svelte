@@ -63,7 +63,7 @@ const MARKS = { solved: '✓', violated: '✕', unproved: '?', error: '✕', non
     {/if}
   </div>
   {#if report?.valencies}
-    {@const size = states.length === 0 ? 'list' : report.grade ? 'line' : 'headed'}
+    {const size = $derived(states.length === 0 ? 'list' : report.grade ? 'line' : 'headed')}
     <Valencies valencies={report.valencies} {size} />{/if}
   {#if check.isBusy}
     <div class="row">
@@ -77,8 +77,7 @@ const MARKS = { solved: '✓', violated: '✕', unproved: '?', error: '✕', non
     <p>{describeProgress(progress)}</p>
   {:else if lastReport && states.length > 0}
     <div
-      class="sheet"
-      class:expected={lastReport.grade?.status === 'solved'}
+      class={['sheet', { expected: lastReport.grade?.status === 'solved' }]}
       bind:clientWidth={width}
       bind:clientHeight={height}
     >

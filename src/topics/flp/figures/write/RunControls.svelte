@@ -53,8 +53,8 @@ $effect(() => {
 });
 </script>
 
-<div class="run-controls" class:idle={!hasRun}>
-  <p class="caption" class:control-band={hasRun} aria-live="polite">
+<div class={['run-controls', { idle: !hasRun }]}>
+  <p class={['caption', { 'control-band': hasRun }]} aria-live="polite">
     {#if hasRun}
       {run[current]!.caption}
       {#if lineNumbers.length > 0}
@@ -63,7 +63,7 @@ $effect(() => {
     {/if}
   </p>
   {#if hasRun}
-    {@const { state, data } = run[current]!}
+    {const { state, data } = $derived(run[current]!)}
     <p class="data control-band" data-name="data">
       {#if data}<b>p{state.lastProcess}’s me.data:</b> {data}{/if}
     </p>

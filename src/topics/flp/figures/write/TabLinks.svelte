@@ -9,10 +9,10 @@ const { editor }: { editor: EditorState } = $props();
 
 <nav aria-label="Exercises">
   {#each TABS as tab (tab.id)}
-    {@const isSolved = editor.isSolved(tab)}
+    {const isSolved = $derived(editor.isSolved(tab))}
     <a
       href={formatFragment(tab)}
-      class:solved={isSolved}
+      class={{ solved: isSolved }}
       aria-current={tab === editor.tab ? 'page' : undefined}
     >
       {#if isSolved}<span role="img" aria-label="Solved:">✓</span>{/if}

@@ -24,13 +24,13 @@ const isIncomplete = $derived(valencies.some(([, valency]) => valency.endsWith('
 </script>
 
 <div class="valencies {size}">
-  <p class:visually-hidden={size === 'line'}>
+  <p class={{ 'visually-hidden': size === 'line' }}>
     <b>Valency of the inputs of p0, p1 and p2.</b>
     {#if isIncomplete}The search is incomplete, so more may be bivalent.{/if}
   </p>
   <ul>
     {#each GROUPS as [group, icon, text] (group)}
-      {@const members = valencies.filter(([, valency]) => valency === group)}
+      {const members = $derived(valencies.filter(([, valency]) => valency === group))}
       {#if members.length > 0}
         <li data-valency={group}>
           <ValencyIcon valency={icon} size={size === 'list' ? 24 : 16} />

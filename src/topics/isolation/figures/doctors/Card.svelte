@@ -30,11 +30,10 @@ function formatLock(holders: readonly number[]): string {
 }
 </script>
 
-<g class:violated={isWrong} style:--own={txn === null ? undefined : getTxnColour(txn)}>
+<g class={{ violated: isWrong }} style:--own={txn === null ? undefined : getTxnColour(txn)}>
   <rect class="paper" x="{box.x}%" y={box.y} width="{box.width}%" height={box.height} rx="6" />
   <rect
-    class="footer"
-    class:current={isCurrent}
+    class={['footer', { current: isCurrent }]}
     x="{box.x}%"
     y={footerTop}
     width="{box.width}%"

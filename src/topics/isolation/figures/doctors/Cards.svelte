@@ -62,9 +62,9 @@ describePicture(() => ({
 {#each view.txns as card, txn (txn)}
   <Card {card} box={boxes.txns[txn]!} {layout} {txn} isCurrent={card.isCurrent} />
   {#if card.transfer && arrowY !== null}
-    {@const { inner, outer, endY, turns } = layOutArrow(txn, arrowY)}
-    {@const isCount = card.transfer === 'count'}
-    {@const angle = isCount && turns ? 90 : isCount === (txn === 0) ? 180 : 0}
+    {const { inner, outer, endY, turns } = $derived(layOutArrow(txn, arrowY))}
+    {const isCount = $derived(card.transfer === 'count')}
+    {const angle = $derived(isCount && turns ? 90 : isCount === (txn === 0) ? 180 : 0)}
     <g style:--own={getTxnColour(txn)}>
       <line x1="{inner}%" x2="{outer}%" y1={arrowY} y2={arrowY} />
       {#if turns}<line x1="{outer}%" x2="{outer}%" y1={arrowY} y2={endY} />{/if}

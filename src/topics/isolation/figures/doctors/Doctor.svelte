@@ -13,7 +13,7 @@ const { index, isOnCall, height }: Props = $props();
 </script>
 
 <g
-  class:off={!isOnCall}
+  class={{ off: !isOnCall }}
   transform="scale({height / 60})"
   style:--own={getTxnColour(index)}
   style:--line-width={90 / height}

@@ -30,7 +30,7 @@ const getId = (owner: number | null, index: number, isOnCall: boolean): string =
   >
     <Doctor {index} {isOnCall} height={box.doctorHeight} />
     <text
-      class:off={!isOnCall}
+      class={{ off: !isOnCall }}
       y={box.doctorHeight + (isWide ? 18 : 14)}
       style:--own-ink={getTxnInk(index)}
     >

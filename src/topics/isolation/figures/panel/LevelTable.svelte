@@ -14,14 +14,14 @@ interface Props {
 const { system, level, getTally, onchange }: Props = $props();
 </script>
 
-<div class="levels" class:counted={getTally} role="group" aria-label="Isolation level">
+<div class={['levels', { counted: getTally }]} role="group" aria-label="Isolation level">
   <div class="head">
     <span>Isolation level</span>
     {#if getTally}<span>Anomalies</span><span>Aborts</span>{/if}
   </div>
   {#each findSystem(system)!.levels as { id } (id)}
-    {@const tally = getTally?.(id)}
-    {@const anomalies = tally && tally.wrong.state + tally.wrong.reads}
+    {const tally = $derived(getTally?.(id))}
+    {const anomalies = $derived(tally && tally.wrong.state + tally.wrong.reads)}
     <button
       type="button"
       class="has-content"
@@ -31,7 +31,7 @@ const { system, level, getTally, onchange }: Props = $props();
     >
       <span class="level">{getLevelTitle(system, id)}</span>
       {#if getTally}
-        <span class:wrong={anomalies}>{tally ? `${anomalies}/${tally.orders}` : '?'}</span>
+        <span class={{ wrong: anomalies }}>{tally ? `${anomalies}/${tally.orders}` : '?'}</span>
         <span>{tally ? `${tally.aborts}/${tally.orders}` : '?'}</span>
       {/if}
     </button>

@@ -19,7 +19,7 @@ const { frame, controller } = $derived(stage);
 const { setup, database } = $derived(frame.state);
 </script>
 
-<div class:both={!only}>
+<div class={{ both: !only }}>
   {#if only !== 'verdict'}
     <LevelTable
       system={setup.system}

@@ -23,7 +23,7 @@ const INWARD = { left: 1, right: -1 };
 <!-- A path cannot morph, so one that changes gets a new shared ID and fades in. -->
 {#each shapes as { id, arrow, head, path } (id + path)}
   <SharedElement name="{name} arrow {id} {path}" x={0} y={0}>
-    <g class="arrow {arrow.kind}" class:critical={arrow.isCritical} data-arrow={id}>
+    <g class={['arrow', arrow.kind, { critical: arrow.isCritical }]} data-arrow={id}>
       <svg
         x={edges.left}
         width="{gutter.width}%"
@@ -42,9 +42,9 @@ const INWARD = { left: 1, right: -1 };
   </SharedElement>
 {/each}
 {#each shapes as { id, arrow, label, labelWidthEm, tail } (id)}
-  {@const centre = INWARD[tail.side] * (labelWidthEm / 2 - 0.2)}
+  {const centre = $derived(INWARD[tail.side] * (labelWidthEm / 2 - 0.2))}
   <SharedElement name="{name} label {id}" x={edges[tail.side]} y={tail.y}>
-    <g class="tag" class:critical={arrow.isCritical}>
+    <g class={['tag', { critical: arrow.isCritical }]}>
       <rect
         x="{centre - labelWidthEm / 2}em"
         y={0.5 - tail.height / 2}

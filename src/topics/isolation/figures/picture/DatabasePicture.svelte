@@ -108,9 +108,7 @@ describePicture(() => ({
 </script>
 
 <div
-  class="database"
-  class:tall={sizes.wide.height > MAX_LOW_HEIGHT_PX}
-  class:full={versions && grid}
+  class={['database', { tall: sizes.wide.height > MAX_LOW_HEIGHT_PX, full: versions && grid }]}
   style:--narrow-height="{sizes.narrow.height}px"
   style:--saved-height="{savedHeight}px"
   style:--wide-grid-top="{sizes.wide.gridTop}px"

@@ -14,8 +14,9 @@ const { database, getHeader, canRun, onrun }: Props = $props();
 </script>
 
 {#each database.txns as { status }, txn (txn)}
-  {@const [verb, rest] =
-    status === 'aborted' ? ['Retry', 'transaction'] : ['Run', 'next statement']}
+  {const [verb, rest] = $derived(
+    status === 'aborted' ? ['Retry', 'transaction'] : ['Run', 'next statement'],
+  )}
   <button
     type="button"
     class="by-hand"

@@ -26,7 +26,7 @@ const getBaseline = (line: number) => (isWide ? 16.5 : 13.5) + line * LINE_HEIGH
   <rect class="card" x="{x}%" {y} width="{width}%" {height} rx="4" />
 {/each}
 {#each sessions as { title, status, statements }, txn (txn)}
-  {@const header = boxes.headers[txn]!}
+  {const header = $derived(boxes.headers[txn]!)}
   <g data-name="session-{txn}" style:--own={getTxnColour(txn)}>
     <SharedElement name="{name} session {txn}" x="{header.x}%" y={header.y}>
       <rect class="header" width="{header.width}%" height={header.height} rx="4" />
@@ -40,10 +40,10 @@ const getBaseline = (line: number) => (isWide ? 16.5 : 13.5) + line * LINE_HEIGH
       {/if}
     </SharedElement>
     {#each statements as { lines, position, result, phase, isCurrent }, index (index)}
-      {@const { x, y, width, height } = boxes.statements[txn]![index]!}
+      {const { x, y, width, height } = $derived(boxes.statements[txn]![index]!)}
       <SharedElement name="{name} statement {txn} {index}" x="{x}%" {y}>
         <g class={phase}>
-          <rect class="band" class:current={isCurrent} width="{width}%" {height} />
+          <rect class={['band', { current: isCurrent }]} width="{width}%" {height} />
           {#if !isWide}
             <g transform="translate(3 1)"><TxnChip {txn} isHollow={position === null} /></g>
           {:else if position !== null}
@@ -53,7 +53,7 @@ const getBaseline = (line: number) => (isWide ? 16.5 : 13.5) + line * LINE_HEIGH
             <path d="M11 6.5l9 5.5l-9 5.5z" />
           {/if}
           {#each lines as line, i (i)}
-            <text class="sql" class:comment={line.startsWith('--')} x="32" y={getBaseline(i)}>
+            <text class={['sql', { comment: line.startsWith('--') }]} x="32" y={getBaseline(i)}>
               {line}
             </text>
           {/each}

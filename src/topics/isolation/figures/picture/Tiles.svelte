@@ -22,10 +22,12 @@ describePicture(() => {
   All {view.total} interleavings<tspan dx="6">{note}</tspan>
 </text>
 {#each view.tiles as { order, label, tone, marks, isPossible }, i (order)}
-  {@const { x, y, width, height } = boxes[i]!}
-  {@const pitch = Math.min(1.6 * (layout === 'wide' ? 1.5 : 3), (0.84 * width) / marks.length)}
+  {const { x, y, width, height } = $derived(boxes[i]!)}
+  {const pitch = $derived(
+    Math.min(1.6 * (layout === 'wide' ? 1.5 : 3), (0.84 * width) / marks.length),
+  )}
   <SharedElement name="{layout} tile {order}" x="{x}%" y={top + y}>
-    <rect class="tile {tone}" class:possible={isPossible} width="{width}%" {height} rx="3" />
+    <rect class={['tile', tone, { possible: isPossible }]} width="{width}%" {height} rx="3" />
     {#each marks as { txn, as }, at (at)}
       <rect
         class="mark {as}"
@@ -37,7 +39,7 @@ describePicture(() => {
         rx={as === 'refused' ? 4 : 1.5}
       />
     {/each}
-    <text class="outcome" class:anomaly={tone === 'wrong'} x="{width / 2}%" y={height - 5}>
+    <text class={['outcome', { anomaly: tone === 'wrong' }]} x="{width / 2}%" y={height - 5}>
       {label}
     </text>
   </SharedElement>

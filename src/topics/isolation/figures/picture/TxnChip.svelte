@@ -6,7 +6,7 @@ import { getTxnColour } from './layout.ts';
 const { txn, isHollow = false }: { txn: number; isHollow?: boolean } = $props();
 </script>
 
-<g class:hollow={isHollow} style:--own={getTxnColour(txn)}>
+<g class={{ hollow: isHollow }} style:--own={getTxnColour(txn)}>
   <rect width="24" height="17" rx="3" />
   <text x="12" y="13">{getTxnName(txn)}</text>
 </g>

@@ -67,14 +67,13 @@ describePicture(() => ({
   <text x={x.readers}>Visible to</text>
 </g>
 {#each view.versions as version, index (`${version.rowKey} ${version.id}`)}
-  {@const { id, rowKey, name, value, writer, isNew } = version}
+  {const { id, rowKey, name, value, writer, isNew } = $derived(version)}
   <SharedElement name="{layout} version {rowKey} {id}" x={0} y={getRowY(index)}>
     <g
-      class="version"
-      class:obsolete={version.isObsolete}
+      class={['version', { obsolete: version.isObsolete }]}
       style:--own={writer === null ? 'var(--ink)' : getTxnInk(writer)}
     >
-      <rect class="band" class:current={isNew} width="100%" height={rowHeight} />
+      <rect class={['band', { current: isNew }]} width="100%" height={rowHeight} />
       {#if name}<line class="rule" x2="100%" />{/if}
       {#if view.columns}
         <text class="key" x={x.key} y="16">{truncate(name, 9)}</text>

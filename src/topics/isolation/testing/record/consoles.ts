@@ -95,7 +95,7 @@ export abstract class Terminal {
 
 /** Waits until each session is idle or stably blocked on a lock. */
 async function waitUntilSettled(database: Database, terminals: readonly Terminal[]): Promise<void> {
-  for (let stablePolls = 0; stablePolls < 2; ) {
+  for (let stablePolls = 0; stablePolls < 2;) {
     await sleep(stablePolls === 0 ? 1 : POLL_MS);
     const busy = terminals.filter((terminal) => terminal.busy).length;
     if (busy === 0) return;

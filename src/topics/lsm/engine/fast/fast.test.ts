@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaleRunsToTenth } from '#core/testing/thorough.ts';
 import { simCourse } from '../sim/course.ts';
@@ -141,9 +141,9 @@ function toConfig(drawn: Draw): SimConfig {
 type Draw = typeof CONFIGS extends fc.Arbitrary<infer T> ? T : never;
 
 describe('the fast engine matches the frame-based engine', () => {
-  test('at every version edit, for random configurations', () => {
+  test('at every version edit, for random configurations', async () => {
     let edits = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(CONFIGS, fc.integer({ min: 0, max: 1e6 }), (drawn, seed) => {
         edits += expectSame(toConfig(drawn), seed);
       }),

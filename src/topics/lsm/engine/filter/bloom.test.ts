@@ -35,7 +35,7 @@ function readFilters(table: Buffer): { filter: Buffer; keys: string[] }[] {
   const entries = ({ offset, size }: { offset: number; size: number }) => {
     const end = offset + size - 4 - 4 * table.readUInt32LE(offset + size - 4);
     const found: { key: Buffer; value: number }[] = [];
-    for (let at = offset; at < end; ) {
+    for (let at = offset; at < end;) {
       const [shared, afterShared] = varint(at);
       const [fresh, afterFresh] = varint(afterShared);
       const [length, begin] = varint(afterFresh);

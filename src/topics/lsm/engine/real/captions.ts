@@ -141,7 +141,7 @@ function formatFiles(numbers: readonly number[]): string {
 export function formatNumberRanges(numbers: readonly number[]): string {
   const parts: string[] = [];
   const sorted = numbers.toSorted((a, b) => a - b);
-  for (let from = 0; from < sorted.length; ) {
+  for (let from = 0; from < sorted.length;) {
     let to = from;
     while (sorted[to + 1] === sorted[to]! + 1) to++;
     if (to - from < 2) to = from;

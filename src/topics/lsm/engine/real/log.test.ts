@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseLog } from './testing/parse.ts';
 
@@ -73,8 +73,8 @@ test('numbers lines, and skips unrecognised ones', () => {
   expect(parseLog(text).map(({ line }) => line)).toEqual([3, 4]);
 });
 
-test('dates agree with the calendar', () => {
-  fc.assert(
+test('dates agree with the calendar', async () => {
+  await fc.assert(
     fc.property(
       fc.date({ min: new Date('1970-01-01'), max: new Date('2199-12-31'), noInvalidDate: true }),
       (date) => {
@@ -89,6 +89,6 @@ test('dates agree with the calendar', () => {
   );
 });
 
-test('arbitrary text never throws', () => {
-  fc.assert(fc.property(fc.string({ unit: 'binary' }), (text) => void parseLog(text)));
+test('arbitrary text never throws', async () => {
+  await fc.assert(fc.property(fc.string({ unit: 'binary' }), (text) => void parseLog(text)));
 });

@@ -183,7 +183,7 @@ export interface ParsedLog {
 export function* parseLogSliced(text: string): SlicedTask<number, ParsedLog> {
   const events: LogEvent[] = [];
   let [line, reported, hasTimestamps] = [0, 0, false];
-  for (let from = 0; from < text.length; ) {
+  for (let from = 0; from < text.length;) {
     const newline = text.indexOf('\n', from);
     const to = newline < 0 ? text.length : newline;
     line++;

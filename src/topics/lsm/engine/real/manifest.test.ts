@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { expectEqual } from '#core/testing/expect-equal.ts';
 import { LEVELDB_OPTIONS } from '../tree/options.ts';
@@ -59,8 +59,8 @@ function firstEdits(count: number): VersionEdit[] {
 }
 
 describe('a version edit', () => {
-  test('survives being written and read', () => {
-    fc.assert(
+  test('survives being written and read', async () => {
+    await fc.assert(
       fc.property(edit, (each) => {
         expect(decodeVersionEdit(encodeVersionEdit(each))).toEqual({ edit: each });
       }),
@@ -88,13 +88,13 @@ function fileKey(user: string): number[] {
 }
 
 describe('a log-format file', () => {
-  test('of any record sizes comes back as written', () => {
+  test('of any record sizes comes back as written', async () => {
     const size = fc.oneof(
       fc.nat({ max: 40 }),
       fc.integer({ min: BLOCK_BYTES - 30, max: BLOCK_BYTES + 30 }),
       fc.nat({ max: 3 * BLOCK_BYTES }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(size, { maxLength: 12 }), (sizes) => {
         const writer = new LogWriter();
         for (const [i, each] of sizes.entries()) writer.append(new Uint8Array(each).fill(i + 1));
@@ -159,8 +159,8 @@ describe('a MANIFEST', () => {
     );
   });
 
-  test('cut anywhere gives the edits before the cut', () => {
-    fc.assert(
+  test('cut anywhere gives the edits before the cut', async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: bytes.length }), (length) => {
         const cut = bytes.subarray(0, length);
         const found = editsOf(cut);
@@ -172,12 +172,12 @@ describe('a MANIFEST', () => {
     );
   });
 
-  test('with flipped bytes gives the edits before the first of them', () => {
+  test('with flipped bytes gives the edits before the first of them', async () => {
     const flips = fc.array(
       fc.record({ at: fc.nat({ max: bytes.length - 1 }), by: fc.integer({ min: 1, max: 255 }) }),
       { minLength: 1, maxLength: 4 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(flips, (some) => {
         const damaged = bytes.slice();
         for (const { at, by } of some) damaged[at]! ^= by;
@@ -189,8 +189,8 @@ describe('a MANIFEST', () => {
     );
   });
 
-  test('of arbitrary bytes is rejected with a reason', () => {
-    fc.assert(
+  test('of arbitrary bytes is rejected with a reason', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (noise) => {
         const { problem, count } = readManifest('M', noise);
         expect(count).toBe(0);

@@ -1,5 +1,5 @@
 /** Size-tiered compaction and lazy leveling, written a second time from their published rules. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pickLazyLeveling } from './lazy-leveling.ts';
 import { pickSizeTiered, SIZE_TIERED_OPTIONS } from './size-tiered.ts';
@@ -31,8 +31,8 @@ function groupBySize(sizes: readonly number[], small: number): number[][] {
   return groups;
 }
 
-test('size-tiered compaction merges the group of smallest tables that has four', () => {
-  fc.assert(
+test('size-tiered compaction merges the group of smallest tables that has four', async () => {
+  await fc.assert(
     fc.property(
       fc.uniqueArray(fc.integer({ min: 1, max: 4000 }), { maxLength: 40 }),
       fc.constantFrom(0, 50, 500),

@@ -1,5 +1,5 @@
 /** Property tests: the invariants hold under random actions, and fail when a rule is disabled. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaleRuns } from '#core/testing/thorough.ts';
 import type { DisabledRules } from '../tree/options.ts';
@@ -114,8 +114,8 @@ const DRAWS = fc.array(fc.integer({ min: 0, max: 2 ** 20 }), { minLength: 40, ma
 const GRAINS = fc.constantFrom<SimConfig['grain']>('entry', 'operation');
 
 describe('every frame of random runs', () => {
-  test('keeps the invariants and reads the newest visible values', () => {
-    fc.assert(
+  test('keeps the invariants and reads the newest visible values', async () => {
+    await fc.assert(
       fc.property(GRAINS, fc.nat(1000), DRAWS, (grain, seed, draws) => {
         expect(walk(tiny({}, grain), seed, draws)).toBeNull();
       }),
@@ -157,8 +157,8 @@ describe('every frame of random runs', () => {
     expect(simEngine.step(start, { type: 'crash' }).state.wal.entries).toEqual([]);
   });
 
-  test('offers only legal actions, and explains every refusal', () => {
-    fc.assert(
+  test('offers only legal actions, and explains every refusal', async () => {
+    await fc.assert(
       fc.property(GRAINS, fc.nat(1000), DRAWS, (grain, seed, draws) => {
         let state = simEngine.init(tiny({}, grain), seed);
         for (const draw of draws.slice(0, 120)) {
@@ -203,8 +203,8 @@ const EVERY_KIND: readonly SimAction[] = [
 ];
 
 /** Returns the first violation in many random runs with a rule disabled. */
-function findFirstViolation(rules: DisabledRules, numRuns = 400): string | null {
-  for (const [index, draws] of fc.sample(DRAWS, { seed: SEED, numRuns }).entries()) {
+async function findFirstViolation(rules: DisabledRules, numRuns = 400): Promise<string | null> {
+  for (const [index, draws] of (await fc.sample(DRAWS, { seed: SEED, numRuns })).entries()) {
     const wrong = walk(tiny(rules, index % 2 === 0 ? 'operation' : 'entry'), index, draws);
     if (wrong !== null) return wrong;
   }
@@ -218,13 +218,13 @@ describe('the invariants can fail: each rule that is switched off is found out',
     ['dropTombstonesEarly', /durability|merge|snapshots/],
     ['skipTransitiveLevel0', /durability|snapshots|bytes/],
     ['skipBoundaryFiles', /durability|snapshots|bytes/],
-  ])('%s', (rule, expected) => {
-    expect(findFirstViolation({ [rule]: true })).toMatch(expected);
+  ])('%s', async (rule, expected) => {
+    expect(await findFirstViolation({ [rule]: true })).toMatch(expected);
   });
 
-  test('but rules of fairness and economy alone break nothing', () => {
-    expect(findFirstViolation({ skipCompactPointer: true }, scaleRuns(400))).toBeNull();
-    expect(findFirstViolation({ skipExpansion: true }, scaleRuns(400))).toBeNull();
+  test('but rules of fairness and economy alone break nothing', async () => {
+    expect(await findFirstViolation({ skipCompactPointer: true }, scaleRuns(400))).toBeNull();
+    expect(await findFirstViolation({ skipExpansion: true }, scaleRuns(400))).toBeNull();
   });
 });
 

@@ -7,7 +7,7 @@ import { MAX_VALUE, type SimAction, type SimState } from './types.ts';
 /** Lists the keys that a command of random writes puts, in their order. */
 function listRandomKeys(start: SimState, command: SimAction): readonly number[] {
   const keys: number[] = [];
-  for (let [state, action] = [start, command]; keys.length < RANDOM_WRITE_COUNT; ) {
+  for (let [state, action] = [start, command]; keys.length < RANDOM_WRITE_COUNT;) {
     state = simEngine.step(state, action).state;
     for (const { key, seq } of state.memtable.entries)
       if (seq > start.seq) keys[seq - start.seq - 1] = key;

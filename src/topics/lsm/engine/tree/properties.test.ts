@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LEVELDB_OPTIONS } from './options.ts';
 import { pickCompaction } from './picker.ts';
@@ -61,8 +61,8 @@ function overlap(a: File, from: number, to: number): boolean {
   return a.largest.user >= from && a.smallest.user <= to;
 }
 
-test('the search of a sorted level finds what a scan finds', () => {
-  fc.assert(
+test('the search of a sorted level finds what a scan finds', async () => {
+  await fc.assert(
     fc.property(tree, fc.nat({ max: 60 }), fc.nat({ max: 20 }), (some, from, width) => {
       expect(checkVersionOrder(some)).toBeNull();
       for (const depth of [1, 2, 3]) {
@@ -73,12 +73,12 @@ test('the search of a sorted level finds what a scan finds', () => {
   );
 });
 
-test('the transitive search of level 0 is the closure under overlap', () => {
-  fc.assert(
+test('the transitive search of level 0 is the closure under overlap', async () => {
+  await fc.assert(
     fc.property(tree, fc.nat({ max: 60 }), (some, key) => {
       let found: readonly File[] = [];
       let [from, to] = [key, key];
-      for (let before = -1; before !== found.length; ) {
+      for (let before = -1; before !== found.length;) {
         before = found.length;
         found = some.levels[0]!.filter((file) => overlap(file, from, to));
         from = Math.min(from, ...found.map(({ smallest }) => smallest.user));
@@ -89,13 +89,13 @@ test('the transitive search of level 0 is the closure under overlap', () => {
   );
 });
 
-test('an edit gives the files that a plain list would hold, in order', () => {
-  fc.assert(
+test('an edit gives the files that a plain list would hold, in order', async () => {
+  await fc.assert(
     fc.property(
       tree,
       level(500),
       fc.nat({ max: 3 }),
-      fc.infiniteStream(fc.boolean()),
+      fc.iterator(fc.boolean(), { minLength: Infinity }),
       (some, more, depth, drop) => {
         const gone = some.levels[depth]!.filter(() => drop.next().value);
         const after = applyChanges(some, {
@@ -109,9 +109,9 @@ test('an edit gives the files that a plain list would hold, in order', () => {
   );
 });
 
-test('a pick leaves no older version of a key above or beside a newer one it takes', () => {
+test('a pick leaves no older version of a key above or beside a newer one it takes', async () => {
   let picks = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(tree, pointers, (some, at) => {
       const decision = pickCompaction(some, at, OPTIONS);
       if (decision === null) return;
@@ -137,14 +137,14 @@ test('a pick leaves no older version of a key above or beside a newer one it tak
   expect(picks).toBeGreaterThan(100);
 });
 
-test('picks in turn visit every file of a level before one comes again', () => {
-  fc.assert(
+test('picks in turn visit every file of a level before one comes again', async () => {
+  await fc.assert(
     fc.property(level(100), (files) => {
       const some = version([], files);
       let at: CompactPointers = Array.from({ length: NUM_LEVELS }, () => null);
       const seen: number[] = [];
       const tight = { ...OPTIONS, level1Bytes: 1 };
-      for (let i = 0; i < files.length; ) {
+      for (let i = 0; i < files.length;) {
         const decision = pickCompaction(some, at, tight)!;
         expect(decision.wrapped).toBe(false);
         at = decision.pointers;

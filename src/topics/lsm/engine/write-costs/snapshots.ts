@@ -25,7 +25,7 @@ export function* runFastStore(config: SimConfig, seed: number, key: number): Sna
   const countLevelWrites = createLevelWriteCounter(config.keyBytes);
   // The run has already drawn its next operation.
   const countLeft = (): number => (config.warmUpOperations ?? 0) - (run.workload.issued - 1);
-  for (let edits = -1; countLeft() > 0 || edits < run.edits.length; ) {
+  for (let edits = -1; countLeft() > 0 || edits < run.edits.length;) {
     edits = run.edits.length;
     advanceFastRun(run, Math.min(countLeft(), OPERATIONS_PER_SLICE), 1);
     countLevelWrites(run.version);
@@ -46,7 +46,7 @@ export function* runSimStore(config: SimConfig, seed: number, key: number): Snap
     countLevelWrites(slice.value.version);
     yield null;
   }
-  for (let state = slice.value; ; ) {
+  for (let state = slice.value; ;) {
     const { seq, version, counters, memtable } = state;
     const put = memtable.entries.find((entry) => entry.key === key && entry.type === 'put');
     yield { seq, putSeq: put?.seq ?? 0, version, counters, levelWrites: countLevelWrites(version) };

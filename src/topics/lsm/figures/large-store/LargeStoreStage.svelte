@@ -106,7 +106,7 @@ describePicture(() => ({
 
 {#snippet tieredMarks()}
   {#if pile.merge}
-    {@const { inputs, output, cursor } = pile.merge}
+    {const { inputs, output, cursor } = $derived(pile.merge)}
     <g data-part="merge">
       <path
         class="read"
@@ -150,7 +150,7 @@ describePicture(() => ({
           {:else}
             <text class="small" x="-28" y={height - 2}>old</text>
             {#if pile.merge && pile.merge.output.height >= MIN_LABELLED_PX}
-              {@const { y, height } = pile.merge.output}
+              {const { y, height } = $derived(pile.merge.output)}
               <svg x="100%" y={y + height / 2} overflow="visible">
                 <text class="size" data-part-of={name} x="-8" y="4.5">
                   output, {formatMegabytes(pile.merge.writtenBytes)} so far

@@ -35,7 +35,7 @@ const count = $derived(formatCount(tableCount, 'SSTable'));
 
 <TwoLayouts>
   {#snippet children(layout)}
-    {@const { left, step, y } = PLACES[layout]}
+    {const { left, step, y } = $derived(PLACES[layout])}
     <text class="bold" x="-28" y="13">{name}</text>
     {#if layout === 'wide'}
       <text class="small" x="-28" y="30">{count}</text>
@@ -43,8 +43,8 @@ const count = $derived(formatCount(tableCount, 'SSTable'));
       <text class="small" x="100%" y="13" text-anchor="end">{count}</text>
     {/if}
     {#each BARS as { field, format, ...names }, i (field)}
-      {@const x = toPercent(left + i * step)}
-      {@const share = measures[field] / Math.max(...finals.map((each) => each[field]))}
+      {const x = $derived(toPercent(left + i * step))}
+      {const share = $derived(measures[field] / Math.max(...finals.map((each) => each[field])))}
       <g data-part="{name} {names.narrow.split(' ')[0]}">
         <text class="small" {x} {y}>
           <tspan class="value">{format(measures[field])}</tspan>

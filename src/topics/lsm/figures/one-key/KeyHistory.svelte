@@ -127,9 +127,8 @@ describePicture(() => ({
       <svg viewBox="0 0 1000 {height}" preserveAspectRatio="none" {height} overflow="visible">
         {#each links as { id, d, isTombstone } (id)}
           <path
-            class="link"
+            class={['link', { red: isTombstone }]}
             data-part="earlier"
-            class:red={isTombstone}
             {d}
             vector-effect="non-scaling-stroke"
           />
@@ -146,32 +145,31 @@ describePicture(() => ({
         {/if}
       {/each}
       {#each shown as change, i (change.frame)}
-        {@const { title, versions, value } = change}
-        {@const x = toPercent(getX(i))}
-        {@const isGrown = versions.length > shown[0]!.versions.length}
+        {const { title, versions, value } = $derived(change)}
+        {const x = $derived(toPercent(getX(i)))}
+        {const isGrown = $derived(versions.length > shown[0]!.versions.length)}
         <SharedElement name="change-{change.frame}" {x} y={0}>
           <rect
-            class="title"
-            class:now={i === shown.length - 1}
+            class={['title', { now: i === shown.length - 1 }]}
             x="-9.5%"
             width="19%"
             height="21"
             rx="3"
           />
-          <text class="bold centre" class:now={i === shown.length - 1} y="15.5">
+          <text class={['bold centre', { now: i === shown.length - 1 }]} y="15.5">
             {@render label(title[0], title[1])}
           </text>
           <text
-            class="small centre"
-            class:wrong={value !== null && i > 0 && shown[i - 1]!.value === null}
+            class={[
+              'small centre',
+              { wrong: value !== null && i > 0 && shown[i - 1]!.value === null },
+            ]}
             y="35"
           >
             {#if value === null}{@render label('not found', 'none')}{:else}{value}{/if}
           </text>
           <text
-            class="bold centre"
-            class:wrong={isGrown}
-            class:freed={versions.length === 0}
+            class={['bold centre', { wrong: isGrown, freed: versions.length === 0 }]}
             y={totalY}
           >
             {@render label(
@@ -181,7 +179,7 @@ describePicture(() => ({
           </text>
         </SharedElement>
         {#each versions as version (version.entry.seq)}
-          {@const { entry } = version}
+          {const { entry } = $derived(version)}
           <SharedElement
             name="version-{change.frame}-{entry.seq}"
             from="version-{shown[i - 1]?.frame}-{entry.seq}"

@@ -30,7 +30,7 @@ const getFill = (tone: TableShape['tone']): string =>
 
 <svg viewBox="0 0 1000 100" preserveAspectRatio="none" height="100" overflow="visible">
   {#each batches as [tone, blocks] (tone)}
-    <path class:active={tone === 'active'} d={drawBlocks(blocks)} style:fill={getFill(tone)} />
+    <path class={{ active: tone === 'active' }} d={drawBlocks(blocks)} style:fill={getFill(tone)} />
   {/each}
   {#if overlap}<path
       class="overlap"

@@ -18,7 +18,7 @@ const getStart = (index: number): number =>
 
 {#each parts as [paint, length, name], i (paint)}
   {#if length > 3}
-    {@const fits = measureText(name, 16, { isBold: true }) < length - 6}
+    {const fits = $derived(measureText(name, 16, { isBold: true }) < length - 6)}
     <g class={paint}>
       <rect x={getStart(i)} y={y - height / 2} width={length - 1.5} {height} rx="4" />
       {#if fits}

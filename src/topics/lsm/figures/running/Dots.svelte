@@ -6,7 +6,7 @@ const { paths, size }: { paths: Partial<DotPaths>; size: number } = $props();
 </script>
 
 {#each DOT_KINDS as kind (kind)}
-  {@const width = kind === 'dead' ? size - 1.5 : size}
+  {const width = $derived(kind === 'dead' ? size - 1.5 : size)}
   {#if paths[kind] && kind === 'tombstone'}
     <path class={kind} d={paths[kind].replaceAll('h.01', 'm0-4v8')} />
   {:else if paths[kind]}

@@ -42,16 +42,16 @@ const funnel = $derived.by(() => {
 {#each levels as [bottom], level (level)}
   <text class="label bold" y={bottom - 1}>L{level}</text>
 {/each}
-<path class="limit" class:full={isFull} d="M{left - 6} {limitY}H{right + 4}" />
-<text class="small" class:wrong={isFull} y={limitY + 4}>
+<path class={['limit', { full: isFull }]} d="M{left - 6} {limitY}H{right + 4}" />
+<text class={['small', { wrong: isFull }]} y={limitY + 4}>
   {level0Slowdown}{isNarrow ? '' : ' files:'}
 </text>
-<text class="small" class:wrong={isFull} y={limitY + 22}>
+<text class={['small', { wrong: isFull }]} y={limitY + 22}>
   {isNarrow ? 'files' : 'writes stall'}
 </text>
 {#if funnel}<path class="funnel" d={funnel} />{/if}
 {#each after.boxes as { x, y, width, height, isInput }, i (i)}
-  <rect class="table" class:input={isInput} {x} {y} {width} {height} rx="4.5" />
+  <rect class={['table', { input: isInput }]} {x} {y} {width} {height} rx="4.5" />
 {/each}
 <Dots paths={resting} size={dot} />
 <Dots paths={drawMoving(share * share * (3 - 2 * share))} size={dot} />

@@ -103,9 +103,9 @@ function paste(event: ClipboardEvent): void {
   <form aria-label="Commands">
     <div class="row">
       <label
-        class:long={[key, ...(config.keyNames ?? [])].some(
-          ({ length }) => length > SHORT_FIELD_LENGTH,
-        )}
+        class={{
+          long: [key, ...(config.keyNames ?? [])].some(({ length }) => length > SHORT_FIELD_LENGTH),
+        }}
       >
         Key
         <input
@@ -123,7 +123,7 @@ function paste(event: ClipboardEvent): void {
       {@render button('get', 'Get')}
       {@render button('delete', 'Delete')}
     </div>
-    <div class="row others" class:open={hasMore && !isCrashed}>
+    <div class={['row others', { open: hasMore && !isCrashed }]}>
       {#if isCrashed}
         <Button isMain onclick={() => controller?.act({ type: 'recover' })}>Recover</Button>
       {:else}

@@ -79,7 +79,7 @@ function play(): void {
   {/if}
 {/snippet}
 
-{#snippet settings()}<div class="more" class:open={hasMore || OpenList}>
+{#snippet settings()}<div class={['more', { open: hasMore || OpenList }]}>
     <SettingsForm />
   </div>{/snippet}
 

@@ -103,7 +103,7 @@ let table: HTMLTableElement;
       <tr>
         <th scope="row" title={meaning}>{name}</th>
         {#each getHeldColumns() as { name, isShown, costs } (name)}
-          <td class:shown={isShown}>{costs[field]?.toFixed(1) ?? '–'}</td>
+          <td class={{ shown: isShown }}>{costs[field]?.toFixed(1) ?? '–'}</td>
         {/each}
       </tr>
     {/each}

@@ -30,7 +30,9 @@ provideFacts(getWrites);
 <h3>The client’s latest writes</h3>
 <ol>
   {#each getWrites() as { name, value, isCurrent }, i (i)}
-    <li class:current={isCurrent} data-current={isCurrent || undefined}>{name} <b>{value}</b></li>
+    <li class={{ current: isCurrent }} data-current={isCurrent || undefined}>
+      {name} <b>{value}</b>
+    </li>
   {:else}
     <li>None yet.</li>
   {/each}

@@ -56,10 +56,11 @@ const [left, right] = $derived([toPercent(-width / 2), toPercent(width / 2)]);
 </script>
 
 <svg
-  class="cell {tone}"
-  class:tombstone={entry.type === 'delete'}
-  class:seen={isInSnapshot}
-  class:named={isNamed || text}
+  class={[
+    'cell',
+    tone,
+    { tombstone: entry.type === 'delete', seen: isInSnapshot, named: isNamed || text },
+  ]}
   data-key={key}
   data-part="{key}={value}, {place} {key}={value}"
   data-part-of={place}
@@ -70,7 +71,7 @@ const [left, right] = $derived([toPercent(-width / 2), toPercent(width / 2)]);
   {#if text}<title>{nameEntry(config, entry)}</title>{/if}
   <rect x={left} width={toPercent(width)} {height} rx="3" />
   {#if !isBare}<text
-      class:long={!text && value.length > 2}
+      class={{ long: !text && value.length > 2 }}
       style:font-size={text && `${text.fontPx}px`}
       y={height / 2 + (writes === 0 ? 4.5 : hasNumber ? -1.5 : 1.5)}
     >

@@ -10,10 +10,10 @@ const hasTwoLines = $derived(layout.columns.some(({ label }) => label?.line));
 
 <text class="small" x="-9" y={layout.top - 8} text-anchor="end">Key</text>
 {#each layout.columns as { key, name, label, left, right } (key)}
-  {@const centre = (left + right) / 2}
+  {const centre = $derived((left + right) / 2)}
   {#if isShown({ x: centre }) && label?.text !== ''}
-    {@const isMarked = marked.includes(key)}
-    {@const y = layout.axisY + (hasTwoLines ? 14 + label!.line * AXIS_LINE_PX : 17)}
+    {const isMarked = $derived(marked.includes(key))}
+    {const y = $derived(layout.axisY + (hasTwoLines ? 14 + label!.line * AXIS_LINE_PX : 17))}
     {#if hasTwoLines && label!.line === 0}
       <line x1={toPercent(centre)} x2={toPercent(centre)} y1={y + 4} y2={layout.top - 4} />
     {/if}
@@ -28,9 +28,7 @@ const hasTwoLines = $derived(layout.columns.some(({ label }) => label?.line));
         />
       {/if}
       <text
-        class="key"
-        class:marked={isMarked}
-        class:mono={!label}
+        class={['key', { marked: isMarked, mono: !label }]}
         style:font-size={label && `${label.fontPx}px`}
         {y}
       >

@@ -127,9 +127,13 @@ describePicture(() => describeRows(rows, config, pick));
 {#snippet legend()}<StoreLegend {hasDots} {isOperated} />{/snippet}
 
 <div
-  class="store holds-sheet"
-  class:windowed={layouts.length > 1}
-  class:crowded={columns.slots * columns.slotPx > MAX_ROOMY_SLOTS * SLOT_PX.min}
+  class={[
+    'store holds-sheet',
+    {
+      windowed: layouts.length > 1,
+      crowded: columns.slots * columns.slotPx > MAX_ROOMY_SLOTS * SLOT_PX.min,
+    },
+  ]}
   style:--slots={(countSlots(columns) * columns.slotPx) / SLOT_PX.min}
   style:--picture-height={isOperated
     ? `max(${height}px, ${USUAL_HEIGHT_PX}px + var(--spare-height, 0px))`

@@ -14,10 +14,9 @@ const FONT_SIZES = { wide: 0.028, narrow: 0.046 };
 </script>
 
 {#if band}
-  {@const { left, right, top, bottom, labelY, untouchedX } = band}
+  {const { left, right, top, bottom, labelY, untouchedX } = $derived(band)}
   <rect
-    class="band"
-    class:preview={pick.isPreview}
+    class={['band', { preview: pick.isPreview }]}
     data-part="band"
     data-shared-id="{prefix}band"
     data-from={prefix + getTableId(pick.decision.seed)}
@@ -27,7 +26,7 @@ const FONT_SIZES = { wide: 0.028, narrow: 0.046 };
     height={bottom - top}
   />
   {#each Object.entries(FONT_SIZES) as [name, share] (name)}
-    {@const { lines, x } = placeLabel(band, pick, share)}
+    {const { lines, x } = $derived(placeLabel(band, pick, share))}
     <text
       class="reason {name}"
       data-part-of="band"

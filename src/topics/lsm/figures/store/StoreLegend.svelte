@@ -21,7 +21,7 @@ const hasSnapshot = $derived(frames.some(({ state }) => state.snapshots.length >
   </LegendItem>
 {/snippet}
 
-<div class:compact={isOperated}>
+<div class={{ compact: isOperated }}>
   <Legend>
     {@render swatch('table', 'SSTable', '.table')}
     {#if hasDots}

@@ -108,7 +108,10 @@ const LINK_X = { start: '0', middle: '50%', end: '100%' };
 ])}
 {#each rows as row (row.id)}<StoreRow {row} {layout} {prefix} />{/each}
 {#if scanned.length > 0}
-  {@const [left, right] = [Math.max(0, scanned[0]!.left), Math.min(1, scanned.at(-1)!.right)]}
+  {const [left, right] = $derived([
+    Math.max(0, scanned[0]!.left),
+    Math.min(1, scanned.at(-1)!.right),
+  ])}
   <rect
     class="range"
     x={toPercent(left)}
@@ -146,13 +149,16 @@ const LINK_X = { start: '0', middle: '50%', end: '100%' };
 {/each}
 
 {#each tables as box (box.id)}
-  {@const { id, from, left, right, cells } = box}
-  {@const tone = getHeldTones().get(id) ?? box.tone}
-  {@const row = boxRows.get(box)}
-  {@const place = row?.name[1] ?? ''}
-  {@const [start, end] = [Math.max(-OVERHANG, left + gap), Math.min(1 + OVERHANG, right - gap)]}
+  {const { id, from, left, right, cells } = $derived(box)}
+  {const tone = $derived(getHeldTones().get(id) ?? box.tone)}
+  {const row = $derived(boxRows.get(box))}
+  {const place = $derived(row?.name[1] ?? '')}
+  {const [start, end] = $derived([
+    Math.max(-OVERHANG, left + gap),
+    Math.min(1 + OVERHANG, right - gap),
+  ])}
   <SharedElement name={prefix + id} from={from && prefix + from} x={0} y={row?.y ?? 0}>
-    <g class:unread={tone === 'unread'} data-part="{place}, {tone}, {place} {tone}">
+    <g class={{ unread: tone === 'unread' }} data-part="{place}, {tone}, {place} {tone}">
       <svg y="-2" height={boxHeight + 4} overflow={typeof zoom === 'number' ? 'hidden' : 'visible'}>
         <rect
           class="table {tone}"
@@ -178,7 +184,7 @@ const LINK_X = { start: '0', middle: '50%', end: '100%' };
   <text class="link" x={LINK_X[side]} y={height - 4} text-anchor={side}>{text}</text>
 {/each}
 {#each looseCells as { each, row, name } (name)}
-  {@const isLogged = row.kind === 'wal'}
+  {const isLogged = $derived(row.kind === 'wal')}
   <SharedElement
     name={prefix + name}
     from={isLogged ? undefined : `${prefix}wal-${each.entry.seq}`}
@@ -208,7 +214,7 @@ const LINK_X = { start: '0', middle: '50%', end: '100%' };
 )}
 {#each job ? listCursors(layout, job, mergedSeq) : listScanCursors(layout) as { id, x, y, isCurrent } (id)}
   <SharedElement name="{prefix}cursor-{id}" x={toPercent(x)} {y}>
-    <path class="cursor" class:taken={isCurrent} data-part="cursors" d="M0 0l6.5 9h-13z" />
+    <path class={['cursor', { taken: isCurrent }]} data-part="cursors" d="M0 0l6.5 9h-13z" />
   </SharedElement>
 {/each}
 {#each copy ? [copy] : [] as { cell: each, row, from } (each.entry.seq)}

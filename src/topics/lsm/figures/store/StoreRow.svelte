@@ -32,8 +32,7 @@ const width = $derived(kind === 'wal' ? tape.slots * tape.unit : 1);
 
 <SharedElement name="{prefix}row-{id}" x={0} {y}>
   <rect
-    class="tray {id === 'client' ? id : kind}"
-    class:empty={isEmpty && name[0] !== ''}
+    class={['tray', id === 'client' ? id : kind, { empty: isEmpty && name[0] !== '' }]}
     data-part={kind === 'level' ? undefined : name[1]}
     data-stays
     width={toPercent(width)}
@@ -41,7 +40,7 @@ const width = $derived(kind === 'wal' ? tape.slots * tape.unit : 1);
     rx="4"
   />
   {#each kind === 'wal' && !hint ? range(1, tape.slots) : [] as slot (slot)}
-    {@const x = toPercent(slot * tape.unit)}
+    {const x = $derived(toPercent(slot * tape.unit))}
     <line class="rule" x1={x} x2={x} y1="5" y2={height - 5} />
   {/each}
   <g data-part={noteTone === 'full' ? `${name[1]} limit` : undefined} data-stays>
@@ -62,7 +61,7 @@ const width = $derived(kind === 'wal' ? tape.slots * tape.unit : 1);
     </text>
   {/if}
   {#if warning}
-    {@const { left, right } = boxes[0]!}
+    {const { left, right } = $derived(boxes[0]!)}
     <text
       class="wrong"
       x={toPercent(left > 0.5 ? left - 0.01 : right + 0.01)}

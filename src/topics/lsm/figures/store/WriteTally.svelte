@@ -43,7 +43,7 @@ provideFacts(() => totals);
     {#each totals as { name, value } (name)}<p>{name} <b>{value}</b></p>{/each}
     <ul>
       {#each Object.entries({ WAL: wal, flush, compaction }) as [name, count] (name)}
-        <li class:unused={count === 0}>
+        <li class={{ unused: count === 0 }}>
           {name}
           <b>{formatInteger(count)}</b>
           <span>

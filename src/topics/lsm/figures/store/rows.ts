@@ -17,14 +17,7 @@ import { listLevelTables, type RunShape } from './shape.ts';
 
 /** `current`: this step concerns the entry. `found`: a read has stopped at it, or returned it. */
 export type CellTone =
-  | 'calm'
-  | 'current'
-  | 'stalled'
-  | 'output'
-  | 'copied'
-  | 'dropped'
-  | 'skipped'
-  | 'found';
+  'calm' | 'current' | 'stalled' | 'output' | 'copied' | 'dropped' | 'skipped' | 'found';
 
 export interface Cell {
   readonly entry: Entry;

@@ -26,7 +26,7 @@ function operate(settings: Partial<StoreSettings>, seed: number): Session {
   const session = new Session('empty', settings);
   const draw = createDraw(seed);
   let key = 'a';
-  for (let accepted = 0; accepted < 200; ) {
+  for (let accepted = 0; accepted < 200;) {
     // Repeated keys make wide columns.
     if (draw(3) === 0) key = KEY_LETTERS[draw(26)]!;
     if (session.press(BUTTONS[draw(BUTTONS.length)]!, key, String(draw(1000)))) accepted += 1;

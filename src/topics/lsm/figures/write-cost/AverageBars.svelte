@@ -56,8 +56,8 @@ function formatPart(bytes: number, word: string): string {
 
 <text class="heading" x={toPercent(left)} y="15">The average entry</text>
 {#each averages as { moved, rewritten }, i (i)}
-  {@const y = top + i * pitch}
-  {@const middle = y + barHeight / 2 + 5}
+  {const y = $derived(top + i * pitch)}
+  {const middle = $derived(y + barHeight / 2 + 5)}
   {#if hasNames}<text class="name" x="-7" y={middle}>{i === 0 ? 'WAL' : `L${i - 1}`}</text>{/if}
   {#if i < shown}
     <g

@@ -143,7 +143,7 @@ const height = $derived(getTop(lanes - 1));
 {#each discs as { number, isRewrite, dx, y } (number)}
   <svg x={toPercent(laneWidth)} overflow="visible">
     <SharedElement name="{prefix}-write-{number}" from="{prefix}-entry" x={dx} {y} isDelayed>
-      <g class="disc" class:rewritten={isRewrite} data-part="write {number}, writes">
+      <g class={['disc', { rewritten: isRewrite }]} data-part="write {number}, writes">
         <circle r="9" />
         <text y="4.3">{number}</text>
       </g>

@@ -70,7 +70,7 @@ describePicture(() => ({
     {#snippet picture()}
       <TwoLayouts>
         {#snippet children(layout)}
-          {@const common = { step, config, lanes, pitch: pitch[layout], prefix: layout }}
+          {const common = $derived({ step, config, lanes, pitch: pitch[layout], prefix: layout })}
           {#if layout === 'wide'}
             <EntryPath {...common} laneWidth={0.44} width={0.55} />
             <line class="rule" x1="56.5%" x2="56.5%" y2={HEIGHT.wide - 4} />

@@ -50,7 +50,7 @@ function* parseRowBatches(
   lines: readonly Line[],
   { delimiter, headerLineCount }: CsvDialect,
 ): Generator<readonly Row[], void, void> {
-  for (let from = headerLineCount; from < lines.length; ) {
+  for (let from = headerLineCount; from < lines.length;) {
     const batch = lines.slice(from, from + LINES_PER_SLICE);
     const text = batch.map((line) => line.text).join('\n');
     const { data, errors } = Papa.parse<string[]>(text, { delimiter, newline: '\n' });

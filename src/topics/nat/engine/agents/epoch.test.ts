@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { hasGatewayRebooted } from './epoch.ts';
 
@@ -16,8 +16,8 @@ describe('NAT-PMP §3.6: a gateway that has lost its table', () => {
     expect(hasGatewayRebooted(at(10, 0), at(5000, 5))).toBe(false);
     expect(hasGatewayRebooted(at(3, 0), at(2, 1))).toBe(false);
   });
-  test(`a clock that is slow by an eighth or less raises no alarm (${SEED})`, () => {
-    fc.assert(
+  test(`a clock that is slow by an eighth or less raises no alarm (${SEED})`, async () => {
+    await fc.assert(
       fc.property(
         fc.nat(1_000_000),
         fc.nat(1_000_000),
@@ -30,8 +30,8 @@ describe('NAT-PMP §3.6: a gateway that has lost its table', () => {
       { numRuns: 1000, seed: SEED },
     );
   });
-  test(`after a restart the count begins at zero, and a longer run before it is always noticed (${SEED})`, () => {
-    fc.assert(
+  test(`after a restart the count begins at zero, and a longer run before it is always noticed (${SEED})`, async () => {
+    await fc.assert(
       fc.property(fc.nat(100_000), fc.nat(100_000), fc.nat(100), (epoch, elapsed, share) => {
         const since = Math.floor((elapsed * share) / 100);
         // The previous uptime must exceed the tolerance for a slow clock.

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { type Frame, findViolation } from '#core/engine.ts';
@@ -233,12 +233,12 @@ test('a check that is lost by hand is not answered', () => {
   expectSound({ state: after, events });
 });
 
-test('whatever is set and lost, checks are paced and both select the same pair (seed 8445)', () => {
+test('whatever is set and lost, checks are paced and both select the same pair (seed 8445)', async () => {
   let selections = 0;
   const kind = fc.constantFrom(...DEVICE_KIND_IDS);
   const settings = fc.record({ a: kind, b: kind, conflict: fc.boolean(), on: fc.boolean() });
   const losses = fc.array(fc.nat(10_000), { minLength: 60, maxLength: 160 });
-  fc.assert(
+  await fc.assert(
     fc.property(settings, losses, ({ a, b, ...set }, choices) => {
       const kinds = CONFIG_CHANGES.kind(
         CONFIG_CHANGES.kind(DEFAULT_ICE_PAIR, { side: 'a', kind: a }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { DEVICE_KIND_IDS, type DeviceKindId } from '../kinds.ts';
 import type { EndpointDependence, PortAllocation } from '../net/types.ts';
@@ -99,7 +99,7 @@ describe('every combination of the axes', () => {
       }
     }
   }
-  test(`whatever else the device does, and whatever chance does (${SEED})`, () => {
+  test(`whatever else the device does, and whatever chance does (${SEED})`, async () => {
     const rules = fc.record({
       mapping: fc.constantFrom(...DEPENDENCES),
       filtering: fc.constantFrom(...DEPENDENCES),
@@ -109,7 +109,7 @@ describe('every combination of the axes', () => {
       input: fc.constantFrom('drop' as const, 'accept' as const),
       portMapping: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(rules, fc.integer({ min: 1, max: 1 << 30 }), (axes, seed) => {
         const found = discoverBehavior('port-restricted-cone', seed, { rules: axes });
         const mapping = preservesPort(axes.ports) ? EI : axes.mapping;

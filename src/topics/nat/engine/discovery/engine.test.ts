@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { findViolation } from '#core/engine.ts';
 import { scaleRuns } from '#core/testing/thorough.ts';
@@ -98,7 +98,7 @@ test('an answer that is lost by hand is asked for again', () => {
   expect(inferBehavior(tests).filtering).toBe('endpoint-independent');
 });
 
-test(`random interventions preserve the invariants (${SEED})`, () => {
+test(`random interventions preserve the invariants (${SEED})`, async () => {
   const config = fc.record({
     kind: fc.constantFrom(...DEVICE_KIND_IDS),
     patience: fc.constantFrom(400, 2000, 4000),
@@ -108,7 +108,7 @@ test(`random interventions preserve the invariants (${SEED})`, () => {
     jitter: fc.constantFrom(0, 700),
   });
   const hand = fc.array(fc.nat(1_000_000), { maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(config, hand, fc.integer({ min: 1, max: 1 << 30 }), (more, picks, seed) => {
       let state = discoveryEngine.init({ ...DEFAULT_DISCOVERY, ...more }, seed);
       const left = [...picks];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   type DoorsAction,
@@ -35,9 +35,9 @@ test('a thief takes the first packet that gets through, and no other', () => {
 });
 
 /** Independent model: a host is reachable if it has sent in the last 30 s. */
-test('a host is reachable exactly if it has sent recently', () => {
+test('a host is reachable exactly if it has sent recently', async () => {
   const moves = fc.array(fc.constantFrom<DoorsAction>(A, B, WAIT), { maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(moves, (list) => {
       const { state, fates } = play(list);
       let waits = 0;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaleRuns, THOROUGH, thoroughOnly } from '#core/testing/thorough.ts';
 import { simulateConnection } from '../connect.ts';
@@ -20,9 +20,9 @@ function expectMirrored({ a, b }: IceOutcome): void {
 }
 
 describe('both ends agree', () => {
-  test(`on the selected pair and on who controls, whatever the network does (seed ${SEED})`, () => {
+  test(`on the selected pair and on who controls, whatever the network does (seed ${SEED})`, async () => {
     const ended = new Map<string, number>();
-    fc.assert(
+    await fc.assert(
       fc.property(anyConfig, anySeed, (config, seed) => {
         const outcome = runIce(config, seed);
         const { a, b, connected } = outcome;
@@ -45,8 +45,8 @@ describe('both ends agree', () => {
     expect(ended.get('Completed Completed')).toBeGreaterThan(scaleRuns(700));
   }, 60_000);
 
-  test(`and where nothing is lost, none succeeds alone (seed ${SEED})`, () => {
-    fc.assert(
+  test(`and where nothing is lost, none succeeds alone (seed ${SEED})`, async () => {
+    await fc.assert(
       fc.property(anyConfig, anySeed, (config, seed) => {
         const { a, b } = runIce({ ...config, link: {} }, seed);
         expect(['Completed', 'Failed']).toContain(a.checklist);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaleRuns } from '#core/testing/thorough.ts';
 import { isSameEndpoint } from '../net/address.ts';
@@ -96,7 +96,7 @@ function withBases(some: readonly LocalCandidate[]): readonly LocalCandidate[] {
   return [...some, ...missing];
 }
 
-test(`random candidates: sorted, pruned, capped, one foundation waiting each (seed ${SEED})`, () => {
+test(`random candidates: sorted, pruned, capped, one foundation waiting each (seed ${SEED})`, async () => {
   const anyOne = fc
     .tuple(
       fc.constantFrom(...TYPES),
@@ -107,7 +107,7 @@ test(`random candidates: sorted, pruned, capped, one foundation waiting each (se
   const some = fc
     .uniqueArray(anyOne, { maxLength: 14, selector: (c) => `${c.ip} ${c.port}` })
     .map(withBases);
-  fc.assert(
+  await fc.assert(
     fc.property(some, some, fc.integer({ min: 1, max: 40 }), (local, remote, maxPairs) => {
       const pairs = form(local, remote, maxPairs);
       expect(pairs.length).toBeLessThanOrEqual(maxPairs);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaleRuns } from '#core/testing/thorough.ts';
 import { getRetransmissionSchedule } from '../stun/retransmission.ts';
@@ -75,9 +75,9 @@ function expectOneEach({ transactions, pairs }: IceState): void {
 }
 
 describe('in random runs', () => {
-  test(`no two transactions of an agent begin within Ta (seed ${SEED})`, () => {
+  test(`no two transactions of an agent begin within Ta (seed ${SEED})`, async () => {
     const ta = fc.constantFrom(20, 50, 100);
-    fc.assert(
+    await fc.assert(
       fc.property(anyConfig, anySeed, ta, (config, seed, pace) => {
         for (const side of ['a', 'b'] as const) {
           const begins = [...logTransactions({ ...config, ta: pace }, seed, side).values()];
@@ -91,9 +91,9 @@ describe('in random runs', () => {
     );
   });
 
-  test(`a check is sent again as RFC 8489 has it, by the RTO of its moment (seed ${SEED})`, () => {
+  test(`a check is sent again as RFC 8489 has it, by the RTO of its moment (seed ${SEED})`, async () => {
     let repeated = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(anyConfig, anySeed, (config, seed) => {
         for (const { at, rto, again } of logTransactions(config, seed, 'a').values()) {
           if (rto === null) continue;
@@ -107,9 +107,9 @@ describe('in random runs', () => {
     expect(repeated).toBeGreaterThan(scaleRuns(500));
   });
 
-  test(`an ordinary check waits until nothing is triggered, and no pair has two (seed ${SEED})`, () => {
+  test(`an ordinary check waits until nothing is triggered, and no pair has two (seed ${SEED})`, async () => {
     let ordinary = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(anyConfig, anySeed, (config, seed) => {
         const before = new Map<string, IceState>();
         for (const { state } of generateIceFrames(config, seed)) {

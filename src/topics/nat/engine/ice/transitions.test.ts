@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { seedRandom } from '#core/random.ts';
 import { scaleRunsToTenth } from '#core/testing/thorough.ts';
@@ -101,12 +101,12 @@ function* injectResponse(
   }
 }
 
-test(`each transition of a pair’s state is reached, and no other (seed ${SEED})`, () => {
+test(`each transition of a pair’s state is reached, and no other (seed ${SEED})`, async () => {
   const reached = new Set<string>();
   const see = (transitions: Iterable<string>): void => {
     for (const transition of transitions) reached.add(transition);
   };
-  const all = fc.sample(fc.tuple(anyConfig, anySeed), { numRuns: RUNS, seed: SEED });
+  const all = await fc.sample(fc.tuple(anyConfig, anySeed), { numRuns: RUNS, seed: SEED });
   for (const [config, seed] of all.filter((_, i) => i < scaleRunsToTenth(RUNS) || i === RARE)) {
     const { a, b } = runIce(config, seed);
     for (const { pairs } of [a, b]) {

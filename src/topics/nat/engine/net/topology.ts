@@ -31,7 +31,7 @@ export function listGateways(
   host: string,
 ): readonly Device[] {
   const found: Device[] = [];
-  for (let id = realms[hosts[host]!.realm]!.gateway; id !== null; ) {
+  for (let id = realms[hosts[host]!.realm]!.gateway; id !== null;) {
     found.push(devices[id]!);
     id = realms[devices[id]!.outsideRealm]!.gateway;
   }

@@ -7,9 +7,7 @@ export type Protocol = 'udp' | 'tcp';
 
 /** Part of the remote endpoint that mapping or filtering depends on. RFC 4787 §4.1. */
 export type EndpointDependence =
-  | 'endpoint-independent'
-  | 'address-dependent'
-  | 'address-and-port-dependent';
+  'endpoint-independent' | 'address-dependent' | 'address-and-port-dependent';
 
 /**
  * Policy for external ports. `preserve` keeps the internal port unless another host has it.

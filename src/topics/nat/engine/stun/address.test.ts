@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatAddress, parseAddress } from './address.ts';
 
@@ -17,8 +17,8 @@ const ipv6 = fc
   .map((groups) => Uint8Array.from(groups.flatMap((each) => [each >> 8, each & 0xff])));
 const ipv4 = fc.uint8Array({ minLength: 4, maxLength: 4 });
 
-test(`an address is written as browsers write it, and read back (seed ${SEED})`, () => {
-  fc.assert(
+test(`an address is written as browsers write it, and read back (seed ${SEED})`, async () => {
+  await fc.assert(
     fc.property(fc.oneof(ipv4, ipv6), (bytes) => {
       const text = formatAddress(bytes);
       expect(text).toBe(canonical(text));
@@ -28,7 +28,7 @@ test(`an address is written as browsers write it, and read back (seed ${SEED})`,
   );
 });
 
-test(`a text is an address if and only if Node says so (seed ${SEED})`, () => {
+test(`a text is an address if and only if Node says so (seed ${SEED})`, async () => {
   const piece = fc.oneof(
     fc.constantFrom(':', '::', '.', '0', 'ffff', '1.2.3.4', '255', '256', '01', 'g', ''),
     group.map((each) => each.toString(16)),
@@ -38,7 +38,7 @@ test(`a text is an address if and only if Node says so (seed ${SEED})`, () => {
     fc.array(piece, { maxLength: 10 }).map((pieces) => pieces.join(':')),
     fc.array(piece, { maxLength: 5 }).map((pieces) => pieces.join('.')),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(text, (each) => {
       const parsed = parseAddress(each);
       expect([each, parsed?.length ?? 0]).toEqual([each, { 4: 4, 6: 16 }[isIP(each)] ?? 0]);

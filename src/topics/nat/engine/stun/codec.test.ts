@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaleRuns } from '#core/testing/thorough.ts';
 import { fromHex, toHex, xor } from './bytes.ts';
@@ -34,8 +34,8 @@ const bare: Message = {
 };
 
 describe('round trips', () => {
-  test(`random messages come back as they were (seed ${SEED})`, () => {
-    fc.assert(
+  test(`random messages come back as they were (seed ${SEED})`, async () => {
+    await fc.assert(
       fc.property(anyMessage, (message) => {
         const bytes = encode(message);
         const it = decoded(bytes);
@@ -46,8 +46,8 @@ describe('round trips', () => {
     );
   });
 
-  test(`so do messages with every attribute (seed ${SEED})`, () => {
-    fc.assert(
+  test(`so do messages with every attribute (seed ${SEED})`, async () => {
+    await fc.assert(
       fc.property(messageWithAllAttributes, (message) => {
         expect(decoded(encode(message)).message).toEqual(message);
       }),
@@ -77,8 +77,8 @@ describe('round trips', () => {
 });
 
 describe('fields', () => {
-  test(`each byte of a message is in exactly one field (seed ${SEED})`, () => {
-    fc.assert(
+  test(`each byte of a message is in exactly one field (seed ${SEED})`, async () => {
+    await fc.assert(
       fc.property(anyMessage, (message) => {
         const { bytes, fields, attributes } = decoded(encode(message));
         let at = 0;
@@ -97,8 +97,8 @@ describe('fields', () => {
     );
   });
 
-  test(`a field’s XOR is of its own bytes and of those that it names (seed ${SEED})`, () => {
-    fc.assert(
+  test(`a field’s XOR is of its own bytes and of those that it names (seed ${SEED})`, async () => {
+    await fc.assert(
       fc.property(messageWithAllAttributes, (message) => {
         const { bytes, fields } = decoded(encode(message));
         const xors = fields.filter((field) => field.xor);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fromHex } from './bytes.ts';
 import { decode } from './decode.ts';
@@ -80,8 +80,8 @@ test('the other attributes', () => {
   ]);
 });
 
-test(`a message has a line for itself and one for each attribute (seed ${SEED})`, () => {
-  fc.assert(
+test(`a message has a line for itself and one for each attribute (seed ${SEED})`, async () => {
+  await fc.assert(
     fc.property(anyMessage, (message) => {
       const all = inLines(message);
       expect(all).toHaveLength(1 + message.attributes.length);

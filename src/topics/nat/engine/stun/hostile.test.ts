@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { getCpuTimeMs } from '#core/testing/cpu-time.ts';
 import { scaleRuns } from '#core/testing/thorough.ts';
@@ -258,9 +258,9 @@ const mutated = fc
     return bytes;
   });
 
-test(`${STRINGS} hostile byte strings are each read or refused (seed ${SEED})`, () => {
+test(`${STRINGS} hostile byte strings are each read or refused (seed ${SEED})`, async () => {
   let read = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.oneof(
         { weight: 1, arbitrary: anyBytes },
@@ -293,8 +293,8 @@ test('every message that is one bit away from a vector is read or refused', () =
   }
 });
 
-test('bytes beside the message make no difference', () => {
-  fc.assert(
+test('bytes beside the message make no difference', async () => {
+  await fc.assert(
     fc.property(mutated, anyBytes, anyBytes, (bytes, before, after) => {
       const all = concat(before, bytes, after);
       const within = all.subarray(before.length, before.length + bytes.length);

@@ -1,6 +1,6 @@
 import { createHash, createHmac } from 'node:crypto';
 import { crc32 } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { areBytesEqual } from './bytes.ts';
 import { type DecodedMessage, decode } from './decode.ts';
@@ -24,10 +24,10 @@ function decoded(message: Message): DecodedMessage {
   return decoding;
 }
 
-test(`integrity and fingerprint match the hashes of Node (seed ${SEED})`, () => {
+test(`integrity and fingerprint match the hashes of Node (seed ${SEED})`, async () => {
   const key = fc.uint8Array({ maxLength: 80 });
   const length = fc.constantFrom(16, 20, 24, 28, 32);
-  fc.assert(
+  await fc.assert(
     fc.property(plainMessage, key, length, (message, secret, cut) => {
       const sealed = withFingerprint(
         withIntegritySha256(withIntegrity(message, secret), secret, cut),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaleRuns } from '#core/testing/thorough.ts';
 import { fromHex, toHex } from './bytes.ts';
@@ -58,8 +58,8 @@ test('encodes requests with a long-term credential from JSON', () => {
   ).toBe(REQUEST_SHA256);
 });
 
-test(`${scaleRuns(1000)} random messages come back from JSON as they were (seed ${SEED})`, () => {
-  fc.assert(
+test(`${scaleRuns(1000)} random messages come back from JSON as they were (seed ${SEED})`, async () => {
+  await fc.assert(
     fc.property(anyMessage, (message) => {
       const json = JSON.parse(JSON.stringify(toJson(message)));
       expect(toHex(encodeJson(json))).toBe(toHex(encode(message)));
@@ -188,7 +188,7 @@ describe('errors name the place', () => {
   });
 });
 
-test(`any JSON gives bytes or a sentence (seed ${SEED})`, () => {
+test(`any JSON gives bytes or a sentence (seed ${SEED})`, async () => {
   const field = fc.oneof(fc.jsonValue(), fc.constantFrom('SOFTWARE', 'MESSAGE-INTEGRITY', 'DATA'));
   const attribute = fc.record(
     { type: field, value: field, password: field, padding: field, reserved: field },
@@ -200,7 +200,7 @@ test(`any JSON gives bytes or a sentence (seed ${SEED})`, () => {
     transactionId: fc.constant(base.transactionId),
     attributes: fc.oneof(fc.array(attribute), field),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(message, fc.jsonValue()), (json) => {
       try {
         expect(decode(encodeJson(json)).ok).toBe(true);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as stun from 'stun';
 import { expect, test } from 'vitest';
 import { scaleRunsToTenth } from '#core/testing/thorough.ts';
@@ -151,8 +151,8 @@ const writable = plainMessage.map((message) => ({
 const hasPort = (message: Message) =>
   message.attributes.every((each) => each.kind !== 'address' || each.address.port !== 0);
 
-test(`stun 2.1.0 reads what we write (${MESSAGES} messages, seed ${SEED})`, () => {
-  fc.assert(
+test(`stun 2.1.0 reads what we write (${MESSAGES} messages, seed ${SEED})`, async () => {
+  await fc.assert(
     fc.property(anyMessage.filter(hasPort), (message) => {
       const theirs = stun.decode(Buffer.from(encode(message)));
       expect(theirs.type).toBe(encodeMessageType(message.class, message.method));
@@ -169,8 +169,8 @@ test(`stun 2.1.0 reads what we write (${MESSAGES} messages, seed ${SEED})`, () =
   );
 });
 
-test(`we read what stun 2.1.0 writes (${MESSAGES} messages, seed ${SEED})`, () => {
-  fc.assert(
+test(`we read what stun 2.1.0 writes (${MESSAGES} messages, seed ${SEED})`, async () => {
+  await fc.assert(
     fc.property(writable.filter(hasPort), (message) => {
       const type = encodeMessageType(message.class, message.method);
       const theirs = stun.createMessage(type, Buffer.from(message.transactionId));
@@ -191,12 +191,12 @@ test(`we read what stun 2.1.0 writes (${MESSAGES} messages, seed ${SEED})`, () =
   );
 });
 
-test(`stun 2.1.0 validates our integrity and fingerprint, and rejects corrupted ones (seed ${SEED})`, () => {
+test(`stun 2.1.0 validates our integrity and fingerprint, and rejects corrupted ones (seed ${SEED})`, async () => {
   // The oracle re-encodes a message to verify it, and misreads ERROR-CODE.
   const readable = writable.filter(
     (message) => hasPort(message) && message.attributes.every(({ kind }) => kind !== 'error'),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(readable, (message) => {
       const bytes = Buffer.from(encode(withFingerprint(withIntegrity(message, key))));
       const theirs = stun.decode(bytes);

@@ -40,7 +40,7 @@ function createLegacyIdMapper(frames: readonly NetFrame[]): (id: number) => numb
   for (const [i, { action, state }] of frames.entries()) {
     if (action?.type !== 'next') continue;
     // One frame can be many steps of the network.
-    for (let net = frames[i - 1]!.state.net; net.nextId < state.net.nextId; ) {
+    for (let net = frames[i - 1]!.state.net; net.nextId < state.net.nextId;) {
       const stepped = advance(net);
       if (stepped.events.some(isFromOutside)) added.push(net.nextId + 1);
       net = stepped.state;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { findViolation } from '#core/engine.ts';
@@ -235,7 +235,7 @@ const RUNS = 400;
 /** The runs after the first fifth in which a packet is dropped as in none before. */
 const RARE = [119, 154, 168, 296, 344];
 
-test('random pairs and interventions preserve the invariants, and every drop has a reason', () => {
+test('random pairs and interventions preserve the invariants, and every drop has a reason', async () => {
   const kind = fc.constantFrom(...DEVICE_KIND_IDS);
   const config = fc.record({
     a: kind,
@@ -247,9 +247,9 @@ test('random pairs and interventions preserve the invariants, and every drop has
   });
   const hand = fc.array(fc.nat(1_000_000), { maxLength: 12 });
   const anySeed = fc.integer({ min: 1, max: 1 << 30 });
-  const all = fc.sample(fc.tuple(config, hand, anySeed), { numRuns: RUNS, seed: SEED });
+  const all = await fc.sample(fc.tuple(config, hand, anySeed), { numRuns: RUNS, seed: SEED });
   const examples = all.filter((_, i) => i < scaleRuns(RUNS) || RARE.includes(i));
-  fc.assert(
+  await fc.assert(
     fc.property(config, hand, anySeed, (more, picks, seed) => {
       let state = traversalEngine.init(
         { ...DEFAULT_PAIR, until: 20_000, rounds: 3, ...more },

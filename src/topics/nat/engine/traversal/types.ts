@@ -51,5 +51,4 @@ export type TurnGrant = 'allocation' | 'permission';
 
 /** A `wait` event is followed by the events of the milliseconds that passed. */
 export type TraversalEvent =
-  | NetEvent
-  | { readonly kind: 'wait'; readonly ms: number; readonly expiredGrant?: TurnGrant };
+  NetEvent | { readonly kind: 'wait'; readonly ms: number; readonly expiredGrant?: TurnGrant };

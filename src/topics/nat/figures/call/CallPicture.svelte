@@ -43,8 +43,8 @@ function placePipeLabel({ side, lane }: Pipe) {
 </script>
 
 {#each PEER_IDS as side (side)}
-  {@const [x, y, width, height] = layout.homes[side]}
-  {@const [wall, outwards] = [walls[side], OUTWARDS[side]]}
+  {const [x, y, width, height] = $derived(layout.homes[side])}
+  {const [wall, outwards] = $derived([walls[side], OUTWARDS[side]])}
   <rect class="home" {x} {y} {width} {height} rx="10" />
   {#if isUpright}
     <rect class="wall" y={wall - 7} {width} height="14" />
@@ -84,7 +84,7 @@ function placePipeLabel({ side, lane }: Pipe) {
   {/each}
 {/each}
 {#if hasRelay}
-  {@const [x, y] = getRelayPoint(layout)}
+  {const [x, y] = $derived(getRelayPoint(layout))}
   <g transform="translate({x} {y})">
     <Machine width={isUpright ? 54 : 62} height={isUpright ? 76 : 88}>
       <text class="label bold" y="5" text-anchor="middle">Relay</text>

@@ -19,7 +19,7 @@ const { frame, ondrop }: Props = $props();
       </caption>
       <tbody>
         {#each rows as { id, local, remote, ports, state, stateLabel, isDiscarded, packet } (id)}
-          <tr class={state} class:discarded={isDiscarded}>
+          <tr class={[state, { discarded: isDiscarded }]}>
             <th scope="row">{local} → {remote}</th>
             <td class="ports">{ports}</td>
             <td>{stateLabel}</td>

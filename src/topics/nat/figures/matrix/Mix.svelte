@@ -43,7 +43,7 @@ const PATH_LABELS = { direct: 'direct', punched: 'punched', birthday: 'guessed',
   </div>
   <div class="bar" aria-hidden="true">
     {#each PATH_KINDS as pathKind (pathKind)}
-      {@const share = mix?.[pathKind] ?? 0}
+      {const share = $derived(mix?.[pathKind] ?? 0)}
       {#if share > 0}<span class={pathKind} style:flex={share}>
           {share > 0.12 ? `${PATH_LABELS[pathKind]} ${formatPercent(share)}` : ''}
         </span>{/if}

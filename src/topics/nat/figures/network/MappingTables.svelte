@@ -27,15 +27,16 @@ provideFacts(() =>
 );
 </script>
 
-<div class="tables" class:timeless={!hasTimers} style:--rows={rowCount}>
+<div class={['tables', { timeless: !hasTimers }]} style:--rows={rowCount}>
   {#each getTables() as table (table.device)}
-    {@const { device, name, isFirewall, hasForward, entries, hiddenCount, unmatchedSource } = table}
-    {@const isAllTcp = entries.length > 0 && entries.every(({ isTcp }) => isTcp)}
+    {const { device, name, isFirewall, hasForward, entries, hiddenCount, unmatchedSource } =
+      $derived(table)}
+    {const isAllTcp = $derived(entries.length > 0 && entries.every(({ isTcp }) => isTcp))}
     <div
-      class="device"
-      class:current={table.isCurrent}
-      class:firewall={isFirewall}
-      class:shared={device === 'carrier'}
+      class={[
+        'device',
+        { current: table.isCurrent, firewall: isFirewall, shared: device === 'carrier' },
+      ]}
     >
       <table data-device-table={device}>
         <caption>
@@ -52,7 +53,7 @@ provideFacts(() =>
         </thead>
         <tbody>
           {#each entries as entry (entry.id)}
-            {@const { key } = entry}
+            {const { key } = $derived(entry)}
             <tr
               class="entry {entry.tone}"
               data-part="entry for {entry.remotePort.slice(1) || 'any'}"
@@ -88,7 +89,7 @@ provideFacts(() =>
           {/each}
           {#if entries.length === 0 || (unmatchedSource && entries.length < rowCount)}
             <tr data-part="" data-part-of="packet">
-              <td class="remark" class:unmatched={unmatchedSource} colspan={isFirewall ? 3 : 4}>
+              <td class={['remark', { unmatched: unmatchedSource }]} colspan={isFirewall ? 3 : 4}>
                 {unmatchedSource
                   ? `That port has no entry for ${unmatchedSource}`
                   : `Empty: ${hasForward ? 'only the forwarded port is open' : 'all inbound packets are dropped'}`}

@@ -33,7 +33,7 @@ const SUMMARIES: Readonly<Record<DeviceKindId, string>> = {
 
 <div class="types">
   {#each sides as side (side)}
-    {@const isCustom = describeOverrides(config, side).length > 0}
+    {const isCustom = $derived(describeOverrides(config, side).length > 0)}
     <div>
       <Menu
         label="{side.toUpperCase()}’s NAT"

@@ -49,7 +49,7 @@ function act(action: TraversalAction): void {
   {/each}
 </div>
 {#if picked && packets.wide.includes(picked)}
-  {@const { key, name } = picked}
+  {const { key, name } = $derived(picked)}
   {#await retryLoad(() => import('./PacketMenu.svelte')) then { default: PacketMenu }}
     <PacketMenu packet={key!} {name} place={getPlace(picked)} onact={act} onleave={closeMenu} />
   {/await}

@@ -28,7 +28,7 @@ const connection = $derived(getConnection(state));
     {/each}
   </ButtonRow>
   <p>
-    Connection: <b class:relayed={connection === 'relayed'} data-connection={connection}>
+    Connection: <b class={{ relayed: connection === 'relayed' }} data-connection={connection}>
       {formatConnection(connection, state.config)}
     </b>
   </p>

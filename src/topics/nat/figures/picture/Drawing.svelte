@@ -89,7 +89,7 @@ const share = (id: string | undefined): string | undefined => id && `${orientati
   <svg x={toX(x)} {y} overflow="visible">
     <g data-part={part} data-shared-id={host || isTransient ? share(id) : undefined}>
       {#if host}
-        {@const size = orientation === 'wide' ? 34 : 28}
+        {const size = $derived(orientation === 'wide' ? 34 : 28)}
         <Machine width={size}>
           <rect
             class="badge {host}"
@@ -106,11 +106,10 @@ const share = (id: string | undefined): string | undefined => id && `${orientati
   </svg>
 {/each}
 {#each holes as { id, x, y, text, side, isUsed, isOpen, part, partOf } (id)}
-  {@const length = Math.max(1.9, measureText(text, 1, { isMono: true }) + 0.85)}
+  {const length = $derived(Math.max(1.9, measureText(text, 1, { isMono: true }) + 0.85))}
   <svg x={toX(x)} {y} overflow="visible">
     <g
-      class="hole {side}"
-      class:used={isUsed}
+      class={['hole', side, { used: isUsed }]}
       data-part={part}
       data-part-of={partOf}
       data-shared-id={share(id)}
@@ -142,8 +141,7 @@ const share = (id: string | undefined): string | undefined => id && `${orientati
   <svg x={toX(x)} {y} overflow="visible">
     <g data-part={isFocus ? 'packet' : ''} data-shared-id={share(id)} data-from={share(origin)}>
       <path
-        class="token"
-        class:waiting={!isFocus}
+        class={['token', { waiting: !isFocus }]}
         d="M-13 -8H5L13 0 5 8H-13z"
         transform="rotate({angle})"
       />

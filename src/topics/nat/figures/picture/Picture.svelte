@@ -35,8 +35,7 @@ const shown = $derived(signalWidth === 0 ? undefined : signalWidth > 50 ? 'wide'
 <svelte:window onbeforeprint={() => (signalWidth = 0)} />
 
 <div
-  class="network holds-sheet"
-  class:shallow={layouts.wide.height < 200}
+  class={['network holds-sheet', { shallow: layouts.wide.height < 200 }]}
   style:--picture-height={baseHeight && `calc(${baseHeight}px + var(--spare-height, 0px))`}
 >
   {#if baseHeight}<SpareHeight bind:heightPx={sparePx} />{/if}

@@ -32,7 +32,7 @@ provideFacts(() => [{ name: 'Connection', value: formatConnection(connection, co
 
 <div class="controls by-hand">
   {#each PEER_IDS as host (host)}
-    {@const name = host.toUpperCase()}
+    {const name = $derived(host.toUpperCase())}
     <div class="row send" role="group" aria-label="{name} sends">
       <b>{name} sends</b>
       {#each listSendControls(config, host) as { label, action } (label)}
@@ -69,15 +69,15 @@ provideFacts(() => [{ name: 'Connection', value: formatConnection(connection, co
 {@render children?.()}
 <dl>
   {#each config.turn ? ['a'] : PEER_IDS as host (host)}
-    {@const address = findOwnAddress(net, host)}
-    {@const result = address && formatEndpoint(address)}
+    {const address = $derived(findOwnAddress(net, host))}
+    {const result = $derived(address && formatEndpoint(address))}
     <div>
       <dt>
-        {host.toUpperCase()}<span class:brief={result}>
-          ’s <span class:optional={!config.turn}>{config.turn ? 'relayed' : 'public'}</span> address
+        {host.toUpperCase()}<span class={{ brief: result }}>
+          ’s <span class={{ optional: !config.turn }}>{config.turn ? 'relayed' : 'public'}</span> address
         </span>
       </dt>
-      <dd class:known={result} data-name="address-{host}">{result ?? 'unknown'}</dd>
+      <dd class={{ known: result }} data-name="address-{host}">{result ?? 'unknown'}</dd>
     </div>
   {/each}
   {#if config.turn}

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { findViolation } from '#core/engine.ts';
 import { roundTripRun } from '#core/testing/round-trip.ts';
@@ -179,7 +179,7 @@ test('random presses keep the invariants, can be drawn and stepped back, and sur
   const kind = fc.option(fc.constantFrom(...DEVICE_KIND_IDS), { nil: undefined, freq: 3 });
   const picks = fc.array(fc.nat(999), { minLength: 15, maxLength: 40 });
   const preset = fc.constantFrom('idle', ...simulator.presets);
-  const property = fc.asyncProperty(preset, kind, kind, picks, async (id, a, b, choices) => {
+  const property = fc.property(preset, kind, kind, picks, async (id, a, b, choices) => {
     const { player, act } = openSimulator(id, a, b);
     for (const choice of choices) {
       const packet = findSelectedPacket(player.frame);

@@ -85,9 +85,9 @@ describePicture(() => ({
     </text>
   {/if}
   {#each MESSAGES as message, i (message)}
-    {@const card = { x: LEFT + i * PITCH + 0.018, width: PITCH - 0.036, text: message }}
-    {@const isAcknowledged = queue.acknowledged.includes(message)}
-    {@const delivery = queue.redelivered.includes(message) ? 2 : 1}
+    {const card = $derived({ x: LEFT + i * PITCH + 0.018, width: PITCH - 0.036, text: message })}
+    {const isAcknowledged = $derived(queue.acknowledged.includes(message))}
+    {const delivery = $derived(queue.redelivered.includes(message) ? 2 : 1)}
     <EventCard
       {...card}
       name="message {message}"
@@ -111,10 +111,10 @@ describePicture(() => ({
     {/if}
   {/each}
   {#if board.mode !== 'individual'}
-    {@const offset = queue.acknowledged.length}
+    {const offset = $derived(queue.acknowledged.length)}
     <SharedElement name="offset" x={toPercent(LEFT + offset * PITCH)} y={BROKER_Y}>
       <rect class="offset" x="-3" y="-10" width="6" height="68" rx="3" />
-      <text class="offset lane" class:last={offset === MESSAGES.length} y="-14">offset</text>
+      <text class={['offset lane', { last: offset === MESSAGES.length }]} y="-14">offset</text>
     </SharedElement>
   {/if}
   <text class="small" x={toPercent(LEFT / 2)} y={GRID[1] - 6}>crash after</text>

@@ -71,8 +71,8 @@ describePicture(() => ({
 </script>
 
 {#each Object.entries(COLUMNS) as [heading, x] (heading)}
-  {@const isUnused = heading === 'Log' && !readsLog}
-  <text class="lane" class:soft={isUnused} x={toPercent(x + COLUMN_WIDTH / 2)} y="16">
+  {const isUnused = $derived(heading === 'Log' && !readsLog)}
+  <text class={['lane', { soft: isUnused }]} x={toPercent(x + COLUMN_WIDTH / 2)} y="16">
     {heading}
   </text>
   <rect class="well" x={toPercent(x)} y="26" width={toPercent(COLUMN_WIDTH)} height="158" rx="6" />
@@ -89,7 +89,7 @@ describePicture(() => ({
 {/each}
 <text class="lane" x={toPercent(RELAY_X)} y="16">Relay</text>
 {#each WRITERS as writer, i (writer)}
-  {@const id = outbox.writers.indexOf(writer) + 1}
+  {const id = $derived(outbox.writers.indexOf(writer) + 1)}
   <SharedElement name="writer {writer}" x="7%" y={56 + i * 80}>
     <Machine width={28} gaze={[1, 0]}><text class="lane" dy="0.35em">{writer}</text></Machine>
   </SharedElement>
@@ -106,7 +106,7 @@ describePicture(() => ({
     from="Outbox {id}"
   />{/each}
 {#each sent as id, i (id)}
-  {@const isDiscarded = discarded.includes(id)}
+  {const isDiscarded = $derived(discarded.includes(id))}
   <EventCard
     {...getCard(id, 'Sent', i)}
     tone={isDiscarded ? 'bad' : 'done'}

@@ -105,8 +105,7 @@ function watch(plan: string) {
             <g data-shared-id="tile {i} {symbol}">
               <Tile width="100%" {height} {tone} {isFilled} />
               <text
-                class="symbol {tone}"
-                class:filled={isFilled}
+                class={['symbol', tone, { filled: isFilled }]}
                 x="50%"
                 y={height / 2 - 2}
                 dy="0.35em"

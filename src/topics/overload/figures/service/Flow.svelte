@@ -73,7 +73,7 @@ describePicture(() => ({
         <Worker width={24} {...getWorker(i)} />
       </g>
     {/each}
-    <text class="small" class:down={isDown} y="132">{status}</text>
+    <text class={['small', { down: isDown }]} y="132">{status}</text>
   </svg>
   {@render arrow(0.839, 0.862, 26, 'good')}
   <text class="rate good" x="87%" y="28">{sample.goodput}/s</text>
@@ -117,7 +117,7 @@ describePicture(() => ({
     <g transform="translate({17 + 21 * i} 180)"><Worker width={18} {...getWorker(i)} /></g>
   {/each}
   <text class="title" x="96" y="177">{workers} workers</text>
-  <text class="small" class:down={isDown} x="96" y="195">{status}</text>
+  <text class={['small', { down: isDown }]} x="96" y="195">{status}</text>
   <text class="title good" x="97%" y="177" text-anchor="end">{sample.goodput}/s in time</text>
   <text class="title" x="97%" y="195" text-anchor="end">{late}/s too late</text>
 </g>

@@ -85,7 +85,7 @@ function formatQuantity(id: QuantityId, value: number): string {
 />
 
 {#snippet stallButton(layout: string)}
-  {@const action = { type: 'stall', ms: stallMs } as const}
+  {const action = $derived({ type: 'stall', ms: stallMs } as const)}
   <div class="stall {layout}">
     <Button isHarmful disabled={isRefused(action)} onclick={() => act(action)}>
       Stall for {formatSeconds(stallMs)}
@@ -106,7 +106,7 @@ function formatQuantity(id: QuantityId, value: number): string {
     <p class="readout">
       <span>
         Goodput:
-        <b class:low={sample.goodput < sample.requests / 2}>{sample.goodput}/s</b>
+        <b class={{ low: sample.goodput < sample.requests / 2 }}>{sample.goodput}/s</b>
         of {sample.requests}/s
       </span>
       <span>Retries: <b>{sample.retries}/s</b></span>
@@ -151,7 +151,7 @@ function formatQuantity(id: QuantityId, value: number): string {
     />
     {@render stallButton('in-settings')}
     {#each QUANTITY_IDS as quantity (quantity)}
-      {@const { label, min, max, step, read } = QUANTITIES[quantity]}
+      {const { label, min, max, step, read } = $derived(QUANTITIES[quantity])}
       <Slider
         {label}
         {min}

@@ -135,8 +135,8 @@ const nowX = $derived(toPercent(Math.max(0, toFraction(now))));
     {kind === 'rates' ? 'Requests per second' : 'Queue length'}
   </text>
   {#if kind === 'queue'}
-    {@const isOver = labels[0]!.value > queueLimit}
-    <text class="tick" class:danger={isOver} x="100%" dx="-10" y="17" text-anchor="end">
+    {const isOver = $derived(labels[0]!.value > queueLimit)}
+    <text class={['tick', { danger: isOver }]} x="100%" dx="-10" y="17" text-anchor="end">
       {#if isOver}
         above {formatInteger(queueLimit)}: wait {isWide ? 'exceeds' : '>'} timeout
       {:else}
@@ -150,7 +150,7 @@ const nowX = $derived(toPercent(Math.max(0, toFraction(now))));
   {/if}
   <svg x={toPercent(span[0])} y={TOP_PX} width={toPercent(span[1] - span[0])} overflow="visible">
     {#each stalls as { at, duration }, i (i)}
-      {@const width = toFraction(Math.min(now, at + duration)) - toFraction(at)}
+      {const width = $derived(toFraction(Math.min(now, at + duration)) - toFraction(at))}
       <rect
         class="stall"
         x={toPercent(toFraction(at))}
@@ -176,7 +176,7 @@ const nowX = $derived(toPercent(Math.max(0, toFraction(now))));
     >
       {#if lastMark}<path class="mark" d={toMarkPath(shownMarks, max)} />{/if}
       {#each LINES[kind] as [key] (key)}
-        {@const points = toPoints(samples, key)}
+        {const points = $derived(toPoints(samples, key))}
         {#if key === 'goodput' || key === 'queued'}
           <polygon class={key} points="0,0 {points} {Math.max(0, samples.length - 1)},0" />
         {/if}
@@ -196,7 +196,7 @@ const nowX = $derived(toPercent(Math.max(0, toFraction(now))));
       <text class="name {key}" x={nowX} dx="6" y={top}>{name} {formatValue(value)}</text>
     {/each}
     {#each hasTimeAxis ? seconds : [] as second (second)}
-      {@const x = toPercent(toFraction((1000 * second) / units.time))}
+      {const x = $derived(toPercent(toFraction((1000 * second) / units.time)))}
       <text class="tick" {x} y={plotHeight + 16} text-anchor="middle">
         {Number(second.toPrecision(4))} s
       </text>

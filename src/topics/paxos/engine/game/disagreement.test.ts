@@ -1,5 +1,5 @@
 import { range } from 'd3-array';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { exploreAll } from '#core/search/explore.ts';
 import { runToEnd } from '#core/slices.ts';
@@ -129,9 +129,9 @@ function playThenForce(board: typeof SMALL, draws: readonly number[], last: numb
 
 const draws = fc.array(fc.nat({ max: 1000 }), { minLength: 3, maxLength: 16 });
 
-test('path length matches a search of the specification after any forced action', () => {
+test('path length matches a search of the specification after any forced action', async () => {
   const outcomes = { violated: 0, none: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(draws, fc.nat({ max: 1000 }), (before, last) => {
       const { state } = playThenForce(SMALL, before, last);
       const { moves } = runToEnd(findShortestDisagreement(state, 1_000_000));
@@ -143,9 +143,9 @@ test('path length matches a search of the specification after any forced action'
   expect(Math.min(outcomes.violated, outcomes.none)).toBeGreaterThan(halveSize(15));
 });
 
-test('path length matches the packed search after a forced proposal, with three ballots', () => {
+test('path length matches the packed search after a forced proposal, with three ballots', async () => {
   const three = createModelConfig({ acceptors: 3, values: 2, ballots: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(draws, fc.nat({ max: 1000 }), (before, last) => {
       const { move, state } = playThenForce(three, before, last);
       const proposals = state.spec.messages.filter((m) => m.type === '2a');

@@ -1,5 +1,5 @@
 import { range } from 'd3-array';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { findViolation, IllegalAction } from '#core/engine.ts';
 import { scaleRuns, THOROUGH } from '#core/testing/thorough.ts';
@@ -135,7 +135,7 @@ function checkMove(before: GameState, { state, action, events }: RandomGameFrame
 }
 
 describe(`${GAME_COUNT} random games (fast-check seed ${SEED})`, () => {
-  test('satisfy all invariants and change `spec` only by steps of the specification', () => {
+  test('satisfy all invariants and change `spec` only by steps of the specification', async () => {
     const coverage = {
       moves: 0,
       decided: 0,
@@ -143,7 +143,7 @@ describe(`${GAME_COUNT} random games (fast-check seed ${SEED})`, () => {
       chosenTwice: 0,
       kinds: new Set<string>(),
     };
-    fc.assert(
+    await fc.assert(
       fc.property(config, arbitraryDraws(32), (setup, draws) => {
         const frames = playRandomGame(setup, draws);
         for (const frame of frames) {
@@ -193,9 +193,9 @@ function checkAction(state: GameState, action: GameAction): string | null {
 describe(`any action at all, legal or not (fast-check seed ${SEED})`, () => {
   const actions = fc.array(anyAction, { minLength: 30, maxLength: 30 });
 
-  test('is applied, or refused and thrown with the same text, which names a rule', () => {
+  test('is applied, or refused and thrown with the same text, which names a rule', async () => {
     const coverage = { accepted: 0, refused: 0, rules: new Set<string>() };
-    fc.assert(
+    await fc.assert(
       fc.property(anyConfig, arbitraryDraws(30), actions, (setup, draws, sample) => {
         const frames = playRandomGame(setup, draws);
         const { state } = frames.at(-1)!;
@@ -221,8 +221,8 @@ describe(`any action at all, legal or not (fast-check seed ${SEED})`, () => {
     if (THOROUGH) for (const rule of RULES) expect(coverage.rules).toContain(rule);
   });
 
-  test('enabled actions are legal and distinct', () => {
-    fc.assert(
+  test('enabled actions are legal and distinct', async () => {
+    await fc.assert(
       fc.property(config, arbitraryDraws(30), (setup, draws) => {
         const { state } = playRandomGame(setup, draws).at(-1)!;
         const menu = gameEngine.enabled(state);
@@ -266,7 +266,7 @@ describe(`promise, proposal and vote (fast-check seed ${SEED})`, () => {
     return allowed && !isCrashed(state, getLeader(state, ballot));
   };
 
-  test('are legal exactly if the specification, the network and crashes allow them', () => {
+  test('are legal exactly if the specification, the network and crashes allow them', async () => {
     const coverage = { legal: 0, illegal: 0 };
     const expectLegality = (state: GameState, action: GameAction, isLegal: boolean) => {
       coverage[isLegal ? 'legal' : 'illegal'] += 1;
@@ -274,7 +274,7 @@ describe(`promise, proposal and vote (fast-check seed ${SEED})`, () => {
         isLegal,
       );
     };
-    fc.assert(
+    await fc.assert(
       fc.property(config, arbitraryDraws(36), (setup, draws) => {
         const { state } = playRandomGame(setup, draws).at(-1)!;
         const { acceptors, ballots, values } = state.config.board;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { findViolation } from '#core/engine.ts';
 import { scaleRuns } from '#core/testing/thorough.ts';
@@ -16,8 +16,8 @@ const config: fc.Arbitrary<LogConfig> = fc.record({
   broken: fc.constant(null),
 });
 
-test(`${GAMES} random games satisfy all invariants and have captions`, () => {
-  fc.assert(
+test(`${GAMES} random games satisfy all invariants and have captions`, async () => {
+  await fc.assert(
     fc.property(
       config,
       fc.array(fc.nat({ max: 999 }), { minLength: 5, maxLength: 40 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type ExploreOptions, exploreAll } from '#core/search/explore.ts';
 import { runToEnd } from '#core/slices.ts';
@@ -122,10 +122,10 @@ describe(`on random boards (fast-check seed ${SEED})`, () => {
   const MAX_STATES = 4_000;
   const MAX_COUNTED_STATES = THOROUGH ? MAX_STATES : 1_000;
 
-  test('the same levels and generated states as the plain search', () => {
+  test('the same levels and generated states as the plain search', async () => {
     const coverage = { whole: 0, rules: new Set<unknown>() };
     const board = arbitraryModel({ acceptors: 4, values: 3, ballots: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(board, (model) => {
         const plainResult = runPlain(model, { maxStates: MAX_COUNTED_STATES });
         const packedResult = runPacked(model, { agreement: false, maxStates: MAX_COUNTED_STATES });
@@ -142,10 +142,10 @@ describe(`on random boards (fast-check seed ${SEED})`, () => {
     expect(coverage.rules.size).toBe(BROKEN_RULE_OPTIONS.length);
   });
 
-  test('the same counterexample lengths as the plain search', () => {
+  test('the same counterexample lengths as the plain search', async () => {
     const outcomes = { violated: 0, safe: 0 };
     const board = arbitraryModel({ acceptors: 4, values: 3, ballots: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(board, fc.boolean(), (model, symmetry) => {
         const plainResult = runPlain(model, { maxStates: MAX_STATES }, true);
         const packedResult = runPacked(model, { maxStates: 2 * MAX_STATES, symmetry });
@@ -165,10 +165,10 @@ describe(`on random boards (fast-check seed ${SEED})`, () => {
     expect(outcomes.safe).toBeGreaterThan(scaleRunsToTenth(50));
   });
 
-  test('symmetry reduction matches the plain search up to permutations', () => {
+  test('symmetry reduction matches the plain search up to permutations', async () => {
     let completeRuns = 0;
     const board = arbitraryModel({ acceptors: 3, values: 3, ballots: 2 });
-    fc.assert(
+    await fc.assert(
       fc.property(board, (model) => {
         const options = { stateKey: createSymmetricKey(model), maxStates: 300 };
         const plainResult = runPlain(model, options);

@@ -25,14 +25,14 @@ const isSolved = $derived(guesses.some((rule) => rule === brokenRule));
 <fieldset disabled={!controller || isSolved}>
   <legend>Which rule was off?</legend>
   {#each CANDIDATE_RULES as rule (rule)}
-    {@const wasGuessed = guesses.includes(rule)}
+    {const wasGuessed = $derived(guesses.includes(rule))}
     <Button
       data-name="guess-{rule}"
       isPressed={(wasGuessed && rule === brokenRule) || undefined}
       disabled={wasGuessed}
       onclick={() => controller?.act({ type: 'guess', rule })}
     >
-      <span class:wrong={wasGuessed && rule !== brokenRule}>{RULE_LABELS[rule]}</span>
+      <span class={{ wrong: wasGuessed && rule !== brokenRule }}>{RULE_LABELS[rule]}</span>
     </Button>
   {/each}
 </fieldset>

@@ -25,9 +25,7 @@ const width = $derived(Math.max(MACHINE_PX, (nameWidth * 13) / 12 + 5));
 </script>
 
 <span
-  class="placed acceptor"
-  class:cramped={isCramped}
-  class:down={isDown}
+  class={['placed acceptor', { cramped: isCramped, down: isDown }]}
   title={name === fitMember(member, nameWidth) ? undefined : name}
   style={place(getLine(member), 'acceptor')}
 >
@@ -47,7 +45,7 @@ const width = $derived(Math.max(MACHINE_PX, (nameWidth * 13) / 12 + 5));
   {#if button}
     <button
       type="button"
-      class:hinted={isHinted}
+      class={{ hinted: isHinted }}
       data-name="node-{member}"
       aria-label="{button.label} {name}"
       onclick={button.run}

@@ -29,20 +29,16 @@ function getHeading(ballot: number, first: number | undefined): string {
 <span class="placed ground" style={place(LANES.whole, '1 / gap')}></span>
 <span class="placed title" style={place(LANES.head, 'acceptor')} aria-hidden="true">Acceptor</span>
 {#each columns as { ballot, fold, outcome }, index (ballot)}
-  {@const held = getHeldColumns().find((each) => each.ballot === ballot)}
-  {@const opened = fold?.next ?? ballot}
+  {const held = $derived(getHeldColumns().find((each) => each.ballot === ballot))}
+  {const opened = $derived(fold?.next ?? ballot)}
   <span
-    class="placed strip"
-    class:conflict={held?.isConflict}
+    class={['placed strip', { conflict: held?.isConflict }]}
     style={place(LANES.all, getLine(index))}
     data-part="ballot {ballot}{outcome === 'blocked' ? ', blocked' : ''}"
     data-stays
   ></span>
   <span
-    class="placed column"
-    class:dense={isDense}
-    class:folded={fold}
-    class:odd={index % 2 === 1}
+    class={['placed column', { dense: isDense, folded: fold, odd: index % 2 === 1 }]}
     style={place(LANES.whole, getLine(index))}
   >
     <span class="heading" aria-hidden="true" data-shared-id="ballot {ballot}">
@@ -51,8 +47,7 @@ function getHeading(ballot: number, first: number | undefined): string {
     </span>
     {#if held?.outcome}
       <span
-        class="outcome"
-        class:conflict={held.isConflict}
+        class={['outcome', { conflict: held.isConflict }]}
         aria-hidden="true"
         data-outcome={held.isChosen ? 'chosen' : held.outcome}
       >
@@ -72,14 +67,13 @@ function getHeading(ballot: number, first: number | undefined): string {
 {/each}
 {#each lanes as { member, squares, isShared } (member)}
   {#each squares as square, index (index)}
-    {@const held = getHeldLanes()[member]?.squares.find(({ ballot }) => ballot === square.ballot)}
-    {@const { isChanged, isCited, isUnknown } = held ?? square}
-    {@const isEmpty = !isChanged && !square.ring && square.values.length === 0}
+    {const held = $derived(
+      getHeldLanes()[member]?.squares.find(({ ballot }) => ballot === square.ballot),
+    )}
+    {const { isChanged, isCited, isUnknown } = $derived(held ?? square)}
+    {const isEmpty = $derived(!isChanged && !square.ring && square.values.length === 0)}
     <span
-      class="placed square"
-      class:changed={isChanged}
-      class:cited={isCited}
-      class:unknown={isUnknown}
+      class={['placed square', { changed: isChanged, cited: isCited, unknown: isUnknown }]}
       style={place(getLine(member), getLine(index))}
       data-part={isEmpty ? nameSquare(full.member(member), square.ballot) : undefined}
       data-stays={isEmpty ? '' : undefined}
@@ -97,7 +91,9 @@ function getHeading(ballot: number, first: number | undefined): string {
       data-part="both quorums"
       aria-hidden="true"
     >
-      {#if member === firstShared?.member}<b class:below={member === 0}>in both quorums</b>{/if}
+      {#if member === firstShared?.member}<b class={{ below: member === 0 }}>
+          in both quorums
+        </b>{/if}
     </span>
   {/if}
 {/each}

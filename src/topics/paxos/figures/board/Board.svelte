@@ -83,11 +83,16 @@ describePicture(() => describeBoard(view));
   {/snippet}
   {#snippet overlay()}
     <section
-      class="paxos-board {form}"
-      class:pressable={controls?.getNodeButton}
-      class:quiet={controls?.isQuiet}
-      class:cramped={isCramped}
-      class:crowded={form === 'full' && columns.length > MAX_ROOMY_BALLOTS}
+      class={[
+        'paxos-board',
+        form,
+        {
+          pressable: controls?.getNodeButton,
+          quiet: controls?.isQuiet,
+          cramped: isCramped,
+          crowded: form === 'full' && columns.length > MAX_ROOMY_BALLOTS,
+        },
+      ]}
       bind:clientWidth={width}
       style="--lanes: {lanes.length}; --ballots: {columns.length}; --name-width: {nameWidth}px"
     >

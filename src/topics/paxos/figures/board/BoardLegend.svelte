@@ -72,7 +72,7 @@ const isPieceNamed = $derived(abbreviated.includes(0) && marks.includes('piece')
       </LegendItem>
     {/each}
     {#each abbreviated as value (value)}
-      {@const colour = getValueColour(value)}
+      {const colour = $derived(getValueColour(value))}
       <LegendItem
         meaning="{isPieceNamed ? 'accepted ' : ''}{values[value]}"
         drawnAs=".piece .{colour}"

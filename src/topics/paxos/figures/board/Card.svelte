@@ -27,8 +27,7 @@ const canPress = $derived(control !== undefined && card.tone !== 'rejected');
 
 <!-- The tone is no class, because a changed class would start a transition on every step. -->
 <span
-  class="backing"
-  class:reply={isReply}
+  class={['backing', { reply: isReply }]}
   data-shared-id={card.id}
   data-from={card.origin}
   data-to={IDS.arrival(card.id)}
@@ -36,9 +35,7 @@ const canPress = $derived(control !== undefined && card.tone !== 'rejected');
   data-exit={isReply ? undefined : 'first'}
 >
   <span
-    class="card"
-    class:tight={laneCount === 5}
-    class:cramped={laneCount > 5}
+    class={['card', { tight: laneCount === 5, cramped: laneCount > 5 }]}
     data-tone={card.tone}
     data-offer={canPress ? (control!.isHarmful ? 'harm' : 'move') : undefined}
     data-part="{part}, {part} {full.member(card.member)}"
@@ -55,7 +52,7 @@ const canPress = $derived(control !== undefined && card.tone !== 'rejected');
     {#if canPress}
       <button
         type="button"
-        class:hinted={isHinted}
+        class={{ hinted: isHinted }}
         data-name={card.id}
         aria-label="{card.tone === 'held' && !control!.isHarmful
           ? 'Release'

@@ -36,7 +36,7 @@ const isNumbered = $derived(squares.length >= MIN_DENSE || squares[0]?.pieceBall
   </div>
 {/if}
 {#if promised !== null}
-  {@const style = place(lane, getLine(closedCount))}
+  {const style = $derived(place(lane, getLine(closedCount)))}
   {#if wall === 'broken' && !isNumbered}
     <svg
       class="placed broken"
@@ -50,8 +50,7 @@ const isNumbered = $derived(squares.length >= MIN_DENSE || squares[0]?.pieceBall
     </svg>
   {:else}
     <span
-      class="placed wall"
-      class:numbered={isNumbered}
+      class={['placed wall', { numbered: isNumbered }]}
       title="Promised ballot {full.ballot(promised)}"
       aria-hidden="true"
       data-broken={wall === 'broken' || undefined}
@@ -66,9 +65,9 @@ const isNumbered = $derived(squares.length >= MIN_DENSE || squares[0]?.pieceBall
   {/if}
 {/if}
 {#each squares as { ballot, values, ring, isForgotten, pieceBallot }, index (pieceBallot ?? ballot)}
-  {@const isFolded = pieceBallot !== undefined}
-  {@const style = `${place(lane, getLine(index))} --shift: ${isFolded ? -9 : 0}px;`}
-  {@const part = nameSquare(name, pieceBallot ?? ballot)}
+  {const isFolded = $derived(pieceBallot !== undefined)}
+  {const style = $derived(`${place(lane, getLine(index))} --shift: ${isFolded ? -9 : 0}px;`)}
+  {const part = $derived(nameSquare(name, pieceBallot ?? ballot))}
   {#if ring}
     <svg
       class="placed ring"
@@ -96,7 +95,7 @@ const isNumbered = $derived(squares.length >= MIN_DENSE || squares[0]?.pieceBall
       data-enter="second"
     />
   {/each}
-  {#if isFolded && values.length > 0}
+  {#if isFolded && pieceBallot !== undefined && values.length > 0}
     <span class="placed piece-ballot" {style} aria-hidden="true" data-shared-id="folded {member}">
       @{short.ballot(pieceBallot)}
     </span>

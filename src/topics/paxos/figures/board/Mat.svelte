@@ -44,13 +44,7 @@ const hasNewSlot = $derived(
 );
 </script>
 
-<div
-  class="mat"
-  class:small={isSmall}
-  class:down={fault}
-  class:ready={isReady}
-  data-part="proposer {ballot}"
->
+<div class={['mat', { small: isSmall, down: fault, ready: isReady }]} data-part="proposer {ballot}">
   <div class="name" data-shared-id={IDS.proposer(ballot)}>
     <svg viewBox="-13 -19 26 32" aria-hidden="true">
       <Machine width={23} isHeadOnly isLeader isSilent={fault !== null} gaze={[-0.8, 0]} />

@@ -36,8 +36,8 @@ const { lostCount, arrival, previewed, controls, isEmpty }: Props = $props();
   </p>
 {/if}
 {#if controls?.startChoices?.length}
-  {@const choices = controls.startChoices}
-  <span class="placed start menu" class:main={isEmpty} style={place(LANES.foot, 'track / mats')}>
+  {const choices = $derived(controls.startChoices)}
+  <span class={['placed start menu', { main: isEmpty }]} style={place(LANES.foot, 'track / mats')}>
     <span aria-hidden="true">Start ballot…</span>
     <Menu
       label="Start a ballot"
@@ -51,9 +51,7 @@ const { lostCount, arrival, previewed, controls, isEmpty }: Props = $props();
 {:else if controls?.start}
   <button
     type="button"
-    class="placed start"
-    class:main={isEmpty}
-    class:hinted={controls.hinted === 'start-ballot'}
+    class={['placed start', { main: isEmpty, hinted: controls.hinted === 'start-ballot' }]}
     style={place(LANES.foot, 'track / mats')}
     data-name="start-ballot"
     onclick={controls.start.run}

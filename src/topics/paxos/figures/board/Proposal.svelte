@@ -18,7 +18,7 @@ const options = $derived(controls?.propose ? mat.options : []);
 const source = $derived(promises?.slots.find(({ tone }) => tone === 'source'));
 </script>
 
-<div class="proposal" class:open={options.length > 0} data-part="proposal {ballot}">
+<div class={['proposal', { open: options.length > 0 }]} data-part="proposal {ballot}">
   <b aria-hidden="true" data-shared-id="proposal {ballot}">
     {hasQuorum && options.length > 0 ? 'Propose' : 'Proposal'}
   </b>
@@ -32,12 +32,10 @@ const source = $derived(promises?.slots.find(({ tone }) => tone === 'source'));
       />
     {/each}
     {#each options as { value, isAllowed } (value)}
-      {@const name = `propose-${ballot}-${value}`}
+      {const name = $derived(`propose-${ballot}-${value}`)}
       <button
         type="button"
-        class:early={!hasQuorum}
-        class:allowed={isAllowed}
-        class:hinted={controls!.hinted === name}
+        class={{ early: !hasQuorum, allowed: isAllowed, hinted: controls!.hinted === name }}
         data-name={name}
         aria-label="Propose {full.value(value)} in ballot {full.ballot(ballot)}"
         onclick={() => controls!.propose!(ballot, value)}

@@ -42,9 +42,7 @@ const nameWidth = $derived(Math.max(LABEL_WIDTHS.slot, ROW_PX / sum(widths) - 7)
 </script>
 
 <div
-  class="replies"
-  class:secondary={isSecondary}
-  class:cramped={isCramped}
+  class={['replies', { secondary: isSecondary, cramped: isCramped }]}
   style:--slots={length}
   style:grid-template-columns={widths.map((width) => `minmax(0px, ${width}fr)`).join(' ')}
   data-part-of={part}
@@ -59,8 +57,7 @@ const nameWidth = $derived(Math.max(LABEL_WIDTHS.slot, ROW_PX / sum(widths) - 7)
   {/each}
   {#each slots as { id, member, piece, pieceBallot, tone, origin, isSpare }, index (id)}
     <span
-      class="slot"
-      class:narrow={length > 2 && widths[index]! < Math.max(...widths)}
+      class={['slot', { narrow: length > 2 && widths[index]! < Math.max(...widths) }]}
       style:grid-column={index + 1}
       data-tone={tone}
       data-spare={isSpare || undefined}

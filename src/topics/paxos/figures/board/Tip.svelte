@@ -3,7 +3,12 @@
 const { isForward }: { isForward: boolean } = $props();
 </script>
 
-<svg class:forward={isForward} viewBox="-1 -1 2 2" preserveAspectRatio="none" aria-hidden="true">
+<svg
+  class={{ forward: isForward }}
+  viewBox="-1 -1 2 2"
+  preserveAspectRatio="none"
+  aria-hidden="true"
+>
   <path d="M1.200-1H.9L-1 0 .9 1h.3" />
 </svg>
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createCaption } from '../../engine/game/captions.ts';
 import { gameEngine } from '../../engine/game/engine.ts';
@@ -36,10 +36,10 @@ function takeAction(frames: GameFrame[], action: GameAction): void {
 }
 
 /** Plays legal actions, of which most advance the protocol. Ballots start in order. */
-function playRun(config: GameConfig, seed: number): readonly GameFrame[] {
+async function playRun(config: GameConfig, seed: number): Promise<readonly GameFrame[]> {
   const frames = startRun(config);
   const draws = fc.noBias(fc.tuple(fc.nat(13), fc.nat()));
-  for (const [kind, pick] of fc.sample(draws, { seed, numRuns: ACTIONS })) {
+  for (const [kind, pick] of await fc.sample(draws, { seed, numRuns: ACTIONS })) {
     const { state } = frames.at(-1)!;
     const all = gameEngine.enabled(state);
     const flying = state.network.filter(({ inFlight }) => inFlight > 0);
@@ -185,9 +185,11 @@ const rareRuns = [
   playFolded(MODELS[0]!, BLOCKED),
   playFolded(MODELS[3]!, OVERWRITTEN),
 ];
-const runs = MODELS.flatMap((model, order) =>
-  (['posted', 'at-once'] as const).map((replies) =>
-    playRun({ board: createModelConfig(model), replies, deliversInOrder: true }, SEED + order),
+const runs = await Promise.all(
+  MODELS.flatMap((model, order) =>
+    (['posted', 'at-once'] as const).map((replies) =>
+      playRun({ board: createModelConfig(model), replies, deliversInOrder: true }, SEED + order),
+    ),
   ),
 );
 const steps = [...runs, ...rareRuns].flatMap((frames) =>
@@ -247,8 +249,8 @@ describe.each([PHONE, LAPTOP])('in random runs, a board of %i px shows', (width)
 
 test.each([PHONE, LAPTOP])(
   'with a reader’s names, %i px show each acceptor and promise',
-  (width) => {
-    const frames = playRun(createNamedConfig(), SEED);
+  async (width) => {
+    const frames = await playRun(createNamedConfig(), SEED);
     const views = frames.map(({ index }) => foldBallots(createGameView(frames, index), width));
     for (const [index, view] of views.entries()) {
       checkAcceptors(view, frames[index]!);

@@ -1,5 +1,5 @@
 import { range } from 'd3-array';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scaleRunsToTenth } from '#core/testing/thorough.ts';
 import { findMessage, getLeader, listVotedValues } from '../../engine/game/messages.ts';
@@ -65,7 +65,7 @@ function hasReceivedVote(state: GameState, member: number, other: number, ballot
   });
 }
 
-test('in random games, a node sees only received and accurate data on others', () => {
+test('in random games, a node sees only received and accurate data on others', async () => {
   const coverage = { votes: 0, skipped: 0, hidden: 0 };
   const check = (frame: GameFrame, observer: number) => {
     const { state } = frame;
@@ -83,7 +83,7 @@ test('in random games, a node sees only received and accurate data on others', (
       }
     }
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...SOUND_CONFIGS), arbitraryDraws(32), (setup, draws) => {
       const frame = playRandomGame(setup, draws).at(-1)!;
       for (const observer of frame.state.spec.maxBal.keys()) check(frame, observer);

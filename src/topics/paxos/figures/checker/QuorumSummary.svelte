@@ -14,7 +14,7 @@ const exampleText = $derived.by(() => {
 });
 </script>
 
-<p class:bad={view.disjointPairCount > 0}>
+<p class={{ bad: view.disjointPairCount > 0 }}>
   <strong>
     Quorums: {view.disjointPairCount === 0
       ? `all ${view.pairCount} pairs intersect.`

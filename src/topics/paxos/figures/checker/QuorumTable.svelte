@@ -23,7 +23,7 @@ function change(kind: 'quorums1' | 'quorums2', index: number, member: number) {
 
 {#snippet set(quorum: Quorum, kind: 'quorums1' | 'quorums2', index: number)}
   {#each members as member (member)}
-    {@const inside = ((quorum >> member) & 1) === 1}
+    {const inside = $derived(((quorum >> member) & 1) === 1)}
     <Button
       class="has-content"
       data-name="{kind}-{index}-{member}"
@@ -54,7 +54,7 @@ function change(kind: 'quorums1' | 'quorums2', index: number, member: number) {
           <tr>
             <th scope="row">{@render set(quorum, 'quorums1', i)}</th>
             {#each view.intersections[i]! as both, j (j)}
-              <td class:bad={both === 0}>
+              <td class={{ bad: both === 0 }}>
                 {both === 0
                   ? 'none'
                   : listMembers(both).length > 2

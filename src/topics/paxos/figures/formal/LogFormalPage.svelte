@@ -10,7 +10,7 @@ const { page }: { page: FormalPage } = $props();
   {#if page.conditions.length > 0}
     <ul>
       {#each page.conditions as c (c.formula)}
-        <li class:off={c.isDisabled} class:no={!c.holds && !c.isDisabled}>
+        <li class={{ off: c.isDisabled, no: !c.holds && !c.isDisabled }}>
           <span
             class="mark"
             role="img"
@@ -41,8 +41,7 @@ const { page }: { page: FormalPage } = $props();
           <tr>
             <th scope="row"><code>{row.name}</code></th>
             {#each row.cells as cell, i (i)}<td
-                class:changed={cell.changed}
-                class:none={cell.text === 'None'}
+                class={{ changed: cell.changed, none: cell.text === 'None' }}
               >
                 {cell.text}
               </td>{/each}

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { gameEngine } from '../../engine/game/engine.ts';
 import { parseScript } from '../../engine/game/script.ts';
@@ -118,8 +118,8 @@ test('a disabled conjunct is listed as disabled', () => {
   ]);
 });
 
-test('every step of a sound random game has true conjuncts and matching effects', () => {
-  fc.assert(
+test('every step of a sound random game has true conjuncts and matching effects', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...SOUND_CONFIGS), arbitraryDraws(28), (setup, draws) => {
       const frames = playRandomGame(setup, draws);
       for (const frame of frames.slice(1)) {

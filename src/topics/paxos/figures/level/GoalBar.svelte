@@ -41,7 +41,7 @@ const tokens = $derived(getTokens());
     </span>
     {#if hasMoves && isWinnable(level)}
       <span class="pegs" aria-hidden="true">
-        {#each { length: par }, index}<i class:filled={index < moves}></i>{/each}
+        {#each { length: par }, index}<i class={{ filled: index < moves }}></i>{/each}
       </span>
     {/if}
     {#if hasMoves}

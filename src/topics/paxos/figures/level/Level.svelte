@@ -76,11 +76,11 @@ $effect(() => {
 </script>
 
 {#if game}
-  {@const { level } = game}
-  {@const hasWinCard = game.isPlaying && game.isWon}
-  {@const isFinished = hasWinCard || game.isReplay}
-  {@const isAtStart = game.isInGame && stage.frame.index === level.start}
-  {@const isQuiet = !host && !isAtStart && !stage.controller?.isOwnRun}
+  {const { level } = $derived(game)}
+  {const hasWinCard = $derived(game.isPlaying && game.isWon)}
+  {const isFinished = $derived(hasWinCard || game.isReplay)}
+  {const isAtStart = $derived(game.isInGame && stage.frame.index === level.start)}
+  {const isQuiet = $derived(!host && !isAtStart && !stage.controller?.isOwnRun)}
 
   {#snippet bar()}<LevelBar {game} ongiveup={giveUp} />{/snippet}
   {#snippet action()}
@@ -108,10 +108,9 @@ $effect(() => {
     action={isAtStart ? undefined : action}
     remark={game.remark}
   />
-  {@const hasFailed = game.isUnwinnable || game.failure !== null}
+  {const hasFailed = $derived(game.isUnwinnable || game.failure !== null)}
   <div
-    class="when-set"
-    class:failure={hasFailed}
+    class={['when-set', { failure: hasFailed }]}
     role="status"
     aria-atomic="false"
     {@attach hasFailed && stage.controller?.hasActed && stayClear}

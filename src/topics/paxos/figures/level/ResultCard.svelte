@@ -55,7 +55,7 @@ const href = $derived(next ? getHref(next) : withBase(ENDING_PATH));
           <a class="button main why" href={getHref(level)}>Read why</a>
         {:else if !host}<Button isMain class="why" data-reads-on>Read why</Button>{/if}
         {#if !isPending}
-          <a class="button" class:main={host} {href}>
+          <a class={['button', { main: host }]} {href}>
             {next ? `Level ${number + 1}` : 'The ending'} ›
           </a>
         {/if}

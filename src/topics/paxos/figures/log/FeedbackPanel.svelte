@@ -16,7 +16,7 @@ const {
 >
   <h3>{feedback.title}</h3>
   {#if feedback.rule}<p class="rule">{feedback.rule}</p>{/if}
-  <ul class:numbered={feedback.tone === 'refused'}>
+  <ul class={{ numbered: feedback.tone === 'refused' }}>
     {#each feedback.lines as { text } (text)}
       <li>{text}</li>
     {/each}
@@ -25,7 +25,9 @@ const {
     <p class="picks">
       {#each feedback.options as option (option.name)}
         <Button data-name={option.name} onclick={() => controller.act(option.action)}>
-          <span class:legal={option.isLegal}>{option.label}</span><span class="visually-hidden">
+          <span class={{ legal: option.isLegal }}>{option.label}</span><span
+            class="visually-hidden"
+          >
             . {option.ariaLabel}
           </span>
         </Button>

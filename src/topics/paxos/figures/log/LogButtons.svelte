@@ -20,10 +20,10 @@ const { left, width } = $derived(layOutSlots(view.columns.length));
 <div data-arrows="" {@attach attachArrowKeys(view.columns.length)}>
   {#each view.rows as { member, name, cells } (member)}
     {#each cells as { slot, value, isLearned } (slot)}
-      {@const intent = getCellIntent(logState, member, slot)}
+      {const intent = $derived(getCellIntent(logState, member, slot))}
       <button
         type="button"
-        class:open={isIntentLegal(logState, intent) && !isLearned}
+        class={{ open: isIntentLegal(logState, intent) && !isLearned }}
         data-name="cell-{member}-{slot}"
         aria-label="{name}, {slotName(slot)}: {value ?? 'empty'}{isLearned
           ? ', known to be chosen'

@@ -16,8 +16,7 @@ import type { Feedback, FeedbackOption } from './feedback.ts';
 
 /** Effect of a press: an action, or opening the choice of a proposal for a slot. */
 export type LogIntent =
-  | LogAction
-  | { readonly type: 'choose'; readonly ballot: number; readonly slot: number };
+  LogAction | { readonly type: 'choose'; readonly ballot: number; readonly slot: number };
 
 /** Element to highlight for a hint. `slot` is `NONE` unless it is a cell. */
 export interface HintTarget {

@@ -26,7 +26,7 @@ const hinted = $derived(controller?.hintedAction);
     {#each frame.state.votes as vote, member (member)}
       <div class="placed offers" style={place(getLine(member), 'track')} data-part="">
         {#each { length: frame.state.values }, value}
-          <span class="offer" class:open={vote === NONE}>
+          <span class={['offer', { open: vote === NONE }]}>
             {#if vote === NONE}
               <Piece {value} data-shared-id={IDS.piece(member, 0, value)} />
             {:else if vote !== value}
@@ -35,9 +35,10 @@ const hinted = $derived(controller?.hintedAction);
             {#if controller && vote === NONE}
               <button
                 type="button"
-                class:hinted={hinted?.type === 'cast' &&
-                  hinted.member === member &&
-                  hinted.value === value}
+                class={{
+                  hinted:
+                    hinted?.type === 'cast' && hinted.member === member && hinted.value === value,
+                }}
                 data-name="cast-{member}-{value}"
                 aria-label="{memberName(member)} accepts {valueName(value)}"
                 onclick={() => controller.act({ type: 'cast', member, value })}

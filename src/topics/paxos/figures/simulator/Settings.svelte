@@ -63,7 +63,7 @@ const change = (update: SettingChange): void =>
     />
   {/each}
 </div>
-<p class:disjoint={!intersects}>{quorumText}</p>
+<p class={{ disjoint: !intersects }}>{quorumText}</p>
 <p>
   {config.names
     ? 'To change the acceptors, use “Type a run”.'

@@ -26,7 +26,7 @@ const count = $derived(sum(tiles, ({ states }) => states.length));
 const onDisk = $derived(readFile(listFiles(getDisk(save)), save.config.file));
 </script>
 
-<div class="heading" class:with-action={action}>
+<div class={['heading', { 'with-action': action }]}>
   <p>
     <b>Crash states</b>
     <span class="wide">of “{save.config.file}”</span>
@@ -46,9 +46,9 @@ const onDisk = $derived(readFile(listFiles(getDisk(save)), save.config.file));
   style:--half={Math.min(5, Math.ceil(tiles.length / 2))}
 >
   {#each tiles as { content, verdict, states }, i (content)}
-    {@const isOnDisk = content === onDisk}
-    {@const isOmitted = omitted.includes(content)}
-    <li class:on-disk={isOnDisk} data-content={content} data-states={states.length}>
+    {const isOnDisk = $derived(content === onDisk)}
+    {const isOmitted = $derived(omitted.includes(content))}
+    <li class={{ 'on-disk': isOnDisk }} data-content={content} data-states={states.length}>
       <svg class="usual" data-shared-id="tile {content}">
         <ContentTile {content} {verdict} count={states.length} {isOmitted} />
       </svg>

@@ -11,8 +11,8 @@ const group = $props.id();
 <div role="radiogroup" aria-label="File system">
   <p><span>File system</span><span>Corrupt states</span></p>
   {#each FILE_SYSTEM_MENU as id (id)}
-    {@const { damagedCount, total, guarantees } = getAnalysis({ ...save, fileSystem: id })}
-    <label class:selected={id === save.fileSystem}>
+    {const { damagedCount, total, guarantees } = $derived(getAnalysis({ ...save, fileSystem: id }))}
+    <label class={{ selected: id === save.fileSystem }}>
       <input
         type="radio"
         name={group}
@@ -20,7 +20,7 @@ const group = $props.id();
         onchange={() => onchange(id)}
       />
       {FILE_SYSTEMS[id].label}
-      <b class:bad={guarantees.atomic !== 'yes'} data-name={id}>
+      <b class={{ bad: guarantees.atomic !== 'yes' }} data-name={id}>
         {guarantees.atomic === 'not reliably' ? 'not reliably safe' : `${damagedCount} of ${total}`}
       </b>
     </label>

@@ -30,7 +30,7 @@ provideFacts(() => rows.map(({ name, answer, count }) => ({ name, value: `${answ
   {#each rows as { name, answer, count, meaning } (name)}
     <div>
       <dt>{name}</dt>
-      <dd class="answer" class:yes={answer === 'yes'} data-name={name}>{answer}</dd>
+      <dd class={['answer', { yes: answer === 'yes' }]} data-name={name}>{answer}</dd>
       <dd>{count}</dd>
       <dd class="meaning">{answer === 'not reliably' ? UNRELIABLE : meaning}</dd>
     </div>

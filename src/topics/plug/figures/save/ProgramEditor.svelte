@@ -14,7 +14,7 @@ const { lines, onedit }: Props = $props();
 
 <ol class="tiny-controls" aria-label="Program editor">
   {#each lines as id, i (i)}
-    {@const code = formatCall(LINES[id])}
+    {const code = $derived(formatCall(LINES[id]))}
     <li>
       <code>{code}</code>
       <Button

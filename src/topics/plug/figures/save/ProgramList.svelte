@@ -18,11 +18,11 @@ const headingCount = $derived(1 + Number(rows.some(({ startsOther }) => startsOt
 const hasEffects = $derived(headingCount * HEADING_PX + rows.length * ROW_PX <= height);
 </script>
 
-<ol aria-label="System calls" class:brief={!hasEffects} style:--height="{height}px">
+<ol aria-label="System calls" class={{ brief: !hasEffects }} style:--height="{height}px">
   <li class="heading first"><b>Program</b> <span>system calls</span></li>
   {#each rows as { code, effect, status, isFailing, startsOther, completed }, i (i)}
     {#if startsOther}<li class="heading"><b>Another process</b></li>{/if}
-    <li class={status} class:failing={isFailing} aria-current={status === 'current' && 'step'}>
+    <li class={[status, { failing: isFailing }]} aria-current={status === 'current' && 'step'}>
       <code>{code}</code>
       <span class="effect">{effect}</span>
       {#if completed && onedit}

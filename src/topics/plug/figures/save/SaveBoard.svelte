@@ -48,9 +48,7 @@ const previousZones = $derived(
 </script>
 
 <div
-  class="board {results}"
-  class:tall={isEditable && height === minHeight}
-  class:crowded={height > 300}
+  class={['board', results, { tall: isEditable && height === minHeight, crowded: height > 300 }]}
 >
   <div class="program">
     <ProgramList
@@ -88,7 +86,7 @@ const previousZones = $derived(
         </div>
       {/snippet}
       {#snippet legend()}
-        <div class:compact={isEditable}>
+        <div class={{ compact: isEditable }}>
           <Legend
             colours={[
               ['active', 'dirty: in memory'],

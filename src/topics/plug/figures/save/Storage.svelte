@@ -49,18 +49,18 @@ describePicture(() =>
   <text class="header {part}" x={toPercent(COLUMNS[part].x)} y="13">{text}</text>
 {/each}
 {#each zones as { id: zone, y, height, boxHeight, boxes }, i (zone)}
-  {@const isLost = zone === 'cache' && !isPowerOn}
+  {const isLost = $derived(zone === 'cache' && !isPowerOn)}
   <rect class="well" {y} width="100%" {height} rx="5" />
   <text class="title" x="1.5%" y={y + 17}>{zone === 'cache' ? 'Page cache' : 'Disk'}</text>
-  <text class="note soft" class:failure={isLost} x="98.5%" y={y + 17}>
+  <text class={['note soft', { failure: isLost }]} x="98.5%" y={y + 17}>
     {#if zone === 'disk'}survives a power failure{:else if isLost}lost in the power failure{:else}in
       memory, lost in a power failure{/if}
   </text>
   {#each boxes as box (box.id)}
-    {@const { id, text, tone, item } = box}
-    {@const width = toPercent(box.width)}
-    {@const centre = toPercent(box.width / 2)}
-    {@const middle = boxHeight / 2}
+    {const { id, text, tone, item } = $derived(box)}
+    {const width = $derived(toPercent(box.width))}
+    {const centre = $derived(toPercent(box.width / 2))}
+    {const middle = $derived(boxHeight / 2)}
     {#if box.hasArrow}
       <svg x={toPercent(box.x + box.width + ARROW_WIDTH)} y={box.y + middle} overflow="visible">
         <line class="arrow" x1={toPercent(-ARROW_WIDTH)} x2="-4" />
@@ -73,7 +73,7 @@ describePicture(() =>
       y={box.y}
       from={zone === 'disk' && tone !== 'vacant' ? `cache ${id}` : undefined}
     >
-      <g class="box {tone}" class:changed={isChanged(i, box)} class:large={boxHeight > 58}>
+      <g class={['box', tone, { changed: isChanged(i, box), large: boxHeight > 58 }]}>
         <rect class="face" {width} height={boxHeight} rx="4" />
         {#if tone === 'dirty' || (isLost && tone === 'lost')}
           <text class="value" x={centre} y={middle - 5}>{text}</text>

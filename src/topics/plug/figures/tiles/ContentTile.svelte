@@ -39,28 +39,29 @@ const pitch = $derived(4.6 / Math.max(2, blocks.length));
 </script>
 
 <g
-  class:corrupt={isDamaged(verdict) && !isRuledOut}
-  class:saved={verdict === 'new' && !isRuledOut}
-  class:lost={verdict === 'lost' && !isRuledOut}
-  class:ruled-out={isRuledOut}
-  class:uncounted={count === undefined}
+  class={{
+    corrupt: isDamaged(verdict) && !isRuledOut,
+    saved: verdict === 'new' && !isRuledOut,
+    lost: verdict === 'lost' && !isRuledOut,
+    'ruled-out': isRuledOut,
+    uncounted: count === undefined,
+  }}
 >
   <rect class="face" x="0" y="0" width="100%" height="100%" rx="5" />
   <svg x="50%" y="50%" overflow="visible">
     {#if isSlim}
       {#each blocks as block, i (i)}
-        {@const isZeros = block === ZERO_PAGE}
-        {@const y = 1.25 * i - 2.4}
+        {const isZeros = $derived(block === ZERO_PAGE)}
+        {const y = $derived(1.25 * i - 2.4)}
         <rect
-          class="block"
-          class:zeros={isZeros}
+          class={['block', { zeros: isZeros }]}
           x="-1.2em"
           y="{y}em"
           width="2.4em"
           height="1.15em"
           rx="2"
         />
-        <text class="data" class:zeros={isZeros} y="{y + 0.92}em">{nameBlock(block)}</text>
+        <text class={['data', { zeros: isZeros }]} y="{y + 0.92}em">{nameBlock(block)}</text>
       {:else}
         <text class="none slim" y="-0.85em">{content === null ? 'no file' : 'empty'}</text>
       {/each}
@@ -71,17 +72,16 @@ const pitch = $derived(4.6 / Math.max(2, blocks.length));
     {:else}
       <g class="upper">
         {#each blocks as block, i (i)}
-          {@const x = i * pitch - 2.3}
+          {const x = $derived(i * pitch - 2.3)}
           <rect
-            class="block"
-            class:zeros={block === ZERO_PAGE}
+            class={['block', { zeros: block === ZERO_PAGE }]}
             x="{x + 0.06}em"
             y="-2.75em"
             width="{pitch - 0.12}em"
             height="1.7em"
             rx="3"
           />
-          <text class="data" class:zeros={block === ZERO_PAGE} x="{x + pitch / 2}em" y="-1.55em">
+          <text class={['data', { zeros: block === ZERO_PAGE }]} x="{x + pitch / 2}em" y="-1.55em">
             {nameBlock(block).slice(0, blocks.length > 2 ? 1 : 3)}
           </text>
         {:else}

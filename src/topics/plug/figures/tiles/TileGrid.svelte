@@ -33,10 +33,14 @@ describePicture(() => ({
 </script>
 
 <g
-  class="tiles"
-  class:dense={columns > 4}
-  class:single-row={columns > 4 && rows === 1}
-  class:roomy={columns <= 4 && pitch.y > 130}
+  class={[
+    'tiles',
+    {
+      dense: columns > 4,
+      'single-row': columns > 4 && rows === 1,
+      roomy: columns <= 4 && pitch.y > 130,
+    },
+  ]}
 >
   {#each outcomes as { content, verdict, states }, i (content)}
     <svg

@@ -22,7 +22,7 @@ const MAX_EXHAUSTIVE_WRITES = 4;
 /** Parses a log in the format of dm-log-writes. A write at `markOffset` is a mark. */
 export function parseLog(log: Buffer, markOffset: number): readonly LogEntry[] {
   const entries: LogEntry[] = [];
-  for (let position = SECTOR_BYTES; position < log.length; ) {
+  for (let position = SECTOR_BYTES; position < log.length;) {
     const offset = Number(log.readBigUInt64LE(position)) * SECTOR_BYTES;
     const length = Number(log.readBigUInt64LE(position + 8)) * SECTOR_BYTES;
     const isFlush = (log.readBigUInt64LE(position + 16) & FLUSH_FLAG) !== 0n;

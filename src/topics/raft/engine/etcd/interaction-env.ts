@@ -229,7 +229,7 @@ function deliver(env: InteractionEnv, to: number, type?: MessageType): readonly 
 function stabilize(env: InteractionEnv, { args, options }: Directive): readonly string[] {
   const nodes = args.length > 0 ? args.map((arg) => getNode(env, arg)) : env.nodes;
   const lines: string[] = [];
-  for (let before = -1; before < lines.length; ) {
+  for (let before = -1; before < lines.length;) {
     before = lines.length;
     for (const node of nodes) if (hasReady(node)) lines.push(...processReadyWithTitle(env, node));
     for (const { id } of nodes) {

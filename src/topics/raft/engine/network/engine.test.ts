@@ -80,7 +80,7 @@ function runRandomly(config: NetworkConfig, seed: number, steps: number) {
   const check = createSafetyChecker();
   let state = engine.init(config, seed);
   let isReported = false;
-  for (let step = 0; step < steps; ) {
+  for (let step = 0; step < steps;) {
     const type = types[draw(types.length)];
     const { messages } = state;
     const action = (

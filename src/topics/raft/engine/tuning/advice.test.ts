@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { estimateOutage, listAdvice, suggestTuning, type Tuning } from './advice.ts';
 
@@ -27,9 +27,9 @@ test('a timeout raised for a slow disk gets no suggestion', () => {
   expect(suggestTuning({ ...DEFAULTS, fsync: 1500, timeout: 3000 })).toBeNull();
 });
 
-test('the suggested settings cause no warning at any round-trip time', () => {
+test('the suggested settings cause no warning at any round-trip time', async () => {
   const roundTrip = fc.integer({ min: 0, max: 2000 });
-  fc.assert(
+  await fc.assert(
     fc.property(roundTrip, fc.integer({ min: 1, max: 10_000 }), (trip, heartbeat) => {
       const tuning = { ...DEFAULTS, roundTrip: trip, heartbeat };
       const advice = listAdvice(suggestTuning(tuning) ?? tuning);

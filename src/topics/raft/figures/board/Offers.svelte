@@ -23,14 +23,17 @@ const { state: now, controller, offers, selected, legend }: Props = $props();
 
 <div class="offers by-hand" data-shared-id="offers">
   {#each offers as own, server (server)}
-    {@const name = formatServer(server)}
-    <div role="group" aria-label="Actions of server {name}" class:selected={server === selected}>
+    {const name = $derived(formatServer(server))}
+    <div
+      role="group"
+      aria-label="Actions of server {name}"
+      class={{ selected: server === selected }}
+    >
       <b>Server {name}</b>
       {#each own as { label, action, isLegal }, i (`${label} ${i}`)}
         <button
           type="button"
-          class:legal={isLegal}
-          class:apart={action.type === 'restart'}
+          class={{ legal: isLegal, apart: action.type === 'restart' }}
           data-name="{name}-{label.replaceAll(' ', '-')}"
           aria-label="{label}: {boardEngine.describe(now, action)}"
           onclick={() => controller?.act(action)}

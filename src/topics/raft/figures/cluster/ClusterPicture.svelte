@@ -78,10 +78,15 @@ describePicture(() => describeCluster(view, messages));
 </script>
 
 <div
-  class="cluster of-{ring.seats.length}"
-  class:control-rows={hasControlRows}
-  class:large={isLarge}
-  class:timed={view.servers.some(({ timer }) => timer)}
+  class={[
+    'cluster',
+    `of-${ring.seats.length}`,
+    {
+      'control-rows': hasControlRows,
+      large: isLarge,
+      timed: view.servers.some(({ timer }) => timer),
+    },
+  ]}
   style:--aspect={ring.aspect}
   style:--wide-width="{ring.width}px"
   style:--columns={view.columns + (view.servers[0]!.members ? 1 : 0)}
@@ -98,7 +103,7 @@ describePicture(() => describeCluster(view, messages));
           />{/each}
         {#each trails as placed (placed.message.id)}<MessageTrail {ring} {placed} />{/each}
         {#each view.servers as server, index (index)}
-          {@const { x, y } = ring.seats[index]!}
+          {const { x, y } = $derived(ring.seats[index]!)}
           <svg x={toPercent(x)} y={toPercent(y)} overflow="visible">
             <ServerDisc
               server={held.servers[index] ?? server}

@@ -35,14 +35,14 @@ const isCompared = (index: number): boolean =>
   comparison?.cells.some(([each, at]) => each === row && at === index) ?? false;
 </script>
 
-<div class="row" class:crashed={held.role === 'Crashed'} data-name="log-{name}">
-  <b class="owner" class:acting={isHighlighted}>
+<div class={['row', { crashed: held.role === 'Crashed' }]} data-name="log-{name}">
+  <b class={['owner', { acting: isHighlighted }]}>
     {#if isLeading(held)}<svg viewBox="-9 -8 18 10"><Hat width={17} /></svg>{/if}{name}
   </b>
-  <div class="cells" class:narrow={isDense}>
+  <div class={['cells', { narrow: isDense }]}>
     {#each columns as { first: index, last } (index)}
-      {@const entry = index === last && log[index - 1]}
-      <div class="cell" class:compared={isCompared(index)} class:fails={!comparison?.hasPassed}>
+      {const entry = $derived(index === last && log[index - 1])}
+      <div class={['cell', { compared: isCompared(index), fails: !comparison?.hasPassed }]}>
         {#if index < last && index <= log.length}
           <div class="folded" title="Entries {index} to {Math.min(last, log.length)}">
             +{Math.min(last, log.length) - index + 1}
@@ -50,10 +50,8 @@ const isCompared = (index: number): boolean =>
         {/if}
         {#each entry ? [entry] : [] as { id, term, command } (id)}
           <div
-            class="entry"
-            class:dense={isDense}
+            class={['entry', { dense: isDense, committed: index <= commit }]}
             title={isDense ? `${command}, term ${term}` : undefined}
-            class:committed={index <= commit}
             style={getTermStyle(term)}
             data-shared-id="entry {id} {row}"
             data-from={isAppended(index) ? `server ${row}` : undefined}

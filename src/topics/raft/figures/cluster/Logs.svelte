@@ -28,9 +28,7 @@ function describeCopies(index: number): string {
 </script>
 
 <div
-  class="logs"
-  class:members={hasMembers}
-  class:applied={servers[0]!.applied !== undefined}
+  class={['logs', { members: hasMembers, applied: servers[0]!.applied !== undefined }]}
   aria-hidden="true"
 >
   <div class="line head">
@@ -38,7 +36,9 @@ function describeCopies(index: number): string {
     <div class="columns">
       {#each columns as { first, last } (first)}<div>
           <span>
-            {#if !isDense && (first === 1 || columns.length < 5)}<span class:repeated={first > 1}>
+            {#if !isDense && (first === 1 || columns.length < 5)}<span
+                class={{ repeated: first > 1 }}
+              >
                 index
               </span>{/if}
             {first === last ? first : '…'}
@@ -60,10 +60,10 @@ function describeCopies(index: number): string {
       isHighlighted={row === held.acting}
     />
   {/each}
-  <div class="line" class:joint={view.isJoint} class:covered={truncation || splitTerm}>
+  <div class={['line', { joint: view.isJoint, covered: truncation || splitTerm }]}>
     <div class="columns">
       {#each columns as { first, last }, column (first)}
-        {@const quorums = confirmations.get(first)}
+        {const quorums = $derived(confirmations.get(first))}
         <div>
           {#if countingLeader && column === labelColumn}
             <div class="counting">{countingLeader} knows</div>

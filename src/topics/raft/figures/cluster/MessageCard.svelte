@@ -12,12 +12,17 @@ const { id, from, to, term, tone, title, brief, payload, obstacle } = $derived(m
 
 <div class="spot" style:left={toPercent(x)} style:top={toPercent(y)}>
   <div
-    class="message {tone}"
-    class:wide={isCard.wide}
-    class:compact={isCard.compact}
-    class:routine={message.isRoutine}
-    class:blocked={obstacle}
-    class:delayed={isDelayed}
+    class={[
+      'message',
+      tone,
+      {
+        wide: isCard.wide,
+        compact: isCard.compact,
+        routine: message.isRoutine,
+        blocked: obstacle,
+        delayed: isDelayed,
+      },
+    ]}
     style={getTermStyle(term)}
     title={message.details}
     data-shared-id="message {id}"

@@ -19,7 +19,7 @@ const travelled = $derived(toLine([link[0], getPointOn(link, getFraction())]));
 </script>
 
 <g
-  class:blocked={obstacle}
+  class={{ blocked: obstacle }}
   style:color="var(--{tone === 'refusal' ? 'danger' : getTermToken(term)})"
 >
   <line class="ahead" x1={line.x1} y1={line.y1} x2={line.x2} y2={line.y2} />

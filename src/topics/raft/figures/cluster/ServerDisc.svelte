@@ -22,10 +22,7 @@ const remaining = $derived(timer ? Math.max(0, timer.ms + lagMs) / timer.fullMs 
 
 <g class="sized" style={getTermStyle(server.term)}>
   <circle
-    class="disc"
-    class:acting={isActing}
-    class:leader={isLeader}
-    class:crashed={isCrashed}
+    class={['disc', { acting: isActing, leader: isLeader, crashed: isCrashed }]}
     r={RADIUS}
     data-shared-id="server {index}"
   />

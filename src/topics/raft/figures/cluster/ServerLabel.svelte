@@ -25,15 +25,14 @@ const FORMS = {
 </script>
 
 <div
-  class="seat {seat.place}"
-  class:east={seat.x > 0.5}
+  class={['seat', seat.place, { east: seat.x > 0.5 }]}
   style:left={toPercent(seat.x)}
   style:top={toPercent(seat.y)}
   data-name="server-{name}"
 >
   <div class="texts" aria-hidden="true">
-    <div class="status" class:stacked={seat.place === 'flank'} style={getTermStyle(term)}>
-      <b class:crashed={role === 'Crashed'}>{role}</b>
+    <div class={['status', { stacked: seat.place === 'flank' }]} style={getTermStyle(term)}>
+      <b class={{ crashed: role === 'Crashed' }}>{role}</b>
       <b class="term">term {term}</b>
     </div>
 

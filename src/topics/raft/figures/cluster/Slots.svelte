@@ -15,7 +15,7 @@ const { quorums, label, form = 'row' }: Props = $props();
 <div class="quorums {quorums.length > 1 ? 'row' : form}">
   {#each quorums as { names, size, term }, i (i)}
     <div class="slots" style={getTermStyle(term)}>
-      {#each { length: size }, slot}<b class:filled={names[slot]}>{names[slot]}</b>{/each}
+      {#each { length: size }, slot}<b class={{ filled: names[slot] }}>{names[slot]}</b>{/each}
       {#if quorums.length > 1}<i>{i === 0 ? 'old' : 'new'}</i>{/if}
     </div>
   {/each}

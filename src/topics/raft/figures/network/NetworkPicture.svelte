@@ -55,7 +55,7 @@ const hasPartitions = $derived(frames.some(({ action }) => action?.type === 'par
 >
   {#snippet messageButton({ action, obstacle })}
     {#if controller && action && (press === 'drop' || !obstacle)}
-      {@const pressed = { ...action, type: press }}
+      {const pressed = $derived({ ...action, type: press })}
       <button
         type="button"
         aria-label={networkEngine.describe(frame.state, pressed)}

@@ -56,7 +56,7 @@ const PRESSES = [
     <b><span>Server</span> {formatServer(selected)}</b>
     <ButtonRow columns={commands.length}>
       {#each commands as [type, label], i (i)}
-        {@const action = { type, server: selected }}
+        {const action = $derived({ type, server: selected })}
         <Button
           isRefused={networkEngine.refusalReason(network, action) !== null}
           onclick={() => {

@@ -51,7 +51,7 @@ function getArrow(child: Change, parent: Change): string {
   {#each shown as [name, change] (name)}
     <g
       style:--colour={change.client === 0 ? 'var(--blue)' : 'var(--pink)'}
-      class:logged={sync.log.includes(change)}
+      class={{ logged: sync.log.includes(change) }}
       transform="translate({getX(change.clock)} {getY(change.client)})"
     >
       <rect x="-16" y="-11" width="32" height="22" rx="4" />

@@ -24,7 +24,7 @@ provideFacts(() =>
 <section>
   <h3>{latest?.heading ?? 'No HTTP message yet'}</h3>
   {#if latest}
-    {@const { startLine, headers, body } = latest.message}
+    {const { startLine, headers, body } = $derived(latest.message)}
     <code>
       <b>{startLine}</b>
       {#each headers as [name, value] (name)}

@@ -14,7 +14,7 @@ const { validatesReads, ordersByClock, ignoresStaleUpdate } = $derived(sync.prot
 const isBrief = $derived(sync.config.variant === 'http');
 </script>
 
-<div class:brief={isBrief}>
+<div class={{ brief: isBrief }}>
   {#if hasRow(sync.config)}
     <RowPanel {sync} />
   {:else if validatesReads}

@@ -8,12 +8,14 @@ const { bookings }: { bookings: readonly Booking[] } = $props();
 
 <span class="seats">
   {#each [0, 1, 2, 3] as seat (seat)}
-    {@const booking = bookings.find((each) => each.seat === seat)}
+    {const booking = $derived(bookings.find((each) => each.seat === seat))}
     <span
-      class:taken={booking}
-      class:ben={booking?.holder === 1}
-      class:predicted={booking?.isPending}
-      class:overwrite={booking?.isOverwrite}
+      class={{
+        taken: booking,
+        ben: booking?.holder === 1,
+        predicted: booking?.isPending,
+        overwrite: booking?.isOverwrite,
+      }}
     >
       {booking ? NAMES[booking.holder] : seat + 1}
     </span>

@@ -30,7 +30,7 @@ const columns = $derived(
       <tr>
         <th scope="row">{heading}</th>
         {#each columns as { cells, hasConflict }, id (id)}
-          <td class:conflict={hasConflict && row === 3}>{cells[row]}</td>
+          <td class={{ conflict: hasConflict && row === 3 }}>{cells[row]}</td>
         {/each}
       </tr>
     {/each}

@@ -15,7 +15,7 @@ const start = $derived({ x: percent(wire.x), y: wire.y });
 const end = $derived({ x: getRight(wire), y: wire.y + wire.height });
 </script>
 
-<g class:offline={!isOnline}>
+<g class={{ offline: !isOnline }}>
   <line x1={start.x} y1={start.y} x2={end.x} y2={end.y} />
   {#each isOnline ? [end, start] : [] as tip, i (i)}
     <svg {...tip} overflow="visible">
@@ -26,8 +26,7 @@ const end = $derived({ x: getRight(wire), y: wire.y + wire.height });
     {#if !isOnline}<path class="cross" d="M-7-7 7 7M7-7-7 7" />{/if}
     {#if name}
       <text
-        class="note"
-        class:centred={!isUpright}
+        class={['note', { centred: !isUpright }]}
         x={isUpright ? 11 : 0}
         y={isUpright ? 4 : isOnline ? -9 : -14}
       >

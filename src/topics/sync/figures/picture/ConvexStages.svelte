@@ -37,7 +37,11 @@ describePicture(() => ({
 
 {#each CLIENT_IDS as id (id)}
   {#if sync.clients[id].isWatching}
-    {@const row = { ...seats, y: seats.y + seats.height + 3 + pitch * id, height: pitch - 1 }}
+    {const row = $derived({
+      ...seats,
+      y: seats.y + seats.height + 3 + pitch * id,
+      height: pitch - 1,
+    })}
     <g data-shared-id="{layout.name} read set {id}" data-from="{layout.name} stage 1">
       <rect class="read-set" {...toAttributes(getSeatBox(row, 0, 3))} rx="3" />
       {#each listOverlaps(sync, event, id) as seat (seat)}
@@ -54,7 +58,7 @@ describePicture(() => ({
   <text class="title" x={percent(box.x)} dx="5" y={box.y + 13}>{STAGE_NAMES[i]}</text>
 {/each}
 {#each jobs as { client, kind, stage } (`${client} ${kind}`)}
-  {@const slot = getSlot(stages[stage], client)}
+  {const slot = $derived(getSlot(stages[stage], client))}
   <g
     class="job"
     data-shared-id="{layout.name} {client} {kind}"

@@ -19,11 +19,13 @@ const ends = $derived([
 </script>
 
 {#each shown as { key, label: [title, detail] }, i (key)}
-  {@const box = getQueueBox(layout, lane, i)}
-  {@const centre = getCentre(box)}
-  {@const tip = isWide
-    ? { x: angle === 0 ? getRight(box) : percent(box.x), y: box.y + box.height / 2 }
-    : { x: centre, y: isUp ? box.y + box.height : box.y }}
+  {const box = $derived(getQueueBox(layout, lane, i))}
+  {const centre = $derived(getCentre(box))}
+  {const tip = $derived(
+    isWide
+      ? { x: angle === 0 ? getRight(box) : percent(box.x), y: box.y + box.height / 2 }
+      : { x: centre, y: isUp ? box.y + box.height : box.y },
+  )}
   <g
     class="packet"
     data-shared-id="{layout.name} {client} {direction} {key}"
@@ -39,7 +41,7 @@ const ends = $derived([
   </g>
 {/each}
 {#if hiddenCount > 0}
-  {@const box = getQueueBox(layout, lane, shown.length - 1)}
+  {const box = $derived(getQueueBox(layout, lane, shown.length - 1))}
   <svg x={getRight(box)} y={box.y} overflow="visible">
     <rect class="badge" x="-20" y="-10" width="22" height="16" rx="8" />
     <text class="detail centred" x="-9" y="2">+{hiddenCount}</text>

@@ -26,7 +26,7 @@ const name = $derived(`${layout.name} ${id}`);
 const titleY = $derived(isWide ? 34 : 20);
 </script>
 
-<g data-place={NAMES[id]} class:offline={!isOnline}>
+<g data-place={NAMES[id]} class={{ offline: !isOnline }}>
   <rect class="case" {...toAttributes(frame)} rx={isWide ? 20 : 14} />
   {#if isWide}
     <svg x={getCentre(frame)} y="9" overflow="visible">

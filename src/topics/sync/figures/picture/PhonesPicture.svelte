@@ -40,7 +40,7 @@ describePicture(() => describePhones(sync, lanes));
         <g class={layout.name}>
           <Server {sync} {event} {layout} />
           {#each CLIENT_IDS as id (id)}
-            {@const isIdle = lanes.every(({ client, action }) => client !== id || !action)}
+            {const isIdle = $derived(lanes.every(({ client, action }) => client !== id || !action))}
             <Connection
               wire={layout.phones[id].wire}
               isOnline={sync.clients[id].isOnline}
@@ -63,10 +63,10 @@ describePicture(() => describePhones(sync, lanes));
       {#each layouts as layout, i (layout.name)}
         <div class={layout.name}>
           {#each targets[i]! as { key, box, action, isManual } (key)}
-            {@const label = syncEngine.describe(sync, action)}
+            {const label = $derived(syncEngine.describe(sync, action))}
             <button
               type="button"
-              class:manual={isManual}
+              class={{ manual: isManual }}
               aria-label={label}
               title={label}
               style:left={percent(box.x)}

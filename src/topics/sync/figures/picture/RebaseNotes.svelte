@@ -52,8 +52,13 @@ const getMiddle = (seat: number): number => {
   {@render note(client, rerun.box, sync.config.sends === 'intent' ? 'runs again' : 'reapplied')}
 {/if}
 {#if move?.formerSeat !== undefined && move.seat !== undefined}
-  {@const [from, to] = [getMiddle(move.formerSeat), getMiddle(move.seat)]}
-  {@const span = { x: Math.min(from, to), y: seats.y - 17, width: Math.abs(to - from), height: 14 }}
+  {const [from, to] = $derived([getMiddle(move.formerSeat), getMiddle(move.seat)])}
+  {const span = $derived({
+    x: Math.min(from, to),
+    y: seats.y - 17,
+    width: Math.abs(to - from),
+    height: 14,
+  })}
   <g class={COLOUR_CLASSES[client]}>
     <svg
       x={percent(span.x)}

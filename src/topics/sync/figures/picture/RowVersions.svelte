@@ -37,8 +37,8 @@ describePicture(() => ({
 
 {#snippet drawDocument(box: Box, version: number, lostSeats: readonly number[] = [])}
   {#each [...getTable(sync, version)] as value, seat (seat)}
-    {@const cell = getSeatBox(box, seat)}
-    {@const holder = getHolder(value)}
+    {const cell = $derived(getSeatBox(box, seat))}
+    {const holder = $derived(getHolder(value))}
     <g
       class={[
         holder !== null && COLOUR_CLASSES[holder],
@@ -71,7 +71,7 @@ describePicture(() => ({
 <text class="title" x={percent(log.x)} y={log.y - 5}>Row versions</text>
 <rect class="tray" {...toAttributes(log)} rx="4" data-shared-id="{layout.name} log" />
 {#each shown as version, i (version)}
-  {@const y = log.y + 2 + ROW_PITCH_PX * i}
+  {const y = $derived(log.y + 2 + ROW_PITCH_PX * i)}
   <g data-shared-id="{layout.name} row {version}" data-from="{layout.name} row {version - 1}">
     <text class={version === live ? 'title' : 'note'} x={percent(log.x)} dx="5" y={y + 15}>
       v{version}

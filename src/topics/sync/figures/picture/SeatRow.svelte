@@ -27,12 +27,12 @@ const chairHeight = $derived(box.height - NAME_HEIGHT_PX);
 {/snippet}
 
 {#each boxes as _, seat (seat)}
-  <g class="free" class:taken={bookings.some((booking) => booking.seat === seat)}>
+  <g class={['free', { taken: bookings.some((booking) => booking.seat === seat) }]}>
     {@render chair(seat, 'note')}
   </g>
 {/each}
 {#each bookings as { key, seat, holder, isPending, isOverwrite } (key)}
-  {@const seatBox = boxes[seat]!}
+  {const seatBox = $derived(boxes[seat]!)}
   <g
     class={[COLOUR_CLASSES[holder], isPending ? 'pending' : 'confirmed']}
     data-shared-id="{name} {key}"

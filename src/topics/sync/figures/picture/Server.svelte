@@ -93,8 +93,8 @@ const [heading, value] = $derived(describeServer(sync));
     {/if}
     {#each sync.clients as { running }, id (id)}
       {#if running}
-        {@const y = notesY + 3 + pitch * id}
-        {@const range = getSeatBox({ ...seats, y, height: pitch - 1 }, ...running.readSet)}
+        {const y = $derived(notesY + 3 + pitch * id)}
+        {const range = $derived(getSeatBox({ ...seats, y, height: pitch - 1 }, ...running.readSet))}
         <g data-shared-id="{layout.name} read set {id}">
           <rect class="read-set" {...toAttributes(range)} rx="3" />
           <text class="detail" {...placeLabel(range, running.readSet)} y={y + pitch / 2 + 4}>

@@ -2,8 +2,7 @@ import { drawInt, seedRandom } from '#core/random.ts';
 import { type HerdState, herdEngine, type Lock, type Recipe } from '../runs.ts';
 
 type HerdAction =
-  | { readonly type: 'release' }
-  | { readonly type: 'leave'; readonly client: number };
+  { readonly type: 'release' } | { readonly type: 'leave'; readonly client: number };
 
 /** Lock recipe as the clients follow it. */
 export interface Variant {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { loadReference, writeRecording } from '#core/testing/recorder.ts';
 import { listSteps } from '../../../../kit/testing/main-run.ts';
 import { type CrdtType, NAMES } from '../../crdt.ts';
@@ -48,7 +48,7 @@ function chooseActions(type: CrdtType, choices: readonly number[]): CounterActio
   });
 }
 
-const samples = fc.sample(fc.array(fc.nat(), { minLength: 20, maxLength: 20 }), {
+const samples = await fc.sample(fc.array(fc.nat(), { minLength: 20, maxLength: 20 }), {
   seed: 1,
   numRuns: 10,
 });

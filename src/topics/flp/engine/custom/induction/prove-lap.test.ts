@@ -1,5 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are JavaScript source.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaleRuns, THOROUGH } from '#core/testing/thorough.ts';
 import { Program } from '../program.ts';
@@ -180,7 +180,10 @@ const instantiate = (text: string, lap: number): string =>
   );
 
 test('symbolic outcomes predict the sandbox in every lap', { timeout: 120_000 }, async () => {
-  const expressions = fc.sample(createExpression(2), { seed: 42, numRuns: THOROUGH ? 6_000 : 100 });
+  const expressions = await fc.sample(createExpression(2), {
+    seed: 42,
+    numRuns: THOROUGH ? 6_000 : 100,
+  });
   const data = interpolateTexts('{"b":7}', '{"b":8}');
   const message = interpolateTexts('14 ask 7.1', '16 ask 8.1');
   let predictions = 0;
@@ -213,9 +216,9 @@ test('symbolic outcomes predict the sandbox in every lap', { timeout: 120_000 },
 test('a proved lap stays undecided, with the predicted ballots', { timeout: 120_000 }, async () => {
   let proofs = 0;
   for (let seed = 0; seed < scaleRuns(10); seed += 1) {
-    const lines = fc
-      .sample(createExpression(2), { seed, numRuns: 20 })
-      .map((each) => `const m = b + ' ask', x = !(${each}); d.x ??= x; if (d.x !== x) stop()`);
+    const lines = (await fc.sample(createExpression(2), { seed, numRuns: 20 })).map(
+      (each) => `const m = b + ' ask', x = !(${each}); d.x ??= x; if (d.x !== x) stop()`,
+    );
     const variants = await compileVariants(lines);
     for (const line of lines.filter((each) => 'numbers' in variants.prove(each))) {
       proofs += 1;

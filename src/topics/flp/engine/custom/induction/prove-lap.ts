@@ -31,8 +31,7 @@ export interface Obstacle {
 
 /** `numbers`: whether anything differs from one lap to the next. */
 export type ProofResult =
-  | { readonly numbers: 'rising' | 'same' }
-  | { readonly obstacle: Obstacle | null };
+  { readonly numbers: 'rising' | 'same' } | { readonly obstacle: Obstacle | null };
 
 /** Laps for which the entries of a growing object stay known. */
 const WINDOW_LAPS = 2;
@@ -124,7 +123,7 @@ function checkInduction(program: Program, hypothesis: Hypothesis): void {
   const invariant = hypothesis.data.map((data) => new Set([data]));
   const choices: number[] = [];
   try {
-    for (let isClosed = false; !isClosed; ) {
+    for (let isClosed = false; !isClosed;) {
       isClosed = true;
       for (const [p, ends] of executeLap(program, hypothesis, invariant, choices).entries()) {
         const starts = [...ends].map((data) =>

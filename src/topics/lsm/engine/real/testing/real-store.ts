@@ -188,7 +188,7 @@ export async function createLoadedStore(load: Load): Promise<LoadedStore> {
  */
 export async function waitUntilIdle(store: RealStore): Promise<void> {
   let before = '';
-  for (let quiet = 0; quiet < 8; ) {
+  for (let quiet = 0; quiet < 8;) {
     const now = store.getProperty('leveldb.stats') + store.getProperty('leveldb.sstables');
     quiet = now === before && !(await isWorking(store)) ? quiet + 1 : 0;
     before = now;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Operation } from './entries.ts';
 import { formatOperation } from './format.ts';
@@ -15,7 +15,7 @@ function read(text: string): readonly Operation[] | null {
   }
 }
 
-test('values that differ in more than their enclosing quotes never pass as one', () => {
+test('values that differ in more than their enclosing quotes never pass as one', async () => {
   // A comma, a semicolon, a bar and a final full stop end an operation, and are no part of a value.
   const signs = [
     "'",
@@ -37,7 +37,7 @@ test('values that differ in more than their enclosing quotes never pass as one',
   ];
   const suffix = fc.array(fc.constantFrom(...signs), { maxLength: 2 }).map((all) => all.join(''));
   const form = fc.constantFrom('K=V', 'put K V', 'put(K, V)', 'K: V', 'K -> V');
-  fc.assert(
+  await fc.assert(
     fc.property(suffix, suffix, form, fc.constantFrom('\n', '; '), (x, y, line, separator) => {
       fc.pre(x !== y);
       const write = (key: string, end: string): string =>
@@ -83,14 +83,14 @@ const WORDS = `about after again also always before both but disk entry except i
   level maybe never not now old only or please quickly returns should table through twice until value
   we with yields`.split(/\s+/);
 
-test('an inserted word is refused, or is a name where only a name can stand', () => {
+test('an inserted word is refused, or is a name where only a name can stand', async () => {
   const list = fc
     .constantFrom(LINES_WITH_VALUES, LINES_WITHOUT_VALUES)
     .chain((puts) =>
       fc.array(fc.constantFrom(...puts, ...OTHER_LINES), { minLength: 1, maxLength: 4 }),
     )
     .map((lines) => lines.map((line) => ` ${line} `.replace('_ ', '_')).join('\n'));
-  fc.assert(
+  await fc.assert(
     fc.property(list, fc.nat(), fc.constantFrom(...WORDS), (marked, draw, word) => {
       const gaps = [...marked.matchAll(/[ _]/g)];
       const { 0: gap, index } = gaps[draw % gaps.length]!;
@@ -106,7 +106,7 @@ test('an inserted word is refused, or is a name where only a name can stand', ()
   );
 });
 
-test('the operations that the form shows are read back unchanged', () => {
+test('the operations that the form shows are read back unchanged', async () => {
   const name = fc.constantFrom(
     ...[
       'a',
@@ -155,7 +155,7 @@ test('the operations that the form shows are read back unchanged', () => {
     ),
     fc.record({ kind: fc.constantFrom('flush', 'compact-all') }),
   ) as fc.Arbitrary<Operation>;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 5 }), (operations) => {
       const text = operations.map((each) => formatOperation(each)).join('\n');
       expect(read(text), text).toEqual(operations);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DEVICE_KIND_IDS } from '../../kinds.ts';
 import { anyCarriers } from '../../testing/carriers.ts';
 import { DEFAULT_ICE_PAIR, type IcePairConfig } from '../pair.ts';

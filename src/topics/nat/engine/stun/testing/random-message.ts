@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formatAddress, parseAddress } from '../address.ts';
 import { readUint } from '../bytes.ts';
 import { encode } from '../encode.ts';
@@ -94,7 +94,7 @@ export const anyMessage: fc.Arbitrary<Message> = fc
 
 /** One message with each known attribute once, in any order. */
 export const messageWithAllAttributes: fc.Arbitrary<Message> = fc
-  .tuple(header, fc.tuple(...known), fc.infiniteStream(fc.nat()))
+  .tuple(header, fc.tuple(...known), fc.iterator(fc.nat(), { minLength: Infinity }))
   .map(([head, attributes, order]) => ({
     ...head,
     attributes: attributes

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createModelConfig, type ModelOptions } from '../../spec/model-config.ts';
 import { BROKEN_RULES, NONE } from '../../spec/types.ts';
 import { gameEngine } from '../engine.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { BROKEN_RULES, type BrokenRule, type ModelConfig } from '../../spec/types.ts';
 
 export const BROKEN_RULE_OPTIONS: readonly (BrokenRule | null)[] = [null, ...BROKEN_RULES];
