@@ -7,7 +7,7 @@ import { defineConfig } from 'astro/config';
 import { basePath } from './scripts/build/base-path.ts';
 import { breakpointsInComponents, breakpointsInSheets } from './scripts/build/breakpoints.ts';
 import { browserTargets } from './scripts/build/browser-targets.ts';
-import { CHUNK_GROUPS } from './scripts/build/chunks.ts';
+import { CHUNK_GROUPS, UNUSED_SIDE_EFFECTS } from './scripts/build/chunks.ts';
 import { getCompileHint } from './scripts/build/compile-hints.ts';
 import { headers } from './scripts/build/headers.ts';
 import { dropKnownWarnings } from './scripts/build/known-warnings.ts';
@@ -80,6 +80,7 @@ export default defineConfig({
       client: {
         build: {
           rolldownOptions: {
+            treeshake: { moduleSideEffects: UNUSED_SIDE_EFFECTS },
             output: {
               codeSplitting: { groups: CHUNK_GROUPS },
               postBanner: getCompileHint,

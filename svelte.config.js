@@ -1,2 +1,3 @@
 // Svelte compiles TypeScript and plain CSS itself, so no preprocessor is needed.
-export default {};
+// With `runes`, a component without state does not bring the runtime of Svelte 4 along.
+export default { compilerOptions: { runes: true } };

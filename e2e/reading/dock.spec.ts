@@ -112,9 +112,10 @@ test('a dock keeps the picture and a slim bar, and opens the rest under the bar'
   });
 
   await test.step('after long prose it returns in a space of its own', async () => {
-    const resumed = page.locator('[data-resumes][data-figure=yours]');
+    await openArticle(page, '/articles/isolation-levels/');
+    const resumed = page.locator('[data-resumes][data-figure=opening]');
     await scroll(page, (await getBox(resumed)).top - PHONE.height);
-    const box = await getBox(page.locator('#yours'));
+    const box = await getBox(page.locator('#opening'));
     expect(box.top).toBeGreaterThan(
       (await getBox(resumed.locator('xpath=preceding::p[1]'))).bottom,
     );

@@ -72,7 +72,7 @@ test('the merged list follows each keystroke, and a reload keeps it', async ({ p
   await expect(figure.caption).toContainText(/chocolate cake.*FRUIT/);
   await figure.root.getByLabel('Ada’s new line').pressSequentially('<b>figs');
   await expect(figure.root.getByLabel('Ada’s line 1')).toBeFocused();
-  const added = figure.picture.getByText('<b>figs').filter({ visible: true });
+  const added = figure.picture.getByText('<b>figs').filter({ visible: true }).last();
   await expect(added).toBeVisible();
   await figure.press('Fugue');
   await expectTone(figure, 'good');

@@ -50,10 +50,10 @@ test('the text that the figure has not reached is muted, or masked after a quest
 
   await test.step('a word has its object’s colour, and is copied and found as plain text', async () => {
     const word = page.locator('[data-look=b-node]', { hasText: 'BAKERY' }).first();
-    const item = page.locator('#opening .picture text', { hasText: 'BAKERY' }).first();
+    const item = page.locator('#opening').getByLabel('Ben’s line 1');
     await expect(word).toHaveCSS(
       'color',
-      await item.evaluate((text) => getComputedStyle(text).fill),
+      await item.evaluate((text) => getComputedStyle(text).color),
     );
     const phrase = 'lands under “BAKERY”,';
     const selected = await page.evaluate((text) => {

@@ -64,9 +64,11 @@ async function stepFigure({
   if (!mount) return null;
   const figure = mount.querySelector<HTMLElement>('section.figure')!;
   const passage = document.querySelector(`.passage[data-figure="${figure.id}"]`);
-  const mark = passage ?? document.querySelector(`[data-introduces="${figure.id}"]`)!;
-  scrollBy(0, mark.getBoundingClientRect().top - 0.43 * innerHeight);
-  const isAtRest = '.current > * > [data-ready]:not([aria-busy], [data-mode=playing])';
+  const mark = passage ?? document.querySelector(`[data-introduces="${figure.id}"]`);
+  // An opening figure needs no introduction, and a live figure without passages plays until Step.
+  if (mark) scrollBy(0, mark.getBoundingClientRect().top - 0.43 * innerHeight);
+  const isBusy = passage ? '[aria-busy], [data-mode=playing]' : '[aria-busy]';
+  const isAtRest = `.current > * > [data-ready]:not(${isBusy})`;
   const hasFrame = () => !passage || passage.querySelector('[aria-current]') !== null;
   await until(() => figure.matches(isAtRest) && hasFrame(), `${figure.id} to follow the text`);
   const slider = figure.querySelector<HTMLInputElement>('.transport input[type=range]')!;

@@ -104,6 +104,7 @@ export const MODULES = {
     'topics/crdt/engine/fast/',
     'topics/crdt/engine/replay/',
     'topics/crdt/engine/trace/',
+    'topics/flp/engine/custom/',
     'topics/flp/engine/lemmas/',
     'topics/isolation/engine/anomaly-game/',
     'topics/isolation/engine/describe-anomaly.ts',
@@ -160,4 +161,9 @@ export const CHUNK_GROUPS: CodeSplittingGroup[] = [
   { name: 'machines', test: (id) => isIn(id, 'machines') },
   { name: 'shapes', test: (id) => isIn(id, 'shapes') },
   { name: getTopicChunk, minShareCount: 3 },
+];
+
+/** Svelte defines its base class for custom elements on import, although no component here is one. */
+export const UNUSED_SIDE_EFFECTS = [
+  { test: /\/svelte\/.*\/custom-element\.js$/, sideEffects: false },
 ];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import {
-  addPieceScripts,
+  addFigureScripts,
   addPrefetchLinks,
   addPreloadLinks,
   type Chunk,
@@ -64,13 +64,14 @@ test('what a script imports is fetched together with it', () => {
   expect(addPreloadLinks(page, chunks)).toBe(page.replace('</head>', `${links.join('')}</head>`));
 });
 
-test('the figure or game of a piece names its script, and that of a topic does not', () => {
+test('a figure or game names its script', () => {
   const withPiece = [...chunks, chunk('herd.js', 'pieces/consensus/herd/herd.figure.ts')];
   for (const attribute of ['data-mount', 'data-game']) {
     const html = place('pieces', 'herd').replace('data-mount', attribute);
-    expect(addPieceScripts(html, withPiece)).toContain(' data-script="/herd.js"');
+    expect(addFigureScripts(html, withPiece)).toContain(' data-script="/herd.js"');
   }
-  expect(addPieceScripts(place('lsm', 'KeyMap'), withPiece)).toBe(place('lsm', 'KeyMap'));
+  expect(addFigureScripts(place('lsm', 'KeyMap'), chunks)).toContain(' data-script="/map.js"');
+  expect(addFigureScripts(place('nat', 'KeyMap'), chunks)).toBe(place('nat', 'KeyMap'));
 });
 
 test('a script follows each copy for print, outside the markup that is hydrated', () => {

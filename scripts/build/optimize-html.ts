@@ -65,16 +65,21 @@ export function findFirstFigure(html: string): ReturnType<typeof parseMount> | n
   return mount ? parseMount(mount) : null;
 }
 
-const findPieceChunk = (chunks: readonly Chunk[], name: string): Chunk | undefined =>
+/** Returns the chunk of a figure's definition. A piece's figure is known by its name alone. */
+const findFigureChunk = (
+  chunks: readonly Chunk[],
+  { topic, figure }: ReturnType<typeof parseMount>,
+): Chunk | undefined =>
   chunks.find(
-    ({ facadeModuleId }) =>
-      facadeModuleId?.includes('/src/pieces/') && facadeModuleId.endsWith(`/${name}.figure.ts`),
+    ({ facadeModuleId: id }) =>
+      id?.endsWith(`/${figure}.figure.ts`) &&
+      (id.includes('/src/pieces/') || id.includes(`/src/topics/${topic}/figures/`)),
   );
 
-/** Adds the URL of a piece's script to its figure or game, which then needs no table of all pieces. */
-export function addPieceScripts(html: string, chunks: readonly Chunk[]): string {
+/** Adds the URL of its script to each figure or game, which then needs no table of all figures. */
+export function addFigureScripts(html: string, chunks: readonly Chunk[]): string {
   return html.replaceAll(FIGURE_OR_GAME, (attribute, mount: string) => {
-    const chunk = findPieceChunk(chunks, parseMount(mount).figure);
+    const chunk = findFigureChunk(chunks, parseMount(mount));
     return chunk ? `${attribute} data-script="/${chunk.fileName}"` : attribute;
   });
 }
@@ -85,7 +90,7 @@ export function addPrefetchLinks(html: string, chunks: readonly Chunk[]): string
   if (!mount) return html;
   const { topic, figure } = mount;
   const figureModule =
-    findPieceChunk(chunks, figure)?.facadeModuleId ??
+    findFigureChunk(chunks, mount)?.facadeModuleId ??
     `/src/topics/${topic}/figures/${figure}.figure.ts`;
   const files = listChunkFiles(chunks, [...START_MODULES, figureModule]);
   const links = files.map((file) => `<link rel="prefetch" href="/${file}">`).join('');
@@ -175,7 +180,7 @@ export function optimizeHtml(): AstroIntegration {
         for (const file of readdirSync(root, { recursive: true, encoding: 'utf8' })) {
           if (!file.endsWith('.html')) continue;
           const path = join(root, file);
-          const html = addPieceScripts(splitParsing(readFileSync(path, 'utf8')), chunks);
+          const html = addFigureScripts(splitParsing(readFileSync(path, 'utf8')), chunks);
           const page = hoistStyles(addPreloadLinks(addPrefetchLinks(html, chunks), chunks));
           writeFileSync(path, LABELLED_PAGE.test(file) ? linkStyles(page, storeSheet) : page);
         }

@@ -10,6 +10,7 @@ const OPTIONAL_FEATURES: readonly string[] = [
   'at-rules.page',
   'at-rules.starting-style',
   'properties.accent-color',
+  'properties.align-content.safe',
   'properties.break-after.avoid',
   'properties.content-visibility',
   'properties.cursor',

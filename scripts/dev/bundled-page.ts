@@ -1,7 +1,7 @@
 import { globSync } from 'node:fs';
 import { collectScripts, formatImportMap, getSpecifier } from '#player/offline/import-map.ts';
 import {
-  addPieceScripts,
+  addFigureScripts,
   addPrefetchLinks,
   findFirstFigure,
   hoistStyles,
@@ -53,7 +53,7 @@ export async function linkBundle(
   bundle: Bundle,
   fetchFile: FetchFile,
 ): Promise<string> {
-  let page = addPieceScripts(addPrefetchLinks(html, bundle), bundle);
+  let page = addFigureScripts(addPrefetchLinks(html, bundle), bundle);
   // The build inlines a script without imports, such as that of the theme button.
   for (const [tag, path] of html.matchAll(ASTRO_SCRIPT)) {
     const code = await (await fetchFile(path!.replaceAll('&amp;', '&'))).text();

@@ -55,6 +55,7 @@ const omitWorkers: Plugin = {
 const compileSvelte = svelte({
   configFile: false,
   emitCss: false,
+  compilerOptions: { runes: true },
   preprocess: breakpointsInComponents,
   // The server renders the page with this option, which adds markers that hydration has to expect.
   dynamicCompileOptions: () => ({ hmr: true }),

@@ -1,18 +1,12 @@
 import type { AnyScenario } from '#core/engine.ts';
 import type { FigureSpec } from '#player/stage.ts';
 
-/** Lazy loaders of the figures, so that a page fetches only those that it contains. */
-const modules = import.meta.glob<{ default: FigureSpec }>('../topics/*/figures/*.figure.ts');
-
 export interface ResolvedFigure {
   readonly spec: FigureSpec;
   readonly scenario: AnyScenario;
   /** All scenarios that the figure can show, in the topic's order. */
   readonly scenarios: readonly AnyScenario[];
 }
-
-const getFigurePath = (topic: string, figure: string) =>
-  `../topics/${topic}/figures/${figure}.figure.ts`;
 
 /** Loads a figure like `findSpec`, with a scenario. Throws an `Error` that lists the valid names. */
 export async function findFigure(
@@ -41,18 +35,13 @@ export async function findSpec(
   script?: string,
 ): Promise<FigureSpec> {
   if (script) return (await import(/* @vite-ignore */ script)).default;
-  const load = modules[getFigurePath(topic, figure)];
-  if (load) return (await load()).default;
-  const piece = await (await import('./piece-figures.ts')).loadPieceFigure(figure);
-  if (piece) return piece;
+  const { listFigures, loadTopicFigure } = await import('./topic-figures.ts');
+  const spec =
+    (await loadTopicFigure(topic, figure)) ??
+    (await (await import('./piece-figures.ts')).loadPieceFigure(figure));
+  if (spec) return spec;
   if (topic === 'pieces') throw new Error(`There is no piece “${figure}”.`);
-  throw new Error(`There is no figure “${figure}” in “${topic}”; ${describeFigures(topic)}`);
-}
-
-function describeFigures(topic: string): string {
-  const [start, end] = getFigurePath(topic, '*').split('*') as [string, string];
-  const names = Object.keys(modules)
-    .filter((path) => path.startsWith(start))
-    .map((path) => path.slice(start.length, -end.length));
-  return names.length > 0 ? `it has ${names.join(', ')}.` : 'no such topic has any.';
+  const names = listFigures(topic);
+  const known = names.length > 0 ? `it has ${names.join(', ')}.` : 'no such topic has any.';
+  throw new Error(`There is no figure “${figure}” in “${topic}”; ${known}`);
 }

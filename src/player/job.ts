@@ -1,4 +1,4 @@
-import { assign, fromPromise, setup } from 'xstate';
+import { assign, createMachine, fromPromise } from 'xstate';
 import { Cancelled } from '#core/slices.ts';
 import { type Connection, proxyCallback } from '#core/worker-service.ts';
 import { toReadableError } from './load-failure.ts';
@@ -55,14 +55,12 @@ async function run({ input: { connect, task, send }, signal }: TaskInvocation): 
  * failed. Leaving `busy` aborts the signal that the task was given, so a start
  * cancels the job before it.
  */
-export const jobMachine = setup({
+export const jobMachine = createMachine({
   types: {
     input: {} as Pick<JobContext, 'connect'>,
     context: {} as JobContext,
     events: {} as JobEvent,
   },
-  actors: { run: fromPromise(run) },
-}).createMachine({
   id: 'job',
   context: ({ input }) => ({ ...input, task: null, reports: [], error: null }),
   initial: 'idle',
@@ -76,8 +74,8 @@ export const jobMachine = setup({
     idle: {},
     busy: {
       invoke: {
-        src: 'run',
-        input: ({ context, self }) => ({ ...context, send: (event) => self.send(event) }),
+        src: fromPromise(run),
+        input: ({ context, self }) => ({ ...context, send: (event: JobEvent) => self.send(event) }),
         onDone: 'done',
         onError: {
           target: 'failed',

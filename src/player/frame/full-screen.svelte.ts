@@ -1,4 +1,4 @@
-import { getAbortSignal, tick } from 'svelte';
+import { tick } from 'svelte';
 import { coverPage } from './cover-page.ts';
 
 /** Expanded state of a figure, which fills the screen, or else the window. */
@@ -16,13 +16,16 @@ export class FullScreen {
       // Loaded lazily, since few figures are expanded.
       const zooming = import('../embed/zoom.ts').then(({ fillScreen }) => fillScreen(getRoot()));
       // A simulator has entries of its own, and a frame shares its history with the page around it.
+      const closing = new AbortController();
       if (getRoot().closest('.article') && window.parent === window) {
-        const signal = getAbortSignal();
         void import('./close-on-back.ts').then(({ closeOnBack }) =>
-          closeOnBack(this.toggle, signal),
+          closeOnBack(this.toggle, closing.signal),
         );
       }
-      return () => void zooming.then((end) => end());
+      return () => {
+        closing.abort();
+        void zooming.then((end) => end());
+      };
     });
   }
 

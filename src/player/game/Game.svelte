@@ -1,5 +1,5 @@
 <script lang="ts">
-import { getAbortSignal, onMount, type Snippet, tick, untrack } from 'svelte';
+import { onMount, type Snippet, tick, untrack } from 'svelte';
 import { formatMoves } from '#core/challenge.ts';
 import { keepFocus } from '../access/keep-focus.ts';
 import { replayEarlyInput } from '../early-input.ts';
@@ -113,7 +113,11 @@ async function restart() {
   board.focus();
 }
 
-$effect(() => keepFocus(board, getAbortSignal()));
+$effect(() => {
+  const keeping = new AbortController();
+  keepFocus(board, keeping.signal);
+  return () => keeping.abort();
+});
 onMount(async () => {
   ({ sharedMoves, date } = await openGame(player, host ? '' : location.search, props.days));
   isHydrated = true;

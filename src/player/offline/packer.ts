@@ -7,7 +7,7 @@ import { escapeHtml } from './markup.ts';
 export type ReadFile = (path: string) => Promise<Uint8Array>;
 
 const ENTRY_SCRIPT = /<script type="module" src="([^"]+)"><\/script>/;
-const PIECE_SCRIPT = /(?<= data-script=")[^"]+/g;
+const NAMED_SCRIPT = /(?<= data-script=")[^"]+/g;
 const PREFETCHED_SCRIPT = /(?<=<link rel="prefetch" href=")[^"]+/g;
 const LINK_ELEMENT = /<link [^>]*>/g;
 const PREVIEW_ELEMENT = /<meta (?:property="og|name="twitter):[^"]*" content="[^"]*"\s*\/?>/g;
@@ -50,7 +50,7 @@ export class Packer {
     const html = await inlineStyles(await this.#readText(pathname), this.#readText);
     const entry = ENTRY_SCRIPT.exec(html)?.[1];
     if (!entry) throw new Error(`${pathname} is not a page of Lockstep.`);
-    for (const path of [entry, ...(html.match(PIECE_SCRIPT) ?? [])]) this.#entries.add(path);
+    for (const path of [entry, ...(html.match(NAMED_SCRIPT) ?? [])]) this.#entries.add(path);
     for (const path of html.match(PREFETCHED_SCRIPT) ?? [])
       if (FIGURE_SCRIPT.test(path)) this.#figures.add(path);
     for (const rule of html.match(FONT_FACE) ?? []) this.#fontFaces.add(rule);
@@ -58,7 +58,7 @@ export class Packer {
     const start = `<script type="module">import 'data:text/javascript,import"${getSpecifier(entry)}"'</script>`;
     return html
       .replace(ENTRY_SCRIPT, start)
-      .replaceAll(PIECE_SCRIPT, getSpecifier)
+      .replaceAll(NAMED_SCRIPT, getSpecifier)
       .replaceAll(SITE_LINK, (tag) => tag + escapeHtml(origin))
       .replaceAll(LINK_ELEMENT, '')
       .replaceAll(PREVIEW_ELEMENT, '')

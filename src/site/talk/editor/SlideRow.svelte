@@ -53,7 +53,7 @@ const kind = $derived.by(() => {
       />
     {/if}
   </div>
-  {#if section}<span class={['kind', { 'has-figure': figure }]}>{kind}</span>{/if}
+  {#if section}<span class={['kind', { drawn: item.figure }]}>{kind}</span>{/if}
   <div class="buttons">
     <a class="button" href={withBase(`${TALK_PATH}#${number}`)} aria-label="Show slide {number}">
       Show
@@ -130,7 +130,7 @@ const kind = $derived.by(() => {
   font-size: 14px;
   line-height: 1.15;
 }
-.has-figure {
+.drawn {
   color: var(--accent);
   font-weight: 650;
 }
