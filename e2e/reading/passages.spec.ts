@@ -181,7 +181,7 @@ for (const viewport of SIZES) {
           await read(dropped!);
           await figure.unfold();
           await figure.press('A sends');
-          await figure.expectMode('paused');
+          await figure.expectMode('ended');
           const own = await figure.serializePicture();
           await expect(figure.root.locator('header')).toContainText('Your run');
 

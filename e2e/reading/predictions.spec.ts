@@ -49,13 +49,13 @@ test('the text that the figure has not reached is muted, or masked after a quest
   const ink = await heading.evaluate((element) => getComputedStyle(element).color);
 
   await test.step('a word has its object’s colour, and is copied and found as plain text', async () => {
-    const word = page.locator('[data-look=b-node]', { hasText: 'BAKERY' }).first();
+    const word = page.locator('[data-look=b]', { hasText: 'Ben' }).first();
     const item = page.locator('#opening').getByLabel('Ben’s line 1');
     await expect(word).toHaveCSS(
       'color',
       await item.evaluate((text) => getComputedStyle(text).color),
     );
-    const phrase = 'lands under “BAKERY”,';
+    const phrase = 'Ada and Ben edit one list';
     const selected = await page.evaluate((text) => {
       (window as unknown as { find(text: string): boolean }).find(text);
       return String(getSelection());

@@ -291,9 +291,12 @@ export class FigureView {
     return this.drawing.evaluate((picture) =>
       [...picture.querySelectorAll('*')].map((element) => {
         // A reference to a pattern has the ID of its figure, and an updated style ends in a semicolon.
-        const attributes = [...element.attributes].map(
-          ({ name, value }) => `${name}="${value.replace(/url\(#.*\)/, 'url').replace(/;$/, '')}"`,
-        );
+        const attributes = [...element.attributes]
+          .filter(({ name, value }) => name !== 'style' || value)
+          .map(
+            ({ name, value }) =>
+              `${name}="${value.replace(/url\(#.*\)/, 'url').replace(/;$/, '')}"`,
+          );
         const text = element.children.length === 0 ? element.textContent : '';
         return `${element.tagName} ${attributes.sort().join(' ')} ${text}`;
       }),
