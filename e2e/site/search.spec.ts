@@ -128,6 +128,7 @@ test('a term leads to where it is explained, and one press leads back from a jum
   await expect(back, 'the browser’s Back leads to another page').toBeHidden();
   const address = page.url();
   await page.locator('.article p a[href^="#"]:not(.figure *)').first().click();
+  await expect(page.locator('.contents').getByRole('button', { name: 'Back to' })).toBeInViewport();
   await back.click();
   await expect(page).toHaveURL(address);
   await expect(back).toBeHidden();

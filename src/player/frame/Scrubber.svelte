@@ -1,4 +1,5 @@
 <script lang="ts">
+import { isLive } from '#core/live.ts';
 import type { Player } from '../player.svelte.ts';
 import { getSliderEnd } from '../slider-end.ts';
 import type { FrameRange } from '../views/view.ts';
@@ -28,7 +29,10 @@ const phases = $derived(
     ? listPhases(player.labels, player.scenario.phases, { first, last })
     : [],
 );
-const count = $derived(player.scenario.hidesLength ? player.index : `${player.index} / ${total}`);
+const count = $derived.by(() => {
+  if (isLive(player.scenario)) return `step ${player.index}`;
+  return player.scenario.hidesLength ? player.index : `${player.index} / ${total}`;
+});
 
 let indexAtPress = 0;
 /** A touch moves the slider at once, even if it then turns out to scroll the page. */

@@ -1,11 +1,20 @@
 /** Button that returns to the previous position after a jump within the page. */
 const button = document.querySelector<HTMLButtonElement>('.return-button')!;
+const corner = button.parentElement!;
 /** Time for the jump and for figures to reach their height. */
 const SETTLE_MS = 1500;
 let anchorScrollY = 0;
 let jumpTime = 0;
 
-function showButton(): void {
+/** The strip of the contents, where it stays in view. There the button covers no text. */
+const findStrip = (): Element | undefined =>
+  [...document.querySelectorAll('.contents')].find(
+    (contents) => getComputedStyle(contents).position === 'sticky',
+  )?.firstElementChild ?? undefined;
+
+function showButton(target: Element | null): void {
+  const strip = findStrip();
+  (strip?.closest('.narrative')?.contains(target) ? strip : corner).append(button);
   button.hidden = false;
   jumpTime = performance.now();
 }
@@ -18,7 +27,8 @@ button.addEventListener('click', () => {
   history.back();
 });
 document.addEventListener('click', ({ target }) => {
-  if ((target as Element).closest('a[href^="#"]:not(.figure *)')) showButton();
+  const link = (target as Element).closest<HTMLAnchorElement>('a[href^="#"]:not(.figure *)');
+  if (link) showButton(document.getElementById(decodeURIComponent(link.hash.slice(1))));
 });
 window.addEventListener('popstate', () => !location.hash && hideButton());
 // Scrolling far from the anchor hides the button.

@@ -44,10 +44,10 @@ const funnel = $derived.by(() => {
 {/each}
 <path class={['limit', { full: isFull }]} d="M{left - 6} {limitY}H{right + 4}" />
 <text class={['small', { wrong: isFull }]} y={limitY + 4}>
-  {level0Slowdown}{isNarrow ? '' : ' files:'}
+  {isNarrow ? level0Slowdown : 'stalls at'}
 </text>
 <text class={['small', { wrong: isFull }]} y={limitY + 22}>
-  {isNarrow ? 'files' : 'writes stall'}
+  {isNarrow ? 'files' : `${level0Slowdown} files`}
 </text>
 {#if funnel}<path class="funnel" d={funnel} />{/if}
 {#each after.boxes as { x, y, width, height, isInput }, i (i)}
