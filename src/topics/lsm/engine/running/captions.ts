@@ -33,8 +33,8 @@ export function describeStore(store: Store): string {
   if (isStalling(store)) {
     const accepted = Math.round(client);
     return accepted < rate
-      ? `L0 fills up, so writes stall. You get ${accepted} of ${rate} MB/s.`
-      : 'L0 fills up, so writes begin to stall.';
+      ? `Writes stall whenever L0 is full. You get ${accepted} of ${rate} MB/s.`
+      : 'L0 has filled up, so writes begin to stall.';
   }
   if (recent.length < SETTLED_TICKS) return `Your service now tries to write ${rate} MB/s…`;
   const factor = Math.round(disk / client);
