@@ -46,7 +46,7 @@ const tour = defineScenario(runningEngine, {
     (!context.hasDeviated && !state.config.isSuccessor && TOUR[state.clock.tick]) ||
     running.course(state, context),
   labels: {
-    stalled: ({ state }) => state.clock.tick >= 36 && isStalling(state),
+    stalled: ({ state }) => state.clock.tick >= 39 && isStalling(state),
     deleted: ({ state }) => getHeldBefore(state) !== null,
   },
   poster: 'stalled',

@@ -81,7 +81,7 @@ const MARKS = { solved: '✓', violated: '✕', unproved: '?', error: '✕', non
       bind:clientWidth={width}
       bind:clientHeight={height}
     >
-      {#if width > 0}
+      {#if width > 0 && height > 0}
         <svg class="picture" aria-hidden="true">
           <RunDiagram
             {states}
