@@ -70,9 +70,15 @@ function declareScenarioEngines(engines: ReadonlyMap<string, ExportedEngine>): s
   return [...imports, 'export interface ScenarioEngines {', ...properties, '}', ''].join('\n');
 }
 
-/** Creates a folder in which `#core/…` and the like resolve to the folder's own `src`. */
-function createPackageFolder(folder: string): void {
-  const { imports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+/**
+ * Creates a folder in which `#core/….ts` and the like resolve to the folder's own `src`, to files
+ * that end in `extension`.
+ */
+function createPackageFolder(folder: string, extension: '.ts' | '.d.ts'): void {
+  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const imports = { ...manifest.imports };
+  for (const [name, path] of Object.entries(manifest.imports))
+    imports[`${name}.ts`] = `${path}${extension}`;
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ type: 'module', imports }));
 }
@@ -120,8 +126,8 @@ export async function emitDeclarations(
     },
   };
   rmSync(folder, { recursive: true, force: true });
-  createPackageFolder(sources);
-  createPackageFolder(outDir);
+  createPackageFolder(sources, '.ts');
+  createPackageFolder(outDir, '.d.ts');
   copySources(sources);
   writeFileSync(join(sources, 'tsconfig.json'), JSON.stringify(config));
   // Parallel checkers would each infer the shared types again.

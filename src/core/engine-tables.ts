@@ -39,9 +39,10 @@ type EventTable<Event extends LabEvent> = {
 
 type OneOrMore<Row> = Row | readonly Row[];
 
-export type FieldsOf<Entries extends v.ObjectEntries> = Immutable<
-  v.InferOutput<v.StrictObjectSchema<Entries, undefined>>
->;
+/** The condition keeps this alias in the package's declarations, which cannot name its expansion. */
+export type FieldsOf<Entries extends v.ObjectEntries> = Entries extends unknown
+  ? Immutable<v.InferOutput<v.StrictObjectSchema<Entries, undefined>>>
+  : never;
 
 type ActionOfRow<Type, Row> = { readonly type: Type } & (Row extends {
   readonly fields: infer Entries extends v.ObjectEntries;
