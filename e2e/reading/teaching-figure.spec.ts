@@ -204,11 +204,11 @@ test('an article that is being read has its contents, and can be printed', async
   await test.step('the contents name the current section, and lead to another', async () => {
     const contents = page.getByRole('navigation', { name: 'In this article' });
     const opener = contents.getByRole('button', { name: /^Contents/ });
-    await expect(opener).toContainText(/3 of \d+ · Hole punching/);
+    await expect(opener).toContainText(/2 of \d+ · Hole punching/);
     await opener.click();
     await contents.getByRole('link', { name: /^Symmetric NATs/ }).click();
     await expect(opener).toHaveAttribute('aria-expanded', 'false');
-    await expect(opener).toContainText(/4 of \d+/);
+    await expect(opener).toContainText(/3 of \d+/);
 
     await page.setViewportSize({ width: 1920, height: 1080 });
     await read(getPassage(page));

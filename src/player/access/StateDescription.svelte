@@ -149,7 +149,8 @@ $effect(() => {
   clip-path: inset(50%);
 }
 @media print {
-  .description {
+  .description,
+  :global(.figure > .skip-to-bar) {
     display: none;
   }
 }

@@ -48,8 +48,13 @@ function drawRibbon({ author, phone, y, copy }: (typeof lines)[number]): string 
     <tspan class="label soft" dx="3">offline</tspan>
   </text>
 {/each}
-<!-- The switch covers this name, and the text fields cover the phones' lines. -->
-<text class="strong" x={layout.size[0] / 2} y={layout.algorithms[1] + 6} text-anchor="middle">
+<!-- The switch replaces this name, and the text fields cover the phones' lines. -->
+<text
+  class="strong under-controls"
+  x={layout.size[0] / 2}
+  y={layout.algorithms[1] + 6}
+  text-anchor="middle"
+>
   {ALGORITHM_NAMES[lists.config.algorithm]}
 </text>
 {#if name === 'wide'}
