@@ -12,6 +12,14 @@ const INPUT_EVENTS = [
 ] as const;
 /** Time after the load event at which a reader is assumed, even without input. */
 const IDLE_TIMEOUT_MS = 5000;
+/** The same for a page that opens with a hands-on figure, which should be seen to work. */
+const HANDS_ON_TIMEOUT_MS = 500;
+
+const getTimeout = (): number =>
+  document.querySelector('.opening-slot .hands-on') &&
+  !matchMedia('(prefers-reduced-motion)').matches
+    ? HANDS_ON_TIMEOUT_MS
+    : IDLE_TIMEOUT_MS;
 
 function waitForReader(): Promise<void> {
   if (isBrowserOutdated()) return new Promise(() => {});
@@ -27,12 +35,12 @@ function waitForReader(): Promise<void> {
   for (const type of INPUT_EVENTS) addEventListener(type, () => resolve(), options);
   // The browser may have restored a scroll position, or the reader have scrolled, before this script.
   requestAnimationFrame(() => window.scrollY > 0 && resolve());
-  addEventListener('load', () => setTimeout(resolve, IDLE_TIMEOUT_MS));
+  addEventListener('load', () => setTimeout(resolve, getTimeout()));
   return promise.then(() => listeners.abort());
 }
 
 /**
- * Resolves at the first input, or `IDLE_TIMEOUT_MS` after loading. Until then the prerendered
+ * Resolves at the first input, or after a timeout from loading. Until then the prerendered
  * figures suffice, and hydration would only delay the page. It never resolves in an outdated browser.
  */
 export const readerPresent = waitForReader();
