@@ -40,8 +40,16 @@ test('a stall overloads the server, and a mitigation ends the storm', async ({ p
     await figure.slider.press('End');
     await figure.press('Compare');
     await page.waitForFunction(() => history.state?.figures?.simulator?.compared !== undefined);
+    await expect(page).toHaveURL(new RegExp(`&f=${await figure.getFrame()}&`));
+    // The address would follow the next frame while this slow reload is under way.
+    await page.route(/\/simulators\/overload\/\?/, (route) => {
+      setTimeout(() => route.continue(), 600);
+    });
     for (const isReloaded of [false, true]) {
-      if (isReloaded) await page.reload();
+      if (isReloaded) {
+        await figure.slider.press('ArrowLeft');
+        await page.reload();
+      }
       const headings = figure.root.locator('.headings .title');
       await expect(headings).toHaveText([/^“Retry budget/, /Without “Retry budget/]);
       await expect(figure.root.locator('.name.goodput').visible()).toHaveText([/ [1-9]\d$/, / 0$/]);

@@ -69,10 +69,20 @@ export class PageHistory {
     // The frames of a fast playback must not postpone the saving of an action.
     if (this.#timeline !== player.timeline) this.#debounce('action', () => this.#save());
     this.#timeline = player.timeline;
-    this.#debounce('frame', () => this.#save(this.#getAddress()));
+    if (options.simulator) addEventListener('beforeunload', this.#keepAddress);
+    this.#debounce('frame', () => {
+      removeEventListener('beforeunload', this.#keepAddress);
+      this.#save(this.#getAddress());
+    });
     // The code for links is large, and a reload restores the run without its address.
     if (options.simulator && !this.#links) this.#loadLinks().catch(() => {});
   }
+
+  /** Chromium discards an entry's state if its address changes while the page is being reloaded. */
+  readonly #keepAddress = (): void => {
+    clearTimeout(this.#timers.get('frame'));
+    this.#save();
+  };
 
   async #loadLinks(): Promise<void> {
     this.#links = await import('../share/frame-link.ts');
