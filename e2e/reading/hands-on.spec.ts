@@ -76,9 +76,9 @@ test('the merged list follows each keystroke, and a reload keeps it', async ({ p
   await expect(added).toBeVisible();
   await figure.press('Fugue');
   await expectTone(figure, 'good');
-  await page.waitForFunction(() => history.state?.figures.opening?.position?.includes('fugue'));
   await page.reload();
   await expect(added).toBeVisible();
+  await expectTone(figure, 'good');
   await figure.press('Reset');
   await expect(figure.root.getByLabel('Ben’s line 3')).toHaveValue('cake');
   await figure.press('Back to your run');

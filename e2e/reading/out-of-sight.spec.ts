@@ -54,7 +54,10 @@ test('a reload shows the passage’s figure without waiting for input', async ({
   const passage = page.locator('.passage[data-figure]').nth(20);
   await read(passage);
   // A saved frame would start the page too.
-  await page.addInitScript(() => history.replaceState(null, ''));
+  await page.addInitScript(() => {
+    sessionStorage.removeItem('lockstep:entry');
+    history.replaceState(null, '');
+  });
   await page.reload();
   // The page assumes a reader after 5 s.
   await expect(page.locator('.narrative[data-ready]')).toBeAttached({ timeout: 4500 });

@@ -3,6 +3,7 @@ import { getMoveRefusal } from '#core/challenge.ts';
 import type { AnyScenario } from '#core/engine.ts';
 import { createDraw } from '#core/random.ts';
 import { jugsScenario } from '#core/testing/jugs.ts';
+import { RESTORE_ENTRY_SCRIPT } from '#player/frame/entry-copy.ts';
 import { FigureState } from '#player/frame/figure-state.svelte.ts';
 import { getPageHistory } from '#player/frame/page-history.ts';
 import { GamePlayer } from '#player/game/game-player.svelte.ts';
@@ -21,7 +22,7 @@ describe('the entry of an article', () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     vi.stubGlobal('history', history).stubGlobal('window', new EventTarget());
   });
-  afterEach(() => void vi.unstubAllGlobals().useRealTimers());
+  afterEach(() => void vi.runAllTimers().unstubAllGlobals().useRealTimers());
 
   function loadPage(changes: Partial<AnyScenario> = {}) {
     vi.runAllTimers();
@@ -66,6 +67,28 @@ describe('the entry of an article', () => {
     entry.noteChange();
     const { index, replacedRuns } = await reload();
     expect([index, replacedRuns.latest?.frame]).toEqual([1, 2]);
+  });
+
+  test.each([
+    ['reload', '/a/', 2],
+    ['reload', '/b/', 0],
+    ['navigate', '/a/', 0],
+  ])('after a %s of %s at once, a run of /a/ is at frame %i', async (type, pathname, index) => {
+    const items = new Map<string, string>();
+    vi.stubGlobal('location', { pathname: '/a/' }).stubGlobal('sessionStorage', {
+      getItem: (key: string) => items.get(key) ?? null,
+      setItem: items.set.bind(items),
+      removeItem: items.delete.bind(items),
+    });
+    const { player, entry } = loadPage();
+    press(player, 2);
+    entry.noteChange();
+    window.dispatchEvent(new Event('pagehide'));
+    vi.runAllTimers();
+    history.replaceState(null, '');
+    location.pathname = pathname;
+    new Function('performance', RESTORE_ENTRY_SCRIPT)({ getEntriesByType: () => [{ type }] });
+    expect([(await reload()).index, items.size]).toEqual([index, 0]);
   });
 
   test.each([{ id: 'other' }, { maxFrames: 2 }])(

@@ -39,9 +39,7 @@ test('a stall overloads the server, and a mitigation ends the storm', async ({ p
     await figure.root.getByRole('switch', { name: 'Retry budget' }).click();
     await figure.slider.press('End');
     await figure.press('Compare');
-    await page.waitForFunction(() => history.state?.figures?.simulator?.compared !== undefined);
-    await expect(page).toHaveURL(new RegExp(`&f=${await figure.getFrame()}&`));
-    // The address would follow the next frame while this slow reload is under way.
+    // The address follows the run while this slow reload is under way.
     await page.route(/\/simulators\/overload\/\?/, (route) => {
       setTimeout(() => route.continue(), 600);
     });

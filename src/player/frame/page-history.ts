@@ -1,6 +1,7 @@
 import type { Timeline } from '#core/timeline.ts';
 import { getPageUrl } from '../page-url.ts';
 import { MAX_KEPT_RUNS, type Position } from '../replaced-runs.svelte.ts';
+import { keepEntryCopy } from './entry-copy.ts';
 import type { FigureState } from './figure-state.svelte.ts';
 import { isChanged, restoreFigure, type SavedFigure, saveFigure } from './saved-figure.ts';
 
@@ -15,6 +16,15 @@ export interface HistoryEntry {
 const UPDATE_DELAY_MS = 300;
 
 const histories = new WeakMap<FigureState, PageHistory>();
+
+/** Figures whose last change is not yet in the entry. */
+const unsaved = new Set<FigureState>();
+
+function copyEntry(): void {
+  let entry: HistoryEntry | null = history.state;
+  for (const figure of unsaved) entry = getPageHistory(figure).addFigureTo(entry);
+  keepEntryCopy(entry);
+}
 
 export function getPageHistory(figure: FigureState): PageHistory {
   if (!histories.has(figure)) histories.set(figure, new PageHistory(figure));
@@ -41,6 +51,7 @@ export class PageHistory {
   constructor(figure: FigureState) {
     this.#figure = figure;
     this.#unrestored = history.state?.figures?.[figure.id];
+    window.addEventListener('pagehide', copyEntry);
     // A link to a heading makes a new entry, which has no state, and Back leads to an older state.
     if (!figure.options.simulator) window.addEventListener('popstate', () => this.noteChange());
     // A frame shares its history with the page around it.
@@ -69,20 +80,21 @@ export class PageHistory {
     // The frames of a fast playback must not postpone the saving of an action.
     if (this.#timeline !== player.timeline) this.#debounce('action', () => this.#save());
     this.#timeline = player.timeline;
-    if (options.simulator) addEventListener('beforeunload', this.#keepAddress);
-    this.#debounce('frame', () => {
-      removeEventListener('beforeunload', this.#keepAddress);
-      this.#save(this.#getAddress());
-    });
+    unsaved.add(this.#figure);
+    this.#debounce('frame', () => this.#save(this.#getAddress()));
     // The code for links is large, and a reload restores the run without its address.
     if (options.simulator && !this.#links) this.#loadLinks().catch(() => {});
   }
 
-  /** Chromium discards an entry's state if its address changes while the page is being reloaded. */
-  readonly #keepAddress = (): void => {
-    clearTimeout(this.#timers.get('frame'));
-    this.#save();
-  };
+  /** Returns an entry with the figure as it is now. */
+  addFigureTo(entry: HistoryEntry | null): HistoryEntry {
+    const saved = saveFigure(this.#figure);
+    const replaced = saved.replaced ?? this.#unrestored?.position ?? null;
+    return {
+      key: this.#key,
+      figures: { ...entry?.figures, [this.#figure.id]: { ...saved, replaced } },
+    };
+  }
 
   async #loadLinks(): Promise<void> {
     this.#links = await import('../share/frame-link.ts');
@@ -95,13 +107,8 @@ export class PageHistory {
   }
 
   #save(address?: string): void {
-    const saved = saveFigure(this.#figure);
-    const replaced = saved.replaced ?? this.#unrestored?.position ?? null;
-    const entry: HistoryEntry = {
-      key: this.#key,
-      figures: { ...history.state?.figures, [this.#figure.id]: { ...saved, replaced } },
-    };
-    history.replaceState(entry, '', address);
+    history.replaceState(this.addFigureTo(history.state), '', address);
+    unsaved.delete(this.#figure);
   }
 
   /** Returns the address of the run; `undefined` to keep the present one. */
@@ -131,6 +138,9 @@ export class PageHistory {
     if (!entry || entry.key === this.#key) return;
     const position = this.#positions.get(entry.key);
     if (!position) {
+      // The shown run belongs to the entry that was left.
+      for (const timer of this.#timers.values()) clearTimeout(timer);
+      unsaved.delete(this.#figure);
       location.reload();
       return;
     }
