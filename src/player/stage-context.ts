@@ -34,6 +34,7 @@ export function provideStage(source: StageSource): void {
       return source.scenario;
     },
     display: source.display,
+    comparedWith: source.comparedWith,
     isSlideStill: source.isSlideStill,
     get controller() {
       return source.controller;

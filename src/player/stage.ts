@@ -29,6 +29,8 @@ export interface StageContext<E extends AnyEngine> {
   readonly display?: DisplayChoices | undefined;
   /** Interaction with the player; absent in print and without JavaScript. */
   readonly controller?: StageController<E> | undefined;
+  /** What the first half of Compare shows; present only in the second half. */
+  readonly comparedWith?: Pick<StageContext<E>, 'frame' | 'frames'> | undefined;
   /** Whether the frame is the still picture of a slide, as in a PDF. */
   readonly isSlideStill?: boolean | undefined;
 }

@@ -50,6 +50,9 @@ const source: StageSource = {
   get display() {
     return player.display;
   },
+  get comparedWith() {
+    return player;
+  },
 };
 provideStage(source);
 const listFacts = ({ factSources }: PanelOutlet): readonly Fact[] =>

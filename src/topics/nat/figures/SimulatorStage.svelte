@@ -26,7 +26,7 @@ const openView = hasViewOpener() ? getViewOpener() : undefined;
 const initial = $derived(frames[0]!.state);
 const cast = $derived(getFullCast(initial));
 const rowCount = $derived(countSimulatorRows(cast));
-const tables = $derived(createTables(frames, frame.index, cast, rowCount));
+const tables = $derived(createTables(frames, frame.index, cast, rowCount, stage.comparedWith));
 
 /** Windows in which the tables may stand below the buttons. The server cannot know the window's width. */
 const phone = new MediaQuery('width < 600px', true);

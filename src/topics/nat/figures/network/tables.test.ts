@@ -26,6 +26,16 @@ test('the first probe has an entry in A’s NAT, and matches none in B’s', () 
   expect(b).toMatchObject({ isCurrent: true, unmatchedSource: `${ADDRESSES.a.outside}:40001` });
 });
 
+test('both halves of a comparison show the table of the same device', () => {
+  const { frames } = findLabelledFrame<TraversalFrame>(scenarios, 'two-cones', 'dies');
+  const cast = getFullCast(frames[0]!.state);
+  const findCurrent = (index: number, comparedWith?: Parameters<typeof createTables>[4]) =>
+    createTables(frames, index, cast, 4, comparedWith).find(({ isCurrent }) => isCurrent)!.device;
+  const shown = frames.map(({ index }) => findCurrent(index));
+  expect(new Set(shown).size).toBe(2);
+  expect(frames.map((frame) => findCurrent(0, { frames, frame }))).toEqual(shown);
+});
+
 test('a table shows no refusal before the packet has arrived', () => {
   const { frames, frame } = findLabelledFrame<TraversalFrame>(scenarios, 'two-cones', 'dies');
   const [, b] = createLastTables(frames.slice(0, frame.index));

@@ -139,18 +139,25 @@ function findCurrentDevice(frames: readonly NetFrame[], index: number): string |
   );
 }
 
-/** Creates the tables of a frame from A to B, each with at most `rowCount` entries. */
+/**
+ * Creates the tables of a frame from A to B, each with at most `rowCount` entries. In Compare, the
+ * current table is that of the other half, so that both show the same device.
+ */
 export function createTables(
   frames: readonly NetFrame[],
   index: number,
   cast: Cast,
   rowCount: number,
+  comparedWith?: { readonly frames: readonly NetFrame[]; readonly frame: NetFrame },
 ): readonly TableView[] {
   const { net } = frames[index]!.state;
   const focus = findFocus(frames[index]!);
   const used = focus ? getRoute(getHistory(frames, index), focus.packet).entries : [];
   const devices = listDevices(cast);
-  const currentId = findCurrentDevice(frames, index);
+  const currentId = findCurrentDevice(
+    comparedWith?.frames ?? frames,
+    comparedWith?.frame.index ?? index,
+  );
   const current = devices.find(({ id }) => id === currentId) ?? devices[0];
   const hasRelay = showsRelay(cast, frames, index);
   return devices.map(({ id: device, name, rules, forwards }) => {
