@@ -5,7 +5,7 @@ terms:
   "Level 4: The late message": promise
   "Level 5: Two reports": highest ballot
   "Level 6: The restart": crash
-  "Level 7: All rules": model checker, TLC
+  Random tests and model checking: model checker, TLC
   "Level 8: The duel": livelock, backoff
   "In practice: Multi-Paxos": log, slot
   "Going further": Raft, lease, Flexible Paxos, ScyllaDB, MySQL, Cassandra, TLA+
@@ -285,7 +285,17 @@ lecture:
                 "With a quorum of promises, send accept(b, v). The value v is that of the highest report, or else your own.",
               ]
             - [2b, Acceptor, "Unless you have promised a higher ballot, promise b and accept v."]
-          notes: Each node writes its state to disk before it sends. That includes the proposer’s ballot number, which it must not reuse after a restart. A value is chosen when a quorum accepts it in one ballot. With three acceptors, two values and three ballots, these rules have 185,369 states, and a model checker finds none with two chosen values.
+          notes: Each node writes its state to disk before it sends. That includes the proposer’s ballot number, which it must not reuse after a restart. A value is chosen when a quorum accepts it in one ballot.
+    Random tests and model checking:
+      title: Testing
+      slides:
+        - at: random-games-broken-promises/end
+          title: If acceptors break their promises, random games find the bug at once.
+          text: Each small board is one game of random moves. A red one has chosen two values.
+        - at: random-games-any-report/end
+          title: If a proposer may adopt any report, all 200 games pass, although the protocol is unsafe.
+          text: A **model checker** tries every order of moves, and finds the bug.
+          notes: This flaw matters only if a proposer hears two different reports. Of 20,000 random games, only 14 fail. With all rules, three acceptors, two values and three ballots, Paxos has 185,369 states, and a model checker finds none with two chosen values.
     "Level 8: The duel":
       title: Liveness
       slides:

@@ -4,10 +4,17 @@ import type { GameState } from '#topics/paxos/engine/game/types.ts';
 import type { LeaderState } from '#topics/paxos/engine/leader/types.ts';
 import type { LogState } from '#topics/paxos/engine/log/types.ts';
 import type { PollState } from '#topics/paxos/engine/majority-vote/poll.ts';
+import { listFailures, type RandomGamesState } from '#topics/paxos/engine/random-games/engine.ts';
 
-type State = GameState | PollState | LogState | FastState | LeaderState | RaceState;
+type State =
+  GameState | PollState | LogState | FastState | LeaderState | RaceState | RandomGamesState;
 
 export function paxosFacts(state: State): unknown {
+  if ('moveCount' in state) {
+    const { config, moveCount, board } = state;
+    if (board) return paxosFacts(board.state);
+    return { flaw: config.flaw, moveCount, failures: listFailures(config.flaw, moveCount) };
+  }
   if ('triedValues' in state) {
     const { position, spec, triedValues } = state;
     return { position, votes: spec.maxVal, ballots: spec.maxVBal, tried: triedValues };

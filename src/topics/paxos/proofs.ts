@@ -4,7 +4,7 @@ export const proofs: readonly Proof[] = [
   {
     id: 'tlc',
     comparisonFiles: ['tlc'],
-    figures: ['Board', 'Checker', 'Level', 'Saboteur', 'Leader'],
+    figures: ['Board', 'Checker', 'Level', 'Saboteur', 'Leader', 'RandomGames'],
     countText: '185,369',
     summary: 'states of Paxos are counted by both our search and the model checker TLC',
     title: 'The states of Paxos: TLC and our simulation',

@@ -3,6 +3,7 @@ import { gameScenarios } from './game.ts';
 import { logScenarios } from './log.ts';
 import { pollScenarios } from './poll.ts';
 import { proposalScenarios } from './proposal.ts';
+import { randomGameScenarios } from './random-games.ts';
 
 /** Scenarios of all engines of this topic. */
 export const scenarios: readonly AnyScenario[] = [
@@ -10,4 +11,5 @@ export const scenarios: readonly AnyScenario[] = [
   ...pollScenarios,
   ...proposalScenarios,
   ...logScenarios,
+  ...randomGameScenarios,
 ];

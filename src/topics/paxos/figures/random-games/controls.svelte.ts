@@ -1,0 +1,76 @@
+import { formatInteger } from '#core/format.ts';
+import { runInSlices } from '#core/slices.ts';
+import { isMotionOff } from '#player/motion/preference.ts';
+import type { StageContext } from '#player/stage.ts';
+import {
+  isOver,
+  type RandomGamesConfig,
+  type randomGamesEngine,
+} from '../../engine/random-games/engine.ts';
+import { FLAWS, type Flaw, GAME_COUNT, getGamesSliced } from '../../engine/random-games/games.ts';
+
+/** Time in which the games are played after a change of rule. */
+const PLAY_MS = 1100;
+
+/** What the reader can do with the random games. Each choice is a configuration of the same branch. */
+export class RandomGameControls {
+  readonly #stage: StageContext<typeof randomGamesEngine>;
+  isChecking = $state(false);
+  /** Result of the model checker, and the frame at which it stands in place of the caption. */
+  #verdict = $state.raw<{ readonly text: string; readonly frame: unknown }>();
+
+  constructor(stage: StageContext<typeof randomGamesEngine>) {
+    this.#stage = stage;
+  }
+
+  get config(): RandomGamesConfig {
+    return this.#stage.frame.state.config;
+  }
+
+  get remark(): string | undefined {
+    return this.#verdict?.frame === this.#stage.frame ? this.#verdict.text : undefined;
+  }
+
+  /** Plays the games of the other rules in advance, so that a change of rule answers at once. */
+  async prepare(): Promise<void> {
+    for (const flaw of FLAWS) await runInSlices(getGamesSliced(flaw));
+  }
+
+  readonly chooseFlaw = (flaw: Flaw): void => {
+    this.#show({ flaw });
+    if (isMotionOff()) return;
+    const { controller, frames } = this.#stage;
+    const durationsMs = frames.map(() => PLAY_MS / (frames.length - 1));
+    controller!.goToFrame(0);
+    controller!.playTo?.(frames.length - 1, durationsMs, `Playing ${GAME_COUNT} games…`);
+  };
+
+  /** Shows a game on the board, or without one all games. */
+  readonly open = (opened?: RandomGamesConfig['opened']): void =>
+    this.#show({ flaw: this.config.flaw, ...(opened !== undefined && { opened }) });
+
+  /** Runs the model checker, and opens its counterexample if it finds one. */
+  readonly check = async (): Promise<void> => {
+    const { config } = this;
+    this.isChecking = true;
+    try {
+      const { checkAllStates } = await import('./check.ts');
+      const { stateCount, counterexample } = await checkAllStates(config.flaw);
+      if (this.config !== config) return;
+      this.open(counterexample);
+      const states = `${formatInteger(stateCount)} states`;
+      const text = counterexample
+        ? `After ${states}, the model checker finds these ${counterexample.length} moves, which choose two values.`
+        : `The model checker visits all ${states}. None has two chosen values.`;
+      this.#verdict = { text, frame: this.#stage.frame };
+    } finally {
+      this.isChecking = false;
+    }
+  };
+
+  #show(config: RandomGamesConfig): void {
+    const controller = this.#stage.controller!;
+    controller.configure?.(config, { keepsBranch: true });
+    if (!isOver(this.#stage.frame.state)) controller.playToEnd('end');
+  }
+}
