@@ -148,13 +148,18 @@ test('a film goes from stop to stop, and each is seen until its caption is read'
       }
       return { seconds: video.duration, width: video.videoWidth, pictures };
     },
-    [film, [0.2, read(first) - 0.2, read(first) + 1.3, seconds - 0.2]] as const,
+    [
+      film,
+      [0.2, ...[-0.2, 1.3, 0.03, 0.3].map((time) => read(first) + time), seconds - 0.2],
+    ] as const,
   );
   expect(seen.width).toBe(1920);
   expect(Math.abs(seen.seconds - seconds)).toBeLessThan(0.3);
-  const [begun, still, moving, end] = seen.pictures as [number[], number[], number[], number[]];
-  const changed = (one: number[], other: number[]) =>
-    one.filter((part, i) => Math.abs(part - other[i]!) > 24).length;
+  const [begun, still, moving, stepStart, stepMiddle, end] = seen.pictures;
+  const changed = (one?: number[], other?: number[]) =>
+    one!.filter((part, i) => Math.abs(part - other![i]!) > 24).length;
+  // The picture moves within a step. These rows end above the caption.
+  expect(changed(stepStart!.slice(0, 96 * 44 * 4), stepMiddle)).toBeGreaterThan(3);
   expect(changed(begun, still)).toBeLessThan(8);
   expect(changed(still, moving)).toBeGreaterThan(8);
   expect(changed(moving, end)).toBeGreaterThan(8);

@@ -85,7 +85,9 @@ export class Motion {
   /** Measures the shared elements. Call before the DOM is updated. */
   prepare(playback: StepPlayback): void {
     const figure = this.#stage.parentElement!;
-    if (figure.querySelector('[data-motionless]') || !shouldAnimate(figure)) return;
+    // A film is recorded from a copy outside the window.
+    const isSeen = figure.matches('.still-frame') || shouldAnimate(figure);
+    if (figure.querySelector('[data-motionless]') || !isSeen) return;
     if (isCovered(this.#stage)) return;
     this.#playback = playback;
     this.#before = measureSharedElements(this.#stage);

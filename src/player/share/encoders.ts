@@ -19,13 +19,12 @@ interface FrameEncoder {
   end(): Promise<Blob>;
 }
 
-async function createMp4Encoder(canvas: HTMLCanvasElement): Promise<FrameEncoder> {
+async function createMp4Encoder(canvas: HTMLCanvasElement, rate = 15): Promise<FrameEncoder> {
   // WebKitGTK crashes at any use of VideoEncoder before GStreamer is initialised, which this query
   // does (WebKit bug 320327).
   document.createElement('video').canPlayType('video/mp4');
   const codec = await getFirstEncodableVideoCodec(['avc', 'vp9', 'av1'], canvas);
   if (!codec) throw new Error('This browser cannot write films, but it can make the GIF.');
-  const rate = 15;
   const output = new Output({ format: new Mp4OutputFormat(), target: new BufferTarget() });
   const source = new CanvasSource(canvas, { codec, quality: QUALITY_HIGH });
   output.addVideoTrack(source, { frameRate: rate });
@@ -52,13 +51,13 @@ async function createMp4Encoder(canvas: HTMLCanvasElement): Promise<FrameEncoder
 /**
  * Creates a GIF encoder at half the size, since GIF compresses badly and is shown in a text column.
  */
-async function createGifEncoder(canvas: HTMLCanvasElement): Promise<FrameEncoder> {
+async function createGifEncoder(canvas: HTMLCanvasElement, rate = 10): Promise<FrameEncoder> {
   const [width, height] = [canvas.width / 2, canvas.height / 2];
   const small = Object.assign(document.createElement('canvas'), { width, height });
   const context = small.getContext('2d', { willReadFrequently: true })!;
   const writer = new GifWriter();
   return {
-    rate: 10,
+    rate,
     async add(seconds) {
       context.drawImage(canvas, 0, 0, width, height);
       writer.add(context.getImageData(0, 0, width, height), seconds);

@@ -1,4 +1,5 @@
 import { tick } from 'svelte';
+import { isLive, TICK_MS } from '#core/live.ts';
 import { listDrawnEntries, showEntries } from '../legend/drawn-entries.ts';
 import { findSchedule } from '../motion/motion.ts';
 import { createSchedule } from '../motion/schedule.ts';
@@ -13,6 +14,8 @@ const PAUSE_SECONDS = 0.4;
 /** Reading time at a stop: a base, and an addition for each word of the caption. */
 const STOP_SECONDS = 1;
 const SECONDS_PER_WORD = 0.25;
+/** Images per second of a live scenario. With fewer, a stream of packets has no clear direction. */
+const FLOWING_RATE = 20;
 /** Stops that are further apart are joined by a cut. */
 const MAX_ANIMATED_STEPS = 20;
 
@@ -67,34 +70,43 @@ export function recordVideo(
 ): Promise<Video> {
   const frames = listFrames(stops);
   const captions = frames.map(getText);
+  // A live scenario runs at its own pace, and rests only before a cut and at the end.
+  const isFlowing = isLive(source.player.scenario);
+  const stepSeconds = isFlowing ? TICK_MS / 1000 : STEP_SECONDS;
   return withOffScreenFigure({ ...source, index: stops[0]!, layout: 'slide' }, async (figure) => {
     const bounds = await prepareFrames(figure, frames);
     const screen = new VideoCanvas(figure.root, bounds, title, captions);
-    const encoder = await ENCODERS[format](screen.canvas);
+    const encoder = await ENCODERS[format](screen.canvas, isFlowing ? FLOWING_RATE : undefined);
     for (const [i, frame] of frames.entries()) {
       const caption = captions[i]!;
       if (frame === frames[i - 1]! + 1) {
-        await recordStep(figure, frame, encoder.rate, async (hasArrived) => {
-          await screen.draw(hasArrived ? caption : captions[i - 1]!);
-          await encoder.add(1 / encoder.rate);
-        });
+        await recordStep(
+          figure,
+          frame,
+          Math.round(stepSeconds * encoder.rate),
+          async (hasArrived) => {
+            await screen.draw(hasArrived ? caption : captions[i - 1]!);
+            await encoder.add(1 / encoder.rate);
+          },
+        );
       } else await figure.show(frame);
+      onProgress((i + 1) / frames.length);
+      if (isFlowing && frames[i + 1] === frame + 1) continue;
       await screen.draw(caption);
       const wordCount = caption.split(' ').length;
       await encoder.add(
         stops.includes(frame) ? STOP_SECONDS + SECONDS_PER_WORD * wordCount : PAUSE_SECONDS,
       );
-      onProgress((i + 1) / frames.length);
     }
     return { file: await encoder.end(), note: encoder.note };
   });
 }
 
-/** Steps to a frame, and captures the motion at `rate` images a second. */
+/** Steps to a frame, and captures the motion in `count` images. */
 async function recordStep(
   figure: OffScreenFigure,
   frame: number,
-  rate: number,
+  count: number,
   capture: (hasArrived: boolean) => Promise<void>,
 ): Promise<void> {
   figure.startStep(frame);
@@ -103,7 +115,6 @@ async function recordStep(
   const animations = figure.root.getAnimations({ subtree: true });
   for (const animation of animations) animation.pause();
   const { arrival, duration } = findSchedule(animations) ?? createSchedule();
-  const count = Math.round(STEP_SECONDS * rate);
   for (let i = 0; i < count; i += 1) {
     const time = (i / count) * duration;
     for (const animation of animations) animation.currentTime = time;
