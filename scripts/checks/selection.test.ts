@@ -90,12 +90,7 @@ describe('in a small project', () => {
   });
 
   test('documents and unit tests select nothing', () => {
-    const paths = [
-      'README.md',
-      'docs/article.png',
-      'src/topics/nat/README.md',
-      'src/core/a.test.ts',
-    ];
+    const paths = ['README.md', 'docs/call.gif', 'src/topics/nat/README.md', 'src/core/a.test.ts'];
     expect(select(...paths)).toEqual(NOTHING);
     expect(createPattern(NOTHING)).toBeNull();
   });
