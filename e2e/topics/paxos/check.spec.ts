@@ -135,3 +135,39 @@ test.describe('every position of a small board', () => {
     },
   );
 });
+
+test('random games catch one flaw, and the checker finds the one that they miss', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(
+    page,
+    '/articles/paxos-board-game/#random-games',
+    'random-games',
+  );
+  const failures = figure.picture.locator('.tile.failed').visible();
+  const board = figure.root.locator('.paxos-board');
+  await expect(failures).toHaveCount(0);
+  await figure.press('Broken promises');
+  const { x, y } = await failures.evaluate((path: SVGPathElement) => {
+    const { x, y, width, height } = path.getBoundingClientRect();
+    const [box, corner] = [path.getBBox(), path.getPointAtLength(0)];
+    const [across, down] = [
+      (corner.x + 9 - box.x) / box.width,
+      (corner.y + 9 - box.y) / box.height,
+    ];
+    return { x: x + across * width, y: y + down * height };
+  });
+  await page.mouse.click(x, y);
+  await expect(board.locator('[data-ring=conflict]')).toHaveCount(2);
+  await figure.press('Back to all games');
+  await expect(failures).toHaveCount(1);
+
+  await figure.press('Adopt any report');
+  await expect(failures).toHaveCount(0);
+  await figure.press('Check all states');
+  // TLC's counterexample has 17 steps too.
+  await figure.expectFrame(17);
+  await page.reload();
+  await expect(board.locator('[data-ring=conflict]')).toHaveCount(2);
+  await figure.expectFrame(17);
+});
