@@ -16,7 +16,7 @@ for (const [path, id, viewport, top] of [
   ['/articles/flp-bivalence/', 'opening', LAPTOP, 3000],
   ['/articles/flp-bivalence/', 'opening', PHONE, 4000],
   ['/pieces/byzantine/', 'piece', PHONE, 3000],
-  ['/', 'tea', LAPTOP, 1200],
+  ['/', 'call', LAPTOP, 1200],
 ] as const)
   test(`keys pass a figure that is out of sight: ${path} at ${viewport.width} px`, async ({
     page,

@@ -43,16 +43,18 @@ for (const viewport of [
   { width: 390, height: 664 },
 ]) {
   sharedPageTest(
-    `the first screen at ${viewport.width} px has the whole figure, which breaks and is fixed`,
+    `the first screen at ${viewport.width} px has the running call, which the reader connects`,
     async ({ page }) => {
       await page.setViewportSize(viewport);
+      await page.emulateMedia({ reducedMotion: 'no-preference' });
       await page.goto('/');
-      const figure = new FigureView(page, 'tea');
+      const figure = new FigureView(page, 'call');
+      await figure.expectMode('playing');
       const seen = [
         page.getByRole('heading', { level: 1 }),
         figure.picture,
         figure.caption,
-        figure.button('Step'),
+        figure.button('Pause'),
       ];
       for (const element of seen) expect(await isWhole(element), String(element)).toBe(true);
       const header = page.locator('.site-head');
@@ -61,34 +63,31 @@ for (const viewport of [
       for (const name of ['Topics', ...inMenu, 'Search'])
         expect(await isWhole(header.getByRole('link', { name })), name).toBe(true);
 
-      await figure.waitUntilReady();
       const box = await figure.root.boundingBox();
-      const outcome = figure.picture.locator('.outcome').filter({ visible: true });
-      await figure.press('Step');
-      await expect(outcome).toHaveText([/stema/, /steam/, '≠']);
-      await figure.press('Fix it');
-      await expect(figure.root).toHaveAttribute('data-scenario', 'by-id');
-      await figure.root.press('End');
-      await expect(outcome).toHaveText([/steam/, /steam/, '=']);
-      await expect(figure.storyButton).toHaveAttribute('href', /causal-trees-vs-fugue\/$/);
-      expect(await isWhole(figure.storyButton)).toBe(true);
+      await figure.press('Send from your friend’s phone');
+      await expect(figure.root.locator('.caption')).toHaveAttribute('data-tone', 'good');
       expect(await figure.root.boundingBox()).toEqual(box);
     },
   );
 }
 
 sharedPageTest(
-  'the five main topics are on the first screen, each with its two links',
+  'the five main topics are on the first screen, each with its article and simulator',
   async ({ page }) => {
     await page.setViewportSize({ width: 1280, height: 800 });
     await page.goto('/');
     const cards = page.locator('#articles .article-card');
     await expect(cards.locator('h3 a')).toHaveText([/LSM/, /Paxos/, /NAT/, /Fugue/, /FLP/]);
     for (const card of await cards.all())
-      for (const name of [/^Read/, /^Simulate/])
-        await expect(card.getByRole('link', { name })).toBeInViewport({ ratio: 1 });
-    await page.setViewportSize({ width: 390, height: 844 });
-    await expect(cards.first()).toBeInViewport();
+      for (const link of [card.locator('h3 a'), card.getByRole('link', { name: /^Simulate/ })])
+        await expect(link).toBeInViewport({ ratio: 1 });
+
+    await test.step('the released anchor of the tea figure opens its run', async () => {
+      await page.goto('about:blank');
+      await page.goto('/#tea');
+      await expect(page.locator('#typing')).toHaveAttribute('data-scenario', 'by-index');
+      await expect(page.locator('#typing')).toHaveAttribute('data-frame', '3');
+    });
   },
 );
 
@@ -205,7 +204,7 @@ test.describe('without JavaScript', () => {
     await page.goto('/');
     await expect(homeGame(page).locator('.words')).toBeVisible();
     await expect(picture(page)).toHaveAccessibleName(/R1 [^.]*blue.*R2 [^.]*blue/);
-    await expect(new FigureView(page, 'tea').caption).toContainText('steam');
+    await expect(new FigureView(page, 'call').caption).toContainText('router');
     await expect(page.locator('.figure').getByRole('button')).toHaveCount(0);
     const topic = page.locator('#articles').getByRole('link', { name: /^Paxos/ });
     await expect(topic).toHaveAttribute('href', /^\/articles\/paxos/);

@@ -16,7 +16,7 @@ const IDLE_TIMEOUT_MS = 5000;
 const HANDS_ON_TIMEOUT_MS = 500;
 
 const getTimeout = (): number =>
-  document.querySelector('.opening-slot .hands-on') &&
+  document.querySelector(':is(.opening-slot, .home-call) .hands-on') &&
   !matchMedia('(prefers-reduced-motion)').matches
     ? HANDS_ON_TIMEOUT_MS
     : IDLE_TIMEOUT_MS;

@@ -1,17 +1,21 @@
+import { withBase } from '#core/base-path.ts';
 import { retryLoad } from '#player/retry-load.ts';
 import { prefetchAllowed, readerPresent } from '../article/reader-presence.ts';
 
 /** Margin around the viewport within which the game is loaded. */
 const START_MARGIN = '300px 0px';
+/** The run of the figure that the released address `/#tea` names. */
+const TEA_LINK =
+  '/articles/causal-trees-vs-fugue/?figure=typing&scenario=by-index&v=1&f=received#typing';
 
 const loadStarter = () => import('#player/start-component.ts');
 
-async function startTeaFigure(target: HTMLElement): Promise<void> {
+async function startCall(target: HTMLElement): Promise<void> {
   await prefetchAllowed;
-  const [{ startComponent }, { default: TeaFigure }] = await retryLoad(() =>
-    Promise.all([loadStarter(), import('./TeaFigure.svelte'), readerPresent]),
+  const [{ startComponent }, { default: HomeCall }] = await retryLoad(() =>
+    Promise.all([loadStarter(), import('./HomeCall.svelte'), readerPresent]),
   );
-  startComponent(TeaFigure, { target, props: {} });
+  startComponent(HomeCall, { target, props: {} });
 }
 
 function waitUntilNear(target: Element): Promise<void> {
@@ -37,5 +41,6 @@ async function startGame(target: HTMLElement): Promise<void> {
   startComponent(HomeGame, { target, props: JSON.parse(target.dataset.loss!) });
 }
 
-void startTeaFigure(document.querySelector<HTMLElement>('[data-tea]')!);
+if (location.hash === '#tea') location.replace(withBase(TEA_LINK));
+void startCall(document.querySelector<HTMLElement>('.home-call')!);
 void startGame(document.querySelector<HTMLElement>('[data-loss]')!);

@@ -1,40 +1,51 @@
 <script lang="ts">
-import Arrow from '#drawing/thumbnail/Arrow.svelte';
 import Cells from '#drawing/thumbnail/Cells.svelte';
 import Thumbnail from '#drawing/thumbnail/Thumbnail.svelte';
 
-/** A compaction on the key axis: entries of two overlapping SSTables slide down their columns. */
-const KEYS = 'abcdefg';
-const getX = (key: string): number => 36 + 22 * KEYS.indexOf(key);
-const TABLES = [
-  { y: 10, keys: 'bdf', tone: 'active' },
-  { y: 40, keys: 'abce', tone: 'active' },
-  { y: 80, keys: 'abcd', tone: 'fresh' },
-  { y: 110, keys: 'ac', tone: 'calm' },
-  { y: 110, keys: 'deg', tone: 'calm' },
+/** The article's running store: compaction makes the disk write six times as much as the service. */
+const COLUMNS = 11;
+/** Columns of the files that a compaction is rewriting. */
+const isCompacted = (column: number): boolean => column >= 5 && column <= 7;
+const LEVELS = [
+  { name: 'L1', y: 68, rows: 1 },
+  { name: 'L2', y: 86, rows: 4 },
 ] as const;
 </script>
 
 <Thumbnail>
-  {#each Object.entries({ L0: 26, L1: 56, new: 96, L2: 126 }) as [name, y] (name)}
-    <text class="soft" x="29" {y} text-anchor="end">{name}</text>
-  {/each}
-  {#each TABLES as { y, keys, tone } (keys)}
-    {const x = $derived(getX(keys[0]!))}
-    <rect class="table" x={x - 2} {y} width={getX(keys.at(-1)!) - x + 20} height="24" rx="4" />
-    {#each keys as key (key)}
-      <Cells x={getX(key)} y={y + 3} labels={[key]} {tone} width={16} height={18} />
+  <text class="soft" x="49" y="24" text-anchor="end">service</text>
+  <Cells x={54} y={10} labels={['1×']} width={23} tone="plain" />
+  <text class="soft" x="49" y="49" text-anchor="end">disk</text>
+  <Cells x={54} y={35} labels={['6×']} width={138} tone="active" />
+  {#each LEVELS as { name, y, rows } (name)}
+    <text class="soft" x="24" y={y + 5 + 5.5 * rows} text-anchor="end">{name}</text>
+    {#each { length: COLUMNS }, column}
+      {const x = $derived(29 + 15 * column)}
+      <g class={{ compacted: isCompacted(column) }}>
+        <rect {x} {y} width="13" height={2 + 11 * rows} rx="3" />
+        <path d="M{x + 6.5} {y + 6.5}v{11 * rows - 10}" />
+      </g>
     {/each}
   {/each}
-  <path class="line failure" d="M{getX('b') - 1} 61l18-18" />
-  {#each 'ac' as key (key)}<Arrow from={[getX(key) + 8, 62]} to={[getX(key) + 8, 82]} />{/each}
-  <Arrow from={[getX('d') + 8, 32]} to={[getX('d') + 8, 82]} />
-  <text x="156" y="96">merge</text>
 </Thumbnail>
 
 <style>
-.table {
+rect {
   fill: var(--card);
-  stroke: var(--edge);
+  stroke: var(--hairline);
+}
+/* Each dash is an entry. */
+path {
+  stroke: var(--calm-line);
+  stroke-dasharray: 0.01 10.99;
+  stroke-linecap: round;
+  stroke-width: 7.5;
+}
+.compacted rect {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
+.compacted path {
+  stroke: var(--active-line);
 }
 </style>

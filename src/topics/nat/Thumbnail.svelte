@@ -1,26 +1,29 @@
 <script lang="ts">
-import Machine from '#drawing/Machine.svelte';
-import Packet from '#drawing/Packet.svelte';
 import Thumbnail from '#drawing/thumbnail/Thumbnail.svelte';
+import Caller from './figures/call/Caller.svelte';
 
-/** Each NAT has a hole with a pipe towards the other. The pipes join, and a probe passes. */
+/** The article's call: a pipe passes through each router's wall, and both phones have a picture. */
+const PHONES = [
+  { x: 5, shows: 'b' },
+  { x: 147, shows: 'a' },
+] as const;
 </script>
 
 <Thumbnail>
-  <path class="well" d="M4 28h48v88H4zM148 28h48v88h-48z" />
-  <text x="52" y="20">NAT</text><text x="148" y="20">NAT</text>
-  <path class="wall" d="M48 26h8v92h-8zM144 26h8v92h-8z" />
-  <g transform="translate(100 24)"><Machine width={20} isHeadOnly /></g>
-  <path class="line dashed" d="M58 64 88 36M142 64 112 36" />
-  <path class="a" d="M52 63h48v22H52z" />
-  <path class="b" d="M100 63h48v22h-48z" />
-  <path class="works" d="M30 74H170" />
-  <circle class="hole a" cx="52" cy="74" r="11" />
-  <circle class="hole b" cx="148" cy="74" r="11" />
-  <g transform="translate(100 73)"><Packet text="" width={28} height={14} /></g>
-  <g transform="translate(21 74)"><Machine width={24}><text y="4">A</text></Machine></g>
-  <g transform="translate(179 74)"><Machine width={24}><text y="4">B</text></Machine></g>
-  <text class="soft" x="100" y="133">the holes line up</text>
+  <path class="wall" d="M60 10h7v104h-7zM133 10h7v104h-7z" />
+  <path class="a" d="M53 48h47v30H53z" />
+  <path class="b" d="M100 48h47v30h-47z" />
+  {#each [64, 92, 120] as x (x)}
+    <path class="packet a" d="M{x} 52h10l5 4.5-5 4.5h-10z" />
+    <path class="packet b" d="M{x + 16} 65h-10l-5 4.5 5 4.5h10z" />
+  {/each}
+  {#each PHONES as { x, shows } (x)}
+    <svg {x} y="20" width="48" height="86" viewBox="-42 -75 84 150">
+      <Caller side={shows} isOutdoors={false} />
+    </svg>
+    <rect class="case" {x} y="20" width="48" height="86" rx="6" />
+  {/each}
+  <text class="soft" x="100" y="132">a call through two NATs</text>
 </Thumbnail>
 
 <style>
@@ -28,20 +31,25 @@ import Thumbnail from '#drawing/thumbnail/Thumbnail.svelte';
   fill: var(--wall);
 }
 .a {
-  fill: var(--blue);
+  fill: var(--a-wash);
   stroke: var(--a);
-  stroke-width: 2;
 }
 .b {
-  fill: var(--pink);
+  fill: var(--b-wash);
   stroke: var(--b);
-  stroke-width: 2;
 }
-.hole {
-  fill: var(--card);
+.packet.a {
+  fill: var(--blue);
 }
-.works {
-  stroke: var(--fresh);
-  stroke-width: 2.5;
+.packet.b {
+  fill: var(--pink);
+}
+svg {
+  overflow: hidden;
+}
+.case {
+  fill: none;
+  stroke: var(--tile-side);
+  stroke-width: 4.5;
 }
 </style>
