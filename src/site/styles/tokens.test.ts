@@ -20,10 +20,9 @@ const tokens = readColours(':root');
 const sheet = new Map([...tokens, ...readColours('.pale-sheet')]);
 // The band has the dark colours in both themes.
 const band = new Map(
-  [...sheet, ...readColours('.control-band:where(:not(.article *))')].map(([name, { dark }]) => [
-    name,
-    { light: dark, dark },
-  ]),
+  [...sheet, ...readColours('.control-band:where(:not(.article *, .home-call *))')].map(
+    ([name, { dark }]) => [name, { light: dark, dark }],
+  ),
 );
 const besideText = new Map([
   ...sheet,

@@ -148,7 +148,7 @@ export function createTables(
   index: number,
   cast: Cast,
   rowCount: number,
-  comparedWith?: { readonly frames: readonly NetFrame[]; readonly frame: NetFrame },
+  comparedWith?: { readonly frames: readonly NetFrame[]; readonly frame: { index: number } },
 ): readonly TableView[] {
   const { net } = frames[index]!.state;
   const focus = findFocus(frames[index]!);

@@ -79,8 +79,9 @@ test('no proposer of the games without level 5’s rule hears two different repo
 
 if (THOROUGH)
   test('as the article says, 14 of 20,000 such games fail, all after two different reports', () => {
-    const games = generateGames('copy-any').take(20_000);
-    const failures = games.filter(({ hasTwoValues }) => hasTwoValues).toArray();
+    const source = generateGames('copy-any');
+    const games = Array.from({ length: 20_000 }, () => source.next().value);
+    const failures = games.filter(({ hasTwoValues }) => hasTwoValues);
     expect(failures.map(hearsDifferentReports)).toEqual(Array(14).fill(true));
   }, 120_000);
 
