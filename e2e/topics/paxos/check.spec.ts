@@ -168,6 +168,7 @@ test('random games catch one flaw, and the checker finds the one that they miss'
   // TLC's counterexample has 17 steps too.
   await figure.expectFrame(17);
   await page.reload();
+  await figure.waitUntilReady();
   await expect(board.locator('[data-ring=conflict]')).toHaveCount(2);
   await figure.expectFrame(17);
 });
