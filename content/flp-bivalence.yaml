@@ -1,6 +1,7 @@
 terms:
   "Vote again until the votes agree": one-third rule, rounds
   "Keep the vote tied": endless run, livelock
+  "A tie on random networks": random delays, slow links
   "The FLP theorem": impossibility of consensus, asynchronous model, fair schedule
   "Valency: which decisions are still reachable": bivalent, univalent
   "Lemma 1: steps of different processes commute": commutativity
@@ -32,6 +33,9 @@ decisions:
   - topic: The square
     system: A process that has counted three votes starts its next round, whose votes can arrive at once.
     ours: It does too, but you deliver the votes of one round before those of the next. Valencies also cover the schedules that mix rounds.
+  - topic: The random networks
+    system: A process sends its next vote as soon as it has counted three, so rounds drift apart, and delays follow no fixed range.
+    ours: The votes of a round leave together, and each delay is drawn uniformly from its link’s range. A seat is sold at the first decision.
   - topic: Bounded delays
     system: Bounds are given in milliseconds, for each link and processor.
     ours: Bounds are counted in steps of the run, and a timeout is longer than every delay.
@@ -164,6 +168,21 @@ lecture:
         - at: crash-ends-tie/three-left
           title: A crash would end the tie. The harm comes from the mere possibility of one.
           notes: Once the crashed process’s votes have run out, the other three count the same three votes, and so they agree. They cannot tell a crash from a late vote, and therefore may not wait for the fourth. The scheduler exploits that rule, and never needs the crash itself.
+    A tie on random networks:
+      title: Random networks
+      slides:
+        - at: random-networks/outcome
+          title: With random delays, luck soon ends the tie.
+          notes: Each column is a booking, and each row a round. The first column follows our schedule. In the others, each round’s votes leave together, and take 10 to 20 ms at random. Open the figure’s controls with W, and ask the class how far you have to drag the diagonals until no seat is sold.
+        - at: slow-diagonals/outcome
+          title: Slower diagonals make that luck rare.
+        - at: late-diagonals/outcome
+          title: Without the overlap, the diagonals always arrive last.
+        - title: Is this protocol just naive?
+          points:
+            - A **timeout** would cure these fixed delays, because every process would count all four votes.
+            - But a vote can be delayed beyond any timeout.
+            - The theorem finds such a schedule for **every** deterministic protocol.
     The FLP theorem:
       title: The theorem
       slides:

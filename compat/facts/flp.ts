@@ -5,6 +5,7 @@ import type { delayProofEngine } from '#topics/flp/engine/lemmas/delay-proof.ts'
 import type { inputChainEngine } from '#topics/flp/engine/lemmas/input-chain.ts';
 import type { TwinRunsState } from '#topics/flp/engine/lemmas/twin-runs.ts';
 import type { voteProofEngine } from '#topics/flp/engine/lemmas/vote-proof.ts';
+import { getSaleBy, type NetworksState } from '#topics/flp/engine/networks/engine.ts';
 import type { RaceState } from '#topics/flp/engine/race/engine.ts';
 import type { FlpState } from '#topics/flp/engine/run/types.ts';
 import type { StateOf } from './projection.ts';
@@ -32,13 +33,17 @@ function lemmaFacts({ facts, step }: LemmaState) {
 
 /** Inputs, decisions, stopped processes and messages in the buffer. */
 export function flpFacts(
-  state: FlpState | CustomState | RaceState | LemmaState | TwinRunsState,
+  state: FlpState | CustomState | NetworksState | RaceState | LemmaState | TwinRunsState,
 ): unknown {
   if ('examined' in state) {
     const { facts: _, ...progress } = state;
     return progress;
   }
   if ('facts' in state) return lemmaFacts(state);
+  if ('bookings' in state) {
+    const { bookings, round } = state;
+    return { round, sales: bookings.map((booking) => getSaleBy(booking, round)) };
+  }
   if ('checkpointsPassed' in state) return { passed: state.checkpointsPassed };
   if ('processes' in state) {
     const { verdict, processes, buffer } = state;

@@ -152,5 +152,28 @@ describeFurtherOutcomes(() => {
     await figure.waitUntilReady();
     await page.getByRole('link', { name: 'Once p0 lacks only one vote' }).click();
     await figure.expectFrame(3);
+
+    await test.step('dragging the diagonals beyond the overlap keeps every tie', async () => {
+      await page.getByRole('heading', { name: 'A tie on random networks' }).evaluate((heading) => {
+        heading.scrollIntoView();
+      });
+      const networks = new FigureView(page, 'networks');
+      await networks.waitUntilReady();
+      const slider = networks.root.getByRole('slider', { name: 'Delay on the diagonals' });
+      // The axis is 22 ms long, and the bar is grabbed near its right end.
+      const { width, height } = (await slider.boundingBox())!;
+      await slider.locator('..').hover({ position: { x: (9 / 22) * width, y: height / 2 } });
+      const { x, y } = (await slider.boundingBox())!;
+      await page.mouse.down();
+      await page.mouse.move(x + (19 / 22) * width, y, { steps: 5 });
+      await page.mouse.up();
+      await expect(slider).toHaveValue('10');
+      await expect(networks.root.locator('.caption')).toHaveAttribute('data-tone', 'bad');
+      await page.keyboard.press('ArrowLeft');
+      await expect(networks.caption).toContainText('1,152');
+      await networks.press('Back');
+      await networks.expectFrame(1151);
+      await expect(networks.root.locator('.branches')).toHaveCount(0);
+    });
   });
 });

@@ -4,6 +4,7 @@ import listing from './listing.ts';
 import { templateScenarios } from './scenarios/custom.ts';
 import { scenarios } from './scenarios/index.ts';
 import { lemmaScenarios } from './scenarios/lemmas.ts';
+import { networkScenarios } from './scenarios/networks.ts';
 import { proofScenarios } from './scenarios/proof.ts';
 import { raceScenario } from './scenarios/race.ts';
 import { voteProofScenarios } from './scenarios/vote-proof.ts';
@@ -13,6 +14,7 @@ export const flp: Topic = {
   ...listing,
   scenarios: [
     ...votingScenarios,
+    ...networkScenarios,
     ...voteProofScenarios,
     ...scenarios,
     ...lemmaScenarios,
