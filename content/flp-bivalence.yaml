@@ -173,7 +173,7 @@ lecture:
       slides:
         - at: random-networks/outcome
           title: With random delays, luck soon ends the tie.
-          notes: Each column is a booking, and each row a round. The first column follows our schedule. In the others, each round’s votes leave together, and take 10 to 20 ms at random. Open the figure’s controls with W, and ask the class how far you have to drag the diagonals until no seat is sold.
+          notes: Each column is a booking, and each row a round. The first column repeats our solution. In the others, each round’s votes leave together, and take 10 to 20 ms at random. Open the figure’s controls with W, and ask the class how far you have to drag the diagonals until no seat is sold.
         - at: slow-diagonals/outcome
           title: Slower diagonals make that luck rare.
         - at: late-diagonals/outcome
@@ -182,7 +182,7 @@ lecture:
           points:
             - A **timeout** would cure these fixed delays, because every process would count all four votes.
             - But a vote can be delayed beyond any timeout.
-            - The theorem finds such a schedule for **every** deterministic protocol.
+            - The theorem finds an endless run for **every** deterministic protocol that neither blocks nor disagrees.
     The FLP theorem:
       title: The theorem
       slides:

@@ -44,17 +44,12 @@ export interface NetworksState {
 }
 
 function runBooking(network: Network): Booking {
-  if (isEndless(network.diagonalMs)) {
-    const rounds = [];
-    for (const { votes } of playRounds(network)) if (rounds.push(votes) === KEPT_ROUNDS) break;
-    return { rounds, ties: null, sale: null };
-  }
-  const all = [...playRounds(network)];
-  return {
-    rounds: all.slice(0, KEPT_ROUNDS).map(({ votes }) => votes),
-    ties: all.filter(({ votes }) => isTie(votes)).length,
-    sale: { round: all.length, value: all.at(-1)!.decision! },
-  };
+  const all = playRounds(network, isEndless(network.diagonalMs) ? KEPT_ROUNDS : Infinity);
+  const rounds = all.slice(0, KEPT_ROUNDS).map(({ votes }) => votes);
+  const value = all.at(-1)!.decision;
+  if (value === null) return { rounds, ties: null, sale: null };
+  const ties = all.filter(({ votes }) => isTie(votes)).length;
+  return { rounds, ties, sale: { round: all.length, value } };
 }
 
 /** The booking under the article's schedule, in which the diagonal votes always arrive last. */

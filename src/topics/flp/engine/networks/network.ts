@@ -50,15 +50,17 @@ function findSlowestSender(network: Network, round: number, to: number): number 
   return slowest.from;
 }
 
-/** Yields the rounds from a tie up to the first decision, which an endless network never reaches. */
-export function* playRounds(network: Network): Generator<Round, void> {
+/** Lists the rounds from a tie up to the first decision, or up to the limit. */
+export function playRounds(network: Network, limit: number): readonly Round[] {
+  const rounds: Round[] = [];
   let votes = TIE;
-  for (let round = 1; ; round += 1) {
+  for (let round = 1; round <= limit; round += 1) {
     const total = votes.reduce<number>((sum, vote) => sum + vote, 0);
     const countedOnes = votes.map((_, to) => total - votes[findSlowestSender(network, round, to)]!);
     const decision = countedOnes.includes(3) ? 1 : countedOnes.includes(0) ? 0 : null;
-    yield { votes, decision };
-    if (decision !== null) return;
+    rounds.push({ votes, decision });
+    if (decision !== null) break;
     votes = countedOnes.map((ones) => (ones >= 2 ? 1 : 0));
   }
+  return rounds;
 }

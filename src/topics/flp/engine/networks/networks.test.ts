@@ -74,7 +74,7 @@ describe.each(SETTINGS)('with diagonals that are %s ms slower', (diagonalMs) => 
     for (const [i, booking] of listStates(diagonalMs)[0]!.bookings.entries()) {
       const network = { seed: i + 1, diagonalMs };
       const rounds = runProtocol(network, limit);
-      expect(playRounds(network).take(limit).toArray()).toEqual(rounds);
+      expect(playRounds(network, limit)).toEqual(rounds);
       const ties = rounds.filter(({ votes }) => isTie(votes)).length;
       expect(booking).toEqual({
         rounds: rounds.slice(0, KEPT_ROUNDS).map(({ votes }) => votes),
@@ -128,7 +128,7 @@ test('a vote takes 10 to 20 ms, and longer only between p0 and p3 and between p1
 test('equal links tie again as often as a random choice of the late votes, 33 times in 81', () => {
   const seeds = [...Array(20_000).keys()];
   const tied = seeds.filter((seed) => {
-    const [, second] = playRounds({ seed, diagonalMs: 0 });
+    const [, second] = playRounds({ seed, diagonalMs: 0 }, 2);
     return isTie(second!.votes);
   });
   expect(tied.length / seeds.length).toBeCloseTo(33 / 81, 2);

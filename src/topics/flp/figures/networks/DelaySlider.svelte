@@ -84,7 +84,6 @@ function moveBar(event: SliderEvent): void {
 .slider {
   cursor: grab;
   touch-action: pan-y;
-  user-select: none;
 }
 .dragging {
   cursor: grabbing;
