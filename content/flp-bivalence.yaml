@@ -175,14 +175,19 @@ lecture:
           title: With random delays, luck soon ends the tie.
           notes: Each column is a booking, and each row a round. The first column repeats our solution. In the others, each round’s votes leave together, and take 10 to 20 ms at random. Open the figure’s controls with W, and ask the class how far you have to drag the diagonals until no seat is sold.
         - at: slow-diagonals/outcome
+          from: outcome
           title: Slower diagonals make that luck rare.
+          notes: A tie can end only in a round in which a diagonal vote overtakes one along a side. That takes the overlap of the two ranges. The smaller it is, the longer a tie lasts.
         - at: late-diagonals/outcome
+          from: outcome
           title: Without the overlap, the diagonals always arrive last.
+          notes: Every network now follows our solution, without an adversary. This relies on the assumption that each round’s votes leave together.
         - title: Is this protocol just naive?
           points:
-            - A **timeout** would cure these fixed delays, because every process would count all four votes.
+            - A **timeout** would cure these fixed delays, because the processes would count the same four votes.
             - But a vote can be delayed beyond any timeout.
             - The theorem finds an endless run for **every** deterministic protocol that neither blocks nor disagrees.
+          notes: Ask the class for a repair first. A timeout works here only because these delays have a known limit. The theorem’s network has none, and may answer each protocol with another schedule.
     The FLP theorem:
       title: The theorem
       slides:
