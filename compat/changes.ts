@@ -59,6 +59,12 @@ const CHANGES: readonly Change[] = [
     until: 'd334b5a',
     links: { 'nat/same-carrier-mapped': 3 },
   },
+  {
+    kind: 'corrected',
+    reason:
+      'Typed SQL stops at a statement that its database rejects. On MySQL, MariaDB and SQLite it goes on after a duplicate key. No stored entry has such SQL.',
+    until: 'f239528bf',
+  },
 ];
 
 /** Lists what has changed since a release in one kind of entry, oldest first. */

@@ -8,6 +8,14 @@ export interface ScenarioSettings<Config, State, Action, Event> {
   /** Schema of custom configurations; absent if readers cannot make any. */
   readonly configSchema?: GenericSchema<unknown, Config>;
   readonly configInputs?: ConfigInputs<Config>;
+  /**
+   * Tests whether a corrected result has made a stored action impossible. The run then opens without
+   * it and the later ones, so that the reader keeps their configuration. `action` is not validated.
+   */
+  isObsolete?(
+    deviation: { readonly at: number; readonly action: unknown },
+    frames: readonly Frame<State, Action, Event>[],
+  ): boolean;
   /** Title, summary and optional phases for a custom configuration; `null` keeps the scenario's own. */
   describeConfig?(config: Config): Pick<AnyScenario, 'title' | 'summary' | 'phases'> | null;
   /**

@@ -294,6 +294,7 @@ export function* openRunSliced(
     const maxFrames = Math.min(scenario.maxFrames, end + 1);
     opened = { ...opened, scenario: { ...scenario, maxFrames } };
     const branch = getBranch(opened, parent);
+    if (scenario.isObsolete?.(deviation, branch.frames)) break;
     const length = branch.frames.length;
     if (at >= length) {
       throw new IllegalAction(

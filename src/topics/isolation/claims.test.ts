@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import { createDraw } from '#core/random.ts';
 import { checkClaims } from '#core/testing/check-claims.ts';
 import type { Chooser, RandomRun } from '#core/testing/random-runs.ts';
@@ -20,13 +21,15 @@ import {
   generateTransaction,
   runOnSqlite,
   type TestTable,
+  toInnodb,
 } from './testing/typed-sql.ts';
 
 type Frame = Omit<AnyFrame, 'state'> & { readonly state: SimulatorState };
 type Run = RandomRun<Frame, SimulatorConfig>;
 
 const RUNS = 800;
-const preset = presetScenarios.find(({ id }) => id === 'read-skew')!;
+/** The editor's configurations have their refusals, which the schema of a link leaves out. */
+const preset = { ...presetScenarios.find(({ id }) => id === 'read-skew')!, configSchema: v.any() };
 const ACCOUNTS: TestTable = {
   name: 'accounts',
   key: 'name',
@@ -52,11 +55,11 @@ async function typePrograms(count: number): Promise<readonly SimulatorConfig[]> 
       generateTransaction(table, !unsupported.includes('row locks'), chooser),
     );
     const settings = { system, level: chooser.pick(levels).id, again: draw(3) === 0 };
-    const parsed = await parseEditedSql(texts, {
+    const parsed = await parseEditedSql(/^m/.test(system) ? texts.map(toInnodb) : texts, {
       ...(draw(2) ? edited : preset.config),
       ...settings,
     });
-    if ('message' in parsed && parsed.message.includes('meets NULL')) continue;
+    if ('message' in parsed && /meets NULL|error 1093/.test(parsed.message)) continue;
     if ('message' in parsed) throw new Error(`${parsed.message}\n${texts.join('\n')}`);
     if (table === ACCOUNTS) edited = parsed;
     typed.set(JSON.stringify(parsed.own), { table, texts });
@@ -72,7 +75,8 @@ function listResults(database: State, txn: number): readonly string[] {
   for (const event of listSteps(database).flatMap(({ events }) => events)) {
     if (event.kind !== 'answered' || event.txn !== txn) continue;
     const rows = (event.answers[0] ?? '').replace(/^none$/, '').split('|');
-    results[event.line] = event.held ? formatRows(rows.map((row) => [row])) : 'skipped';
+    if (event.isDuplicate) results[event.line] = 'duplicate';
+    else results[event.line] = event.held ? formatRows(rows.map((row) => [row])) : 'skipped';
   }
   return results;
 }
@@ -83,7 +87,11 @@ function listMatchingOrders({ database }: SimulatorState, { config, frames }: Ru
   const listRows = (state: State) => listCommittedRows(state).map(({ value }) => value);
   const start = table === ACCOUNTS ? PRESET_ROWS : listRows(frames[0]!.state.database);
   const rows = formatRows(listRows(database).map((row) => [row[table.key], row[table.column]]));
-  const committed = [0, 1].filter((txn) => database.txns[txn]!.status === 'committed');
+  const committed = [0, 1].filter((txn) => {
+    const { status, writeCount } = database.txns[txn]!;
+    const hasFailed = writeCount === 0 && listResults(database, txn).includes('duplicate');
+    return status === 'committed' && !hasFailed;
+  });
   return listPermutations(committed)
     .filter((order) => {
       const results = order.map((txn) => listResults(database, txn));
@@ -91,6 +99,7 @@ function listMatchingOrders({ database }: SimulatorState, { config, frames }: Ru
         table,
         start,
         order.map((txn) => texts[txn]!),
+        /^(?:postgresql|duckdb)/.test(database.system),
       );
       return JSON.stringify(serial) === JSON.stringify({ results, rows });
     })

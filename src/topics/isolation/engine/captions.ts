@@ -15,6 +15,7 @@ import {
   INITIAL_WRITER,
   type IsolationEvent,
   type LineId,
+  type Refusal,
   type RowId,
   type RowImage,
   type State,
@@ -41,6 +42,9 @@ export function nameStatement(state: State, { txn, line }: LineId): string {
   const ordinal = alike.length > 1 ? `${rank + 1}${['st', 'nd', 'rd'][rank] ?? 'th'} ` : '';
   return `${getTxnName(txn)}’s ${ordinal}${keywords[line]}`;
 }
+
+export const describeStop = (state: State, stop: Refusal): string =>
+  `The run stops at ${nameStatement(state, stop)}. ${stop.reason}`;
 
 /** Continues “PostgreSQL aborts T2” with the statements of a dangerous structure, if it has one. */
 function explainDangerousStructure(state: State, txn: number): string | null {
@@ -180,8 +184,16 @@ function describeTxnEvents(state: State, events: readonly IsolationEvent[]): str
   const has = (kind: IsolationEvent['kind']) => events.some((event) => event.kind === kind);
   const last = events.findLast(({ kind }) => kind !== 'sent')!;
   if (last.kind === 'waits') return describeWait(txn, last.behind);
+  if (last.kind === 'stopped') return describeStop(state, state.stop!);
+  const { title, statementErrors } = findSystem(state.system)!;
+  const [database] = title.split(' ');
+  const describeError = (line: number, why: AbortReason) =>
+    `${database} rejects ${nameStatement(state, { txn, line })} ${ABORT_EXPLANATIONS[why]}.`;
+  if (last.kind === 'answered' && last.isDuplicate)
+    return `${describeError(last.line, 'duplicate')} The transaction stays open.`;
   if (last.kind === 'aborted') {
-    const [database] = findSystem(state.system)!.title.split(' ');
+    if (statementErrors?.includes(last.why))
+      return `${describeError(state.txns[txn]!.line, last.why)} The application rolls back.`;
     const cause = last.why === 'pattern' ? explainDangerousStructure(state, txn) : null;
     return `${database} aborts ${subject} ${cause ?? ABORT_EXPLANATIONS[last.why]}.`;
   }

@@ -20,6 +20,7 @@ export const isolationEngine = defineEngine<Config, State, Action, IsolationEven
   refusalReason(state, { txn }) {
     const { status, line } = state.txns[txn] ?? {};
     if (status === undefined) return `There are only ${state.txns.length} sessions.`;
+    if (state.stop) return state.stop.reason;
     if (status === 'waiting')
       return describeWait(txn, listBlockers(state, findPendingLock(state, txn)!));
     if (status !== 'open') return `${getTxnName(txn)} has already ended.`;

@@ -15,7 +15,7 @@ import {
 } from './state.ts';
 import type { InitialRow, Select, Statement } from './statements.ts';
 import type { Interruption } from './systems/concurrency-control.ts';
-import { getLevelRules } from './systems/levels.ts';
+import { findSystem, getLevelRules } from './systems/levels.ts';
 import { getConcurrencyControl } from './systems/registry.ts';
 
 const createLineExecution = (): LineExecution => ({
@@ -76,8 +76,10 @@ export function sendLine(draft: StateDraft, txnId: number): void {
   const txn = draft.txns[txnId]!;
   draft.events.push({ kind: 'sent', txn: txnId, line: txn.line });
   txn.execution = createLineExecution();
-  runUntilBlocked(draft, txnId);
-  for (;;) {
+  const refusal = draft.refusals?.find((each) => each.txn === txnId && each.line === txn.line);
+  if (refusal) stopRun(draft, txnId, refusal.reason);
+  else runUntilBlocked(draft, txnId);
+  while (!draft.stop) {
     const grantable = draft.locks.filter(
       (lock) => !lock.granted && listBlockers(draft, lock).length === 0,
     );
@@ -93,6 +95,15 @@ export function sendLine(draft: StateDraft, txnId: number): void {
       if (draft.txns[next]!.status === 'open') runUntilBlocked(draft, next);
   }
 }
+
+function stopRun(draft: StateDraft, txn: number, reason: string): void {
+  draft.stop = { txn, line: draft.txns[txn]!.line, reason };
+  draft.events.push({ kind: 'stopped', txn });
+}
+
+/** Whether the client goes on after an error: it sends typed SQL, and its transaction is intact. */
+const survives = ({ refusals, system }: StateDraft, error: AbortReason): boolean =>
+  Boolean(refusals && findSystem(system)!.statementErrors?.includes(error));
 
 /** Aborts a victim if the transaction is in a wait-for cycle. Returns whether it was. */
 function resolveDeadlock(draft: StateDraft, txnId: number): boolean {
@@ -119,7 +130,9 @@ function runUntilBlocked(draft: StateDraft, txnId: number): void {
   for (;;) {
     const interruption = finishLine(draft, txnId);
     if (interruption !== 'waits') {
-      if (interruption) abortTransaction(draft, txnId, interruption);
+      if (interruption === 'locked' && survives(draft, interruption))
+        stopRun(draft, txnId, 'NOWAIT fails only this statement. What follows is not simulated.');
+      else if (interruption) abortTransaction(draft, txnId, interruption);
       return;
     }
     while (resolveDeadlock(draft, txnId)) if (isFinished(txn)) return;
@@ -146,13 +159,15 @@ function finishLine(draft: StateDraft, txnId: number): Interruption | null {
   const txn = draft.txns[txnId]!;
   const execution = txn.execution!;
   const line = draft.program[txnId]![txn.line]!;
+  let isDuplicate = false;
   while (
     execution.statementIndex < line.length &&
     txn.commitTime === null &&
     txn.status === 'open'
   ) {
     const interruption = executeStatement(draft, txnId, line[execution.statementIndex]!);
-    if (interruption) return interruption;
+    isDuplicate = interruption === 'duplicate' && survives(draft, interruption);
+    if (interruption && !isDuplicate) return interruption;
     const snapshot = line[execution.statementIndex + 1]?.isJoined ? execution.snapshot : null;
     Object.assign(execution, STATEMENT_RESET, {
       resultRows: [],
@@ -167,6 +182,7 @@ function finishLine(draft: StateDraft, txnId: number): Interruption | null {
     line: txn.line,
     answers: results,
     held: guardsPassed,
+    ...(isDuplicate && { isDuplicate }),
   });
   txn.line += 1;
   txn.execution = null;

@@ -56,6 +56,8 @@ export interface Scope {
   readonly isClient: boolean;
   /** Whether strings are compared case-insensitively. */
   readonly ignoresCase: boolean;
+  /** As in `SystemInfo`. */
+  readonly propagatesNull?: boolean | undefined;
   /** Input of aggregates. */
   readonly rows?: readonly WeightedRow[];
 }
@@ -71,11 +73,11 @@ type SqlFunction = (values: readonly Value[], scope: Scope) => Value;
 
 const createExtremum =
   (isBetter: (order: number) => boolean): SqlFunction =>
-  (values) =>
+  (values, { ignoresCase, propagatesNull }) =>
     values.reduce((found, each) => {
-      if (found === null || each === null) return found ?? each;
-      return isBetter(compareValues(each, found) ?? 0) ? each : found;
-    }, null);
+      if (found === null || each === null) return propagatesNull ? null : (found ?? each);
+      return isBetter(compareValues(each, found, ignoresCase) ?? 0) ? each : found;
+    }, values[0] ?? null);
 
 const liftNumeric =
   (round: (value: number) => number): SqlFunction =>
@@ -99,8 +101,9 @@ const FUNCTIONS = {
   floor: liftNumeric(Math.floor),
   ceil: liftNumeric(Math.ceil),
   round([value, places]) {
-    const unit = 10 ** Number(places ?? 0);
-    return value === null ? null : Math.round(Number(value) * unit) / unit;
+    // Databases round halves away from zero.
+    const unit = (Number(value) < 0 ? -1 : 1) * 10 ** Number(places ?? 0);
+    return value === null ? null : Math.round(Number(value) * unit) / unit + 0;
   },
   lower: ([value]) => (value === null ? null : String(value).toLowerCase()),
   upper: ([value]) => (value === null ? null : String(value).toUpperCase()),

@@ -72,6 +72,7 @@ export const createRowScope = (draft: StateDraft, txnId: number, bindings: Cells
   variables: draft.txns[txnId]!.variables,
   isClient: false,
   ignoresCase: findSystem(draft.system)?.ignoresCase ?? false,
+  propagatesNull: findSystem(draft.system)?.propagatesNull,
 });
 
 /** Pads numbers, so that string order is numeric order. */
@@ -205,7 +206,12 @@ function listScanKeys(
       : evaluate(expression, { ...scope, bindings: names });
   const compareRows = (a: (typeof rows)[number], b: (typeof rows)[number]): number => {
     for (const { by: expression, isDown } of query.order) {
-      const order = compareValues(getSortValue(expression, a), getSortValue(expression, b)) ?? 0;
+      const order =
+        compareValues(
+          getSortValue(expression, a),
+          getSortValue(expression, b),
+          scope.ignoresCase,
+        ) ?? 0;
       if (order !== 0) return isDown ? -order : order;
     }
     return 0;
@@ -299,7 +305,13 @@ function processRow(
   if (!found) return null;
   const interruption = control.beforeUpdate?.(draft, txnId, row, query) ?? null;
   if (interruption) return interruption;
-  const next = { ...value, ...evaluateCells(query.sets, createRowScope(draft, txnId, value)) };
+  const next = { ...value };
+  const scope = createRowScope(
+    draft,
+    txnId,
+    findSystem(draft.system)?.assignsInOrder ? next : value,
+  );
+  for (const [name, to] of Object.entries(query.sets)) next[name] = evaluate(to, scope);
   execution.affectedRows += 1;
   if (query.how === 'update' && control.skipsNoOpUpdates && isEqual(value, next)) return null;
   writeVersion(draft, txnId, { table, key }, query.how === 'delete' ? null : next, row);

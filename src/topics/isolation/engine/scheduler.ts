@@ -12,6 +12,7 @@ import {
   type IsolationEvent,
   isFinished,
   listCommittedRows,
+  type Refusal,
   type State,
 } from './state.ts';
 import type { Script } from './statements.ts';
@@ -39,17 +40,23 @@ export interface Config {
   readonly rule?: string;
   /** ID of the case whose wording (`display/wording.ts`) the captions use. */
   readonly story?: string;
+  /**
+   * Present for typed SQL: the lines at which a run stops. Its client also sends the lines after a
+   * duplicate key, whereas any other client rolls back after an error.
+   */
+  readonly refusals?: readonly Refusal[];
 }
 
 /** Throws `ParseError` if a line is malformed or the system does not support it. */
 export function createInitialState(config: Config): State {
-  const { txns, system, level, levels, rule, story } = config;
+  const { txns, system, level, levels, rule, story, refusals } = config;
   if (rule && !config.script) parseRule(rule);
   const { tables, rows, program } = config.script ?? compileScript(config);
   if (config.script) assertLocksSupported(config.script, system);
   return {
     tables,
     program,
+    ...(refusals && { refusals }),
     rows: createInitialRows(rows),
     nextId: rows.length,
     system,
@@ -119,8 +126,8 @@ export function stepTransaction(state: State, txn: number): Step<State, Isolatio
 }
 
 /** Whether the transaction is neither blocked nor finished, and has a line left. */
-export const canSend = ({ txns, lines }: State, txn: number): boolean =>
-  txns[txn]!.status === 'open' && txns[txn]!.line < lines[txn]!.length;
+export const canSend = ({ txns, lines, stop }: State, txn: number): boolean =>
+  !stop && txns[txn]!.status === 'open' && txns[txn]!.line < lines[txn]!.length;
 
 /** Trace token of each abort reason. PostgreSQL reports two reasons with the same error. */
 const ERROR_TOKENS: Readonly<Record<AbortReason, string>> = {
@@ -136,7 +143,7 @@ const ERROR_TOKENS: Readonly<Record<AbortReason, string>> = {
 
 /**
  * Converts one step's events to tokens: `1=50` (result), `2~` (wait), `1-` (false guard),
- * `2!deadlock` (abort). A deadlock victim comes first, then the line just sent, then the resumed
+ * `2!deadlock` (abort), `2*` (duplicate key without an abort), `2?` (stop). A deadlock victim comes first, then the line just sent, then the resumed
  * lines, longest wait first.
  */
 export function toTraceTokens(events: readonly IsolationEvent[]): readonly string[] {
@@ -162,14 +169,18 @@ function toTraceToken(event: IsolationEvent): string | null {
   const txnNumber = event.txn + 1;
   if (event.kind === 'waits') return `${txnNumber}~`;
   if (event.kind === 'aborted') return `${txnNumber}!${ERROR_TOKENS[event.why]}`;
+  if (event.kind === 'stopped') return `${txnNumber}?`;
   if (event.kind !== 'answered') return null;
+  if (event.isDuplicate) return `${txnNumber}*`;
   const answers = event.answers.length > 0 ? `=${event.answers.join(',')}` : '';
   return `${txnNumber}${answers}${event.held ? '' : '-'}`;
 }
 
-/** Whether a token is an abort, or a wait. A query's result can contain the same signs. */
+/** Tests of a token's kind. A query's result can contain the same signs. */
 export const isAbortToken = (token: string): boolean => token[1] === '!';
 export const isWaitToken = (token: string): boolean => token[1] === '~';
+export const isDuplicateToken = (token: string): boolean => token[1] === '*';
+export const isStopToken = (token: string): boolean => token[1] === '?';
 
 /** Progress of one interleaving. */
 export interface Execution {

@@ -13,7 +13,8 @@ const formatOrder = (order: readonly number[]): string => order.map((txn) => txn
 /**
  * Serial orders, such as `21`, with the same final rows and reads. If there is none: `state` if the
  * rows match no serial order, `reads` if only the reads do not. With a user-defined invariant,
- * `state` means that it is violated, and nothing else counts as an anomaly.
+ * `state` means that it is violated, and nothing else counts as an anomaly. A run that has stopped
+ * has neither a serial order nor an anomaly.
  */
 export type SerialMatch = readonly string[] | 'state' | 'reads';
 
@@ -58,8 +59,11 @@ export function createOutcomeChecker(config: Config): OutcomeChecker {
     return result;
   };
   return ({ state, sendOrder, trace }, order) => {
-    const committedTxns = state.txns.flatMap(({ commitTime }, txn) =>
-      commitTime === null ? [] : [txn],
+    if (state.stop)
+      return { order, sent: sendOrder, trace, left: formatFinalRows(state), verdict: [] };
+    // A transaction that has got an error and has written nothing is as good as aborted.
+    const committedTxns = state.txns.flatMap(({ commitTime, writeCount }, txn) =>
+      commitTime === null || (writeCount === 0 && trace.includes(`${txn + 1}*`)) ? [] : [txn],
     );
     const [left, reads] = [formatFinalRows(state), formatReads(trace, committedTxns)];
     const end = formatEffects({ state, trace }, committedTxns);
@@ -122,11 +126,13 @@ const formatGuardResults = (trace: readonly string[], txns: readonly number[]): 
     })
     .join(' ');
 
-/** Formats the query results of each transaction since its last retry. */
+/** Formats the query results and duplicate keys of each transaction since its last retry. */
 function formatReads(trace: readonly string[], txns: readonly number[]): string {
   const reads = [...txns].sort().flatMap((txn) => {
     const lastAbort = trace.findLastIndex((token) => token.startsWith(`${txn + 1}!`));
-    return trace.slice(lastAbort + 1).filter((token) => token.startsWith(`${txn + 1}=`));
+    return trace
+      .slice(lastAbort + 1)
+      .filter((token) => token.startsWith(`${txn + 1}=`) || token === `${txn + 1}*`);
   });
   // A trailing `-` marks a failed guard; any other belongs to a value.
   return reads.map((token) => token.replace(/-$/, '')).join(' ');

@@ -20,6 +20,11 @@ export interface LineId {
   readonly line: number;
 }
 
+/** Line of typed SQL that the database rejects or the engine cannot follow, with the sentence why. */
+export interface Refusal extends LineId {
+  readonly reason: string;
+}
+
 /** Transactions of two consecutive rw-conflicts. The first and the last may be the same. */
 export type DangerousStructure = readonly [reader: number, pivot: number, writer: number];
 
@@ -152,6 +157,10 @@ export interface StateDraft {
   sendOrder: number[];
   /** Statements by transaction and line. */
   program: readonly (readonly (readonly Statement[])[])[];
+  /** As in `Config`. */
+  refusals?: readonly Refusal[] | undefined;
+  /** Line at which the run has stopped without a result. No transaction goes on after it. */
+  stop?: Refusal | undefined;
   tables: readonly Table[];
   rows: Row[];
   txns: Transaction[];
@@ -204,7 +213,10 @@ export type IsolationEvent =
       readonly line: number;
       readonly answers: readonly string[];
       readonly held: boolean;
+      /** Present if the statement has failed on a duplicate key, while its transaction goes on. */
+      readonly isDuplicate?: true;
     }
+  | { readonly kind: 'stopped'; readonly txn: number }
   | {
       readonly kind: 'aborted';
       readonly txn: number;

@@ -22,6 +22,7 @@ export function rewind(state: State): State {
     rows,
     nextId: rows.length,
     sendOrder: [],
+    ...(state.stop && { stop: undefined }),
     txns: state.txns.map(createTransaction),
     locks: [],
     siReadLocks: [],

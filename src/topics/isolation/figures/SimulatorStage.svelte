@@ -3,11 +3,12 @@ import Button from '#drawing/controls/Button.svelte';
 import Menu from '#drawing/controls/Menu.svelte';
 import Toggle from '#drawing/controls/Toggle.svelte';
 import { Draft } from '#paste/draft.svelte.ts';
+import { retryLoad } from '#player/retry-load.ts';
 import { getStage } from '#player/stage-context.ts';
 import { getLevelTitle } from '../engine/display/level-names.ts';
 import type { Exploration } from '../engine/exploration/setup.ts';
 import type { simulatorEngine } from '../engine/simulator/engine.ts';
-import { analyzeSetup, type Setup } from '../engine/simulator/setup.ts';
+import { addRefusals, analyzeSetup, type Setup, toTypedConfig } from '../engine/simulator/setup.ts';
 import { findSystem } from '../engine/systems/levels.ts';
 import { changeSettings, replayOrder } from './commands.ts';
 import DatabaseMenu from './panel/DatabaseMenu.svelte';
@@ -18,7 +19,6 @@ import { measureGrid } from './picture/layout.ts';
 import TileButtons from './picture/TileButtons.svelte';
 import Tiles from './picture/Tiles.svelte';
 import SimulatorPicture from './SimulatorPicture.svelte';
-import SqlEditor from './SqlEditor.svelte';
 
 /** Sessions, row versions and all interleavings, with every setting and the SQL editor. */
 const stage = getStage<typeof simulatorEngine>();
@@ -39,7 +39,13 @@ function closeEditor(): void {
 
 const change = (patch: Partial<Setup>) => controller && changeSettings(controller, setup, patch);
 const useSql = (exploration: Exploration) =>
-  controller?.configure?.(exploration, { startsNewRun: true });
+  controller?.configure?.(toTypedConfig(exploration), { startsNewRun: true });
+
+// A history entry of 0.6.0 or before has no refusals.
+$effect(() => {
+  if (controller && setup.own?.script && !setup.own.refusals)
+    void retryLoad(() => addRefusals(setup)).then((config) => controller.configure?.(config));
+});
 
 function applyFix(fix: Setup['fix']): void {
   const { fix: _, ...unfixed } = setup;
@@ -75,7 +81,9 @@ function applyFix(fix: Setup['fix']): void {
   </SimulatorPicture>
 </div>
 {#if isEditing}
-  <SqlEditor current={stage.frame.state} onapply={useSql} {draft} onclose={closeEditor} />
+  {#await retryLoad(() => import('./SqlEditor.svelte')) then { default: SqlEditor }}
+    <SqlEditor current={stage.frame.state} onapply={useSql} {draft} onclose={closeEditor} />
+  {/await}
 {/if}
 
 {#snippet settings()}

@@ -7,7 +7,7 @@ import { createInitialState } from '../engine/scheduler.ts';
 import type { SimulatorState } from '../engine/simulator/engine.ts';
 import { analyzeSetup, FIX_IDS, getSetupError, type Setup } from '../engine/simulator/setup.ts';
 import { listSteps } from '../engine/steps.ts';
-import { SYSTEMS } from '../engine/systems/levels.ts';
+import { findSystem, SYSTEMS } from '../engine/systems/levels.ts';
 import { presetScenarios } from '../scenarios/presets.ts';
 import { getEditableSql, parseEditedSql } from './edited-sql.ts';
 import { createSessionsView } from './picture/sessions-view.ts';
@@ -43,7 +43,9 @@ test.each(setups)('the SQL of $id with the fix $fix behaves like the preset', as
   const isExact = base.id !== 'booking' || base.fix !== 'for-update';
   for (const settings of THOROUGH && isExact ? levels : [{}]) {
     const setup = { ...base, ...settings };
-    if (getSetupError(setup)) continue;
+    // The preset's application rolls back after a duplicate key, whereas typed SQL goes on.
+    const goesOn = base.fix === 'constraint' && findSystem(setup.system)!.statementErrors;
+    if (getSetupError(setup) || goesOn) continue;
     const database = createInitialState(analyzeSetup(setup).config);
     const edited = await edit(getEditableSql({ setup, database }), setup);
     expect(listBehaviours(edited), JSON.stringify(settings)).toEqual(listBehaviours(setup));
@@ -157,7 +159,7 @@ test.each([
   expect(rewrites.map((each) => each.title)).toContain(title);
   for (const { exploration } of rewrites) {
     const retyped = await edit(exploration.own!.texts, exploration);
-    expect(analyzeSetup(retyped).tally.nearest).toBeNull();
+    expect(analyzeSetup(retyped).tally!.nearest).toBeNull();
   }
 });
 

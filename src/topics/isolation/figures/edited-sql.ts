@@ -15,6 +15,10 @@ import type { Setup } from '../engine/simulator/setup.ts';
 import { type InputError, locateError } from './parse-input.ts';
 import { listWrappedSql } from './picture/sessions-view.ts';
 
+/** Declares a unique key in the one form that all the databases accept. */
+export const formatUniqueIndex = (table: string, columns: string): string =>
+  `CREATE UNIQUE INDEX ${table}_key ON ${table} (${columns});`;
+
 /** Returns the texts with which the editor opens. A fix's unique key is declared in the first. */
 export function getEditableSql({
   setup,
@@ -26,7 +30,7 @@ export function getEditableSql({
   const hasKey = queries.flatMap(listNamedKeys).some(isUniqueKey);
   return database.txns.map((_, txn) =>
     [
-      ...(hasKey && txn === 0 ? [`ALTER TABLE ${table} ADD UNIQUE (${valueColumn});`] : []),
+      ...(hasKey && txn === 0 ? [formatUniqueIndex(table, valueColumn)] : []),
       'BEGIN;',
       ...listWrappedSql(database, txn).flat(),
     ].join('\n'),
@@ -55,7 +59,10 @@ export async function parseEditedSql(
     return locateError(`A session’s SQL can have at most ${MAX_TEXT_CHARS} characters.`, texts);
   try {
     const exploration = await compile(texts, current);
-    if (v.is(explorationSchema, exploration as unknown)) return exploration;
+    if (v.is(explorationSchema, exploration as unknown)) {
+      const { checkTypedSql } = await import('../paste/sql/typed/refusals.ts');
+      return { ...exploration, own: checkTypedSql(exploration.own!, exploration.system) };
+    }
     const reason = getValidationError(exploration) ?? 'This SQL is too large to store in a link.';
     return locateError(reason, texts);
   } catch (error) {

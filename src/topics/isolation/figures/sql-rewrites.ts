@@ -6,7 +6,7 @@ import { analyzeSetup } from '../engine/simulator/setup.ts';
 import { findSqlFixes, type SqlFix } from '../paste/sql/fixes/find-fixes.ts';
 import { formatGuard } from '../paste/sql/format.ts';
 import { withLevel } from '../paste/sql/set-level.ts';
-import { parseEditedSql } from './edited-sql.ts';
+import { formatUniqueIndex, parseEditedSql } from './edited-sql.ts';
 
 export interface SqlRewrite {
   readonly title: string;
@@ -14,6 +14,11 @@ export interface SqlRewrite {
 }
 
 const DECLARATION = /^\s*(?:alter table|create unique index)\b[^;]*;/gim;
+
+const toPortableKey = (sql: string): string =>
+  sql.replace(/^alter table (\S+) add unique \((.*)\);$/, (_, table, columns) =>
+    formatUniqueIndex(table, columns),
+  );
 
 /** Formats a fix for the editors, with the declarations and levels of the SQL that it replaces. */
 function formatFix({ config, setupSql }: SqlFix, { own, system, second }: Exploration): string[] {
@@ -27,7 +32,7 @@ function formatFix({ config, setupSql }: SqlFix, { own, system, second }: Explor
     const body = ['BEGIN;', ...statements].join('\n');
     return [
       ...(own!.texts[txn]!.match(DECLARATION) ?? []),
-      ...(setupSql && txn === 0 ? [`${setupSql};`] : []),
+      ...(setupSql && txn === 0 ? [toPortableKey(`${setupSql};`)] : []),
       second && txn === 1 ? withLevel(body, system, second) : body,
     ].join('\n');
   });

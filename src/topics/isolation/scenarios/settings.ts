@@ -1,8 +1,15 @@
 import type { ScenarioOf } from '#core/engine.ts';
 import { getLevelTitle } from '../engine/display/level-names.ts';
+import { explorationSchema } from '../engine/exploration/setup.ts';
 import { findSimilarOrder } from '../engine/interleavings.ts';
-import type { SimulatorState, simulatorEngine } from '../engine/simulator/engine.ts';
-import { analyzeSetup, describeSql, setupSchema } from '../engine/simulator/setup.ts';
+import { canRun, type SimulatorState, type simulatorEngine } from '../engine/simulator/engine.ts';
+import {
+  addRefusals,
+  analyzeSetup,
+  describeSql,
+  setupSchema,
+  toTypedConfig,
+} from '../engine/simulator/setup.ts';
 import { isFinished } from '../engine/state.ts';
 import { findSystem } from '../engine/systems/levels.ts';
 
@@ -17,6 +24,15 @@ export const defineSettings = (
   comparesLevels: boolean,
 ): Partial<ScenarioOf<typeof simulatorEngine>> => ({
   configSchema: setupSchema,
+  configInputs: { schema: explorationSchema, compute: addRefusals },
+  // Links of 0.6.0 and before can go on past a refusal, or retry after a duplicate key.
+  isObsolete({ at, action }, frames) {
+    const { type, txn } = Object(action);
+    const state = frames[at]?.state;
+    return (
+      Boolean(frames[0]!.state.setup.own) && (!state || (type === 'run' && !canRun(state, txn)))
+    );
+  },
   keepsPressOrder: true,
   describeSettings: (setup) => [
     describeSql(setup),
@@ -28,7 +44,7 @@ export const defineSettings = (
     types: ['configure'],
     toConfig: ({ setup, plan }) =>
       setup.own
-        ? setup
+        ? toTypedConfig(setup)
         : {
             ...setup,
             ...(plan.length > 0 && { order }),

@@ -54,7 +54,7 @@ export function generateTransaction(
       `UPDATE ${t} SET ${c} = (SELECT ${c} FROM ${t} WHERE ${k} = ${key()}) WHERE ${where()}`,
       `DELETE FROM ${t} WHERE ${where()}`,
       insert,
-      `${insert} ON CONFLICT (${k}) DO ${pick(['NOTHING', `UPDATE SET ${c} = excluded.${c}`])}`,
+      `${insert} ON CONFLICT (${k}) DO ${pick(['NOTHING', `UPDATE SET ${c} = ${to}`])}`,
     ])};`;
   }
   const body = pick([
@@ -67,6 +67,13 @@ export function generateTransaction(
   return ['BEGIN;', ...body.map((each) => each()), draw(12) ? 'COMMIT;' : 'ROLLBACK;'].join('\n');
 }
 
+/** Rewrites a generated transaction for MySQL or MariaDB. */
+export const toInnodb = (text: string): string =>
+  text
+    .replaceAll('FOR SHARE', 'LOCK IN SHARE MODE')
+    .replaceAll(/INSERT (.*) ON CONFLICT \S+ DO NOTHING/g, 'INSERT IGNORE $1')
+    .replaceAll(/ON CONFLICT \S+ DO UPDATE SET/g, 'ON DUPLICATE KEY UPDATE');
+
 type Row = Readonly<Record<string, unknown>>;
 
 /** Formats rows regardless of their order. */
@@ -76,8 +83,12 @@ export const formatRows = (rows: readonly (readonly unknown[])[]): string =>
     .sort()
     .join('|');
 
-/** Runs one transaction. Returns each statement's rows or `skipped`; `null` unless it commits. */
-function runTransaction(database: DatabaseSync, text: string): readonly string[] | null {
+/** Runs one transaction. Returns each statement's rows, `skipped` or `duplicate`; `null` unless it commits. */
+function runTransaction(
+  database: DatabaseSync,
+  text: string,
+  abortsOnDuplicate: boolean,
+): readonly string[] | null {
   const variables: Record<string, unknown> = {};
   const results: string[] = [];
   const bind = (sql: string) =>
@@ -100,11 +111,13 @@ function runTransaction(database: DatabaseSync, text: string): readonly string[]
     } else {
       try {
         if (line !== 'COMMIT;') variables.changed = database.prepare(bind(line)).run().changes;
+        results.push('');
       } catch (error) {
-        if (/UNIQUE constraint/.test(String(error))) return null;
-        throw error;
+        if (!/UNIQUE constraint/.test(String(error))) throw error;
+        if (abortsOnDuplicate) return null;
+        variables.changed = 0;
+        results.push('duplicate');
       }
-      results.push('');
     }
     holds = true;
   }
@@ -116,13 +129,14 @@ export function runOnSqlite(
   { name, key, column }: TestTable,
   rows: readonly Row[],
   texts: readonly string[],
+  abortsOnDuplicate: boolean,
 ): { readonly results: readonly (readonly string[] | null)[]; readonly rows: string } {
   const database = new DatabaseSync(':memory:');
   database.exec(`CREATE TABLE ${name} (${key} PRIMARY KEY, ${column})`);
   const insert = database.prepare(`INSERT INTO ${name} VALUES (?, ?)`);
   for (const row of rows)
     insert.run(...([row[key] ?? null, row[column] ?? null] as SQLInputValue[]));
-  const results = texts.map((text) => runTransaction(database, text));
+  const results = texts.map((text) => runTransaction(database, text, abortsOnDuplicate));
   const final = database.prepare(`SELECT * FROM ${name}`).all();
   database.close();
   return { results, rows: formatRows(final.map(Object.values)) };

@@ -9,6 +9,7 @@ import {
 import { ParseError } from '../language/parse.ts';
 import { type Config, createInitialState } from '../scheduler.ts';
 import { scriptSchema } from '../script-schema.ts';
+import type { Refusal } from '../state.ts';
 import { SYSTEMS } from '../systems/levels.ts';
 
 export const settingsEntries = {
@@ -39,7 +40,10 @@ const customCaseSchema = v.strictObject({
   /** Compiled statements and initial rows, if the texts are SQL. */
   script: v.optional(scriptSchema),
 });
-export type CustomCase = Immutable<v.InferOutput<typeof customCaseSchema>>;
+export type CustomCase = Immutable<v.InferOutput<typeof customCaseSchema>> & {
+  /** `Config.refusals` of typed SQL, by system. A link does not store them. */
+  readonly refusals?: Readonly<Record<string, readonly Refusal[]>>;
+};
 
 /** Case and settings for which all interleavings are run. The keys are stored in links. */
 export interface Exploration extends Settings {
@@ -88,9 +92,9 @@ export function getValidationError({ own, system, level }: Exploration): string 
 }
 
 export function toConfig({ id, own, system, level, second }: Omit<Exploration, 'again'>): Config {
-  const { start, txns, rule, script }: Omit<CustomCase, 'texts'> =
+  const { start, txns, rule, script, refusals }: Omit<CustomCase, 'texts'> =
     own ?? CASES.find((each) => each.id === id)!;
   const levels = second && second !== level ? { levels: [level, second] } : {};
   const more = { ...levels, ...(rule && { rule }), ...(script && { script }) };
-  return { start, txns, system, level, ...more };
+  return { start, txns, system, level, ...more, ...(refusals && { refusals: refusals[system]! }) };
 }

@@ -5,6 +5,7 @@ import {
   describeInitialState,
   describeSerialMatch,
   describeStep,
+  describeStop,
   formatOrder,
   getTxnName,
 } from '../captions.ts';
@@ -21,6 +22,8 @@ import { analyzeSetup, getSetupError, type Setup, toFixedConfig } from './setup.
 export interface SimulatorConfig extends Setup {
   /** Interleaving that Step follows, such as `121212`. Default: strict alternation. */
   readonly order?: string;
+  /** What a link stores of typed SQL. */
+  readonly computedFrom?: unknown;
 }
 
 export interface SimulatorState {
@@ -46,7 +49,7 @@ const findRetry = ({ txns, sendOrder }: State): number =>
   );
 
 /** An aborted transaction is retried after all others have ended, as in the grid of interleavings. */
-const canRun = ({ setup, database }: SimulatorState, txn: number): boolean =>
+export const canRun = ({ setup, database }: SimulatorState, txn: number): boolean =>
   canSend(database, txn) ||
   (setup.again && database.txns.every(isFinished) && findRetry(database) === txn);
 
@@ -104,14 +107,16 @@ function describeEnd(state: SimulatorState): string {
 function describeSettings(state: SimulatorState, isRerun: boolean): string {
   const { setup, database } = state;
   const settings = formatSystemAndLevel(setup.system, setup.level);
+  if (database.stop) return describeStop(database, database.stop);
   if (!isRerun) {
-    const { orders, wrong, aborts } = analyzeSetup(setup).tally;
+    const { tally } = analyzeSetup(setup);
+    if (!tally) return `${settings}: the simulation cannot finish every interleaving.`;
+    const { orders, wrong, aborts } = tally;
     return `${settings}: ${wrong.state + wrong.reads} of ${orders} interleavings have an anomaly, and ${aborts} have an abort.`;
   }
   const aborted = database.txns.findIndex(({ status }) => status === 'aborted');
   const cause = database.txns[aborted]?.doomedBy ? ' for two rw-dependencies' : '';
-  const end =
-    aborted < 0 ? describeEnd(state) : ` The database aborts ${getTxnName(aborted)}${cause}.`;
+  const end = aborted < 0 ? describeEnd(state) : ` ${getTxnName(aborted)} is aborted${cause}.`;
   return `The same interleaving runs on ${settings}.${end}`;
 }
 
@@ -119,7 +124,7 @@ const { row, engine } = createEngineTables<SimulatorConfig, SimulatorState, Simu
 
 /** Engine of the simulator: runs two sessions statement by statement, under changing settings. */
 export const simulatorEngine = engine({
-  init: ({ order = '', ...setup }) => start(setup, toPlan(order)),
+  init: ({ order = '', computedFrom: _, ...setup }) => start(setup, toPlan(order)),
   indexBounds: ({ database }) => ({ txn: database.txns.length }),
   actions: {
     run: row(

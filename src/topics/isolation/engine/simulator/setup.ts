@@ -10,7 +10,7 @@ import {
 import { listFixes } from '../fixes.ts';
 import { runAllInterleavings, type Tally, tallyOutcomes } from '../interleavings.ts';
 import { ParseError } from '../language/parse.ts';
-import { type Config, createInitialState } from '../scheduler.ts';
+import { type Config, createInitialState, isStopToken } from '../scheduler.ts';
 import type { Outcome } from '../serializability.ts';
 import { findSystem } from '../systems/levels.ts';
 
@@ -26,7 +26,8 @@ export interface Setup extends Exploration {
 export interface Analysis {
   readonly config: Config;
   readonly outcomes: readonly Outcome[];
-  readonly tally: Tally;
+  /** `null` if an interleaving stops, so that the counts would be incomplete. */
+  readonly tally: Tally | null;
 }
 
 /** Returns the configuration with the fix applied. Throws `ParseError` if that is impossible. */
@@ -70,6 +71,20 @@ export const setupSchema = v.pipe(
   v.check((setup) => getSetupError(setup) === null),
 );
 
+/** Returns the configuration of typed SQL, whose link stores everything but the refusals. */
+export function toTypedConfig(setup: Setup): Setup & { readonly computedFrom: unknown } {
+  const { refusals: _, ...own } = setup.own!;
+  return { ...setup, computedFrom: { ...setup, own } };
+}
+
+/** Adds the refusals to a stored setup of typed SQL. Loads the SQL parser. */
+export async function addRefusals(setup: Setup): Promise<ReturnType<typeof toTypedConfig>> {
+  const own = setup.own!;
+  if (!own.script) return toTypedConfig(setup);
+  const { listRefusals } = await import('../../paste/sql/typed/refusals.ts');
+  return toTypedConfig({ ...setup, own: { ...own, refusals: listRefusals(own) } });
+}
+
 /** Names the SQL of a setup, for the tab of its branch. */
 export function describeSql(setup: Setup): string {
   if (setup.own) return 'Edited SQL';
@@ -86,7 +101,8 @@ export function analyzeSetup(setup: Setup): Analysis {
   if (cached) return cached;
   const config = toFixedConfig(setup);
   const outcomes = runToEnd(runAllInterleavings(config, setup.again));
-  const analysis = { config, outcomes, tally: tallyOutcomes(outcomes) };
+  const stops = outcomes.some(({ trace }) => trace.some(isStopToken));
+  const analysis = { config, outcomes, tally: stops ? null : tallyOutcomes(outcomes) };
   analysisCache.set(key, analysis);
   return analysis;
 }

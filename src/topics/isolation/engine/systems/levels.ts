@@ -1,3 +1,5 @@
+import type { AbortReason } from '../state.ts';
+
 /** Behaviour of one isolation level. The rest is in the system's `ConcurrencyControl`. */
 export interface LevelRules {
   /** Lifetime of the snapshot for plain reads; `none` allows dirty reads. */
@@ -28,6 +30,12 @@ export interface SystemInfo {
   readonly title: string;
   /** Whether strings are compared case-insensitively. */
   readonly ignoresCase?: true;
+  /** Whether an assignment of an UPDATE sees the earlier ones. */
+  readonly assignsInOrder?: true;
+  /** Whether `greatest` and `least` return NULL for a NULL argument, instead of ignoring it. */
+  readonly propagatesNull?: true;
+  /** Errors that fail only their statement. Any other aborts the transaction. */
+  readonly statementErrors?: readonly AbortReason[];
   /** Features that the system lacks or that are not modelled. */
   readonly unsupported: readonly ('row locks' | 'table locks' | 'named locks')[];
   readonly levels: readonly IsolationLevel[];
@@ -64,6 +72,15 @@ const INNODB_LEVELS: readonly IsolationLevel[] = [
   }),
 ];
 
+const INNODB_TRAITS = {
+  defaultLevel: 'repeatable-read',
+  ignoresCase: true,
+  assignsInOrder: true,
+  propagatesNull: true,
+  statementErrors: ['duplicate', 'locked'],
+  unsupported: ['table locks', 'named locks'],
+} as const;
+
 export const SYSTEMS: readonly SystemInfo[] = [
   {
     id: 'postgresql-15',
@@ -89,9 +106,7 @@ export const SYSTEMS: readonly SystemInfo[] = [
   {
     id: 'mariadb-10.11',
     title: 'MariaDB 10.11',
-    defaultLevel: 'repeatable-read',
-    ignoresCase: true,
-    unsupported: ['table locks', 'named locks'],
+    ...INNODB_TRAITS,
     levels: [
       ...INNODB_LEVELS.slice(0, 3),
       defineLevel('repeatable-read-snapshot', 'Repeatable read with innodb_snapshot_isolation', {
@@ -106,9 +121,7 @@ export const SYSTEMS: readonly SystemInfo[] = [
     // 8.0 and 8.4 gave the same runs as 9.6.
     id: 'mysql-9',
     title: 'MySQL 9',
-    defaultLevel: 'repeatable-read',
-    ignoresCase: true,
-    unsupported: ['table locks', 'named locks'],
+    ...INNODB_TRAITS,
     levels: INNODB_LEVELS,
   },
   {
@@ -116,6 +129,7 @@ export const SYSTEMS: readonly SystemInfo[] = [
     id: 'sqlite-3',
     title: 'SQLite 3',
     defaultLevel: 'deferred',
+    statementErrors: ['duplicate', 'stale'],
     unsupported: ['row locks', 'table locks', 'named locks'],
     levels: [
       defineLevel('deferred', 'BEGIN', {

@@ -27,7 +27,7 @@ let rewrites = $state.raw<readonly { title: string; exploration: Exploration }[]
 $effect(() => {
   const source = setup;
   rewrites = [];
-  if (!source.own?.script || !analyzeSetup(source).tally.nearest) return;
+  if (!source.own?.script || !analyzeSetup(source).tally?.nearest) return;
   let isStale = false;
   import('../sql-rewrites.ts')
     .then(({ listRewrites }) => listRewrites(source, () => isStale))

@@ -2,9 +2,11 @@
 import { capitalize } from '#core/format.ts';
 import { provideFacts } from '#drawing/panel-outlet.svelte.ts';
 import { ANOMALY_DEFINITIONS, nameAnomaly } from '../../engine/anomalies/classify.ts';
+import { describeStop } from '../../engine/captions.ts';
 import { findParentRow, getSchema } from '../../engine/display/schemas.ts';
 import { isCompiledSql } from '../../engine/display/statement-sql.ts';
 import { describeRows, findWording } from '../../engine/display/wording.ts';
+import { isDuplicateToken } from '../../engine/scheduler.ts';
 import type { Outcome } from '../../engine/serializability.ts';
 import { getMiniValuesByKey, listCommittedRows, type State } from '../../engine/state.ts';
 import { createArrowsView } from '../picture/arrows-view.ts';
@@ -32,6 +34,7 @@ const hasSerializationFailure = $derived(
 );
 /** Whether the run ends with a violated unique key, which a retry may violate again. */
 const hasDuplicate = $derived(outcome?.trace.some((token) => /^\d!duplicate/.test(token)));
+const stop = $derived(database.stop ?? database.refusals?.[0]);
 const latestArrow = $derived(createArrowsView(database).at(-1));
 
 provideFacts(() => [
@@ -44,7 +47,10 @@ provideFacts(() => [
   <p><b>Invariant:</b> {invariant}.</p>
   {#if committedText !== null}<p><b>Committed:</b> {committedText}</p>{/if}
   <p data-name="verdict">
-    {#if anomaly}
+    {#if stop}
+      <b class="wrong">No verdict.</b>
+      {describeStop(database, stop)}
+    {:else if anomaly}
       <b class="wrong">{capitalize(anomaly)}:</b>
       {ANOMALY_DEFINITIONS[anomaly]}
     {:else if hasSerializationFailure}
@@ -52,7 +58,9 @@ provideFacts(() => [
       Error 40001 is a serialization failure: the application must retry the transaction.
     {:else if outcome}
       <b class="right">No anomaly.</b>
-      {#if !hasAbort}The invariant holds.
+      {#if outcome.trace.some(isDuplicateToken)}A duplicate key fails only its statement here, so a
+        COMMIT keeps the other writes.
+      {:else if !hasAbort}The invariant holds.
       {:else if hasDuplicate}The application must handle the duplicate key.
       {:else}The application must retry the aborted transaction.{/if}
     {:else if latestArrow}

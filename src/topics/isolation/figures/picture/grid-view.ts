@@ -5,6 +5,8 @@ import {
   type Config,
   createInitialState,
   isAbortToken,
+  isDuplicateToken,
+  isStopToken,
   isWaitToken,
 } from '../../engine/scheduler.ts';
 import type { Outcome } from '../../engine/serializability.ts';
@@ -55,6 +57,9 @@ function listKinds(config: Config, outcomes: readonly Outcome[]): readonly Kind[
       const name = nameAnomaly(start, sent);
       return { index, label: SHORT_NAMES[name] ?? name, tone: 'wrong' } as const;
     }
+    if (trace.some(isStopToken)) return { index, label: 'no result', tone: 'aborted' } as const;
+    if (trace.some(isDuplicateToken))
+      return { index, label: 'duplicate', tone: 'aborted' } as const;
     if (trace.some(isAbortToken)) {
       const isRetried = verdict[0]?.length === config.txns.length;
       return { index, label: isRetried ? 'retried' : 'abort', tone: 'aborted' } as const;

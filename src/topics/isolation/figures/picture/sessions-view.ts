@@ -53,7 +53,9 @@ function formatError(system: string, reason: AbortReason): string {
 function formatResult(state: State, events: readonly IsolationEvent[]): string {
   const last = events.at(-1);
   if (last?.kind === 'aborted') return formatError(state.system, last.why);
+  if (last?.kind === 'stopped') return 'stopped';
   if (last?.kind !== 'answered') return last ? 'waiting…' : '';
+  if (last.isDuplicate) return formatError(state.system, 'duplicate');
   if (!last.held) return 'skipped';
   const query = state.program[last.txn]![last.line]!.map(getQuery).findLast(Boolean);
   if (!query || query.kind === 'lock') return 'done';
@@ -77,6 +79,7 @@ function formatResult(state: State, events: readonly IsolationEvent[]): string {
 
 function formatStatus(state: State, txn: number): string {
   const { status } = state.txns[txn]!;
+  if (state.stop?.txn === txn) return 'stopped';
   if (status === 'open') return state.sendOrder.includes(txn) ? 'in transaction' : 'not started';
   if (status !== 'waiting') return status;
   return `waiting for ${listBlockers(state, findPendingLock(state, txn)!).map(getTxnName)[0]}`;
@@ -143,6 +146,9 @@ export function createSessionsView(state: State, usesSourceLines = false): reado
       const room = LINE_CHARS - lines.at(-1)!.length;
       const phases = { open: 'next', waiting: 'waiting', aborted: 'failed' } as const;
       const current = phases[status as keyof typeof phases] ?? 'later';
+      const last = own.at(-1)?.event;
+      const hasFailed = last?.kind === 'stopped' || (last?.kind === 'answered' && last.isDuplicate);
+      const phase = index < nextLine ? 'done' : index === nextLine ? current : 'later';
       return {
         lines: room < RESULT_CHARS[hasLongResult ? 'long' : 'short'] ? [...lines, ''] : lines,
         position: own[0] ? own[0].step + 1 : null,
@@ -150,7 +156,7 @@ export function createSessionsView(state: State, usesSourceLines = false): reado
           state,
           own.map(({ event }) => event),
         ),
-        phase: index < nextLine ? 'done' : index === nextLine ? current : 'later',
+        phase: hasFailed ? 'failed' : phase,
         isCurrent: own.at(-1)?.step === steps.length - 1,
       };
     });

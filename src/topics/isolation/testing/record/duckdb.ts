@@ -26,7 +26,7 @@ async function query(session: Session, sql: string): Promise<QueryResult> {
     const { message } = error as Error;
     // A failed commit has already ended the transaction.
     if (/cannot rollback/.test(message)) return { rows: [], changed: 0 };
-    if (/duplicate key/i.test(message)) throw new TransactionAborted('duplicate');
+    if (/duplicate key "/i.test(message)) throw new TransactionAborted('duplicate');
     throw /conflict/i.test(message) ? new TransactionAborted('conflict') : error;
   }
 }

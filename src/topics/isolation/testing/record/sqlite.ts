@@ -30,7 +30,7 @@ async function startSqlite(): Promise<Database> {
             try {
               const rows = database.prepare(text).all() as QueryResult['rows'];
               const { changed } = database.prepare('SELECT changes() AS changed').get()!;
-              if (/^(commit|rollback)$/i.test(text)) {
+              if (/^(commit|rollback)\b/i.test(text)) {
                 const free = waiting;
                 waiting = [];
                 for (const retry of free) retry();

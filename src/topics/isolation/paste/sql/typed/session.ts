@@ -15,6 +15,8 @@ export interface TypedStatement {
 export interface TypedSession {
   /** Statements after BEGIN. The last one is an unconditional COMMIT or ROLLBACK. */
   readonly statements: readonly TypedStatement[];
+  /** SQL of the statements before those, which declare keys, set the level and begin. */
+  readonly prelude: readonly string[];
   /** ID of the isolation level that the text sets; `null` if none. */
   readonly level: string | null;
   readonly uniqueKeys: readonly (UniqueKey & { readonly sql: string })[];
@@ -73,6 +75,7 @@ export const getEnd = (sql: string) =>
 export function parseSession(text: string): TypedSession {
   const statements: TypedStatement[] = [];
   const uniqueKeys: TypedSession['uniqueKeys'][number][] = [];
+  const prelude: string[] = [];
   let level: string | null = null;
   let phase: 'before' | 'open' | 'ended' = 'before';
   for (const statement of splitStatements(text)) {
@@ -83,6 +86,7 @@ export function parseSession(text: string): TypedSession {
     const setting = statements.length === 0 ? (begin ?? SET_LEVEL.exec(sql)) : null;
     if (condition !== null && (phase === 'before' || setting || getEnd(sql) === 'commit'))
       throw refuse('only a query or ROLLBACK can have a condition.');
+    if (setting || phase === 'before') prelude.push(sql);
     if (setting) {
       level = (setting[1] ?? setting[2])?.toLowerCase().replace(' ', '-') ?? level;
       if (begin) phase = 'open';
@@ -93,11 +97,11 @@ export function parseSession(text: string): TypedSession {
       uniqueKeys.push(...parseUniqueKeys(sql).map((key) => ({ ...key, sql })));
     } else {
       throw refuse(
-        'start with “BEGIN;”. Only ALTER TABLE … ADD UNIQUE (…) and the isolation level can come before it.',
+        'start with “BEGIN;”. Only CREATE UNIQUE INDEX and the isolation level can come before it.',
       );
     }
   }
   if (phase === 'before') throw new ParseError('write a transaction from BEGIN to COMMIT.');
   if (phase === 'open') throw new ParseError('end the transaction with COMMIT or ROLLBACK.');
-  return { statements, level, uniqueKeys };
+  return { statements, prelude, level, uniqueKeys };
 }

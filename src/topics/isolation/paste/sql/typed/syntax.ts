@@ -73,9 +73,9 @@ function findInexactPart(select: SelectFromStatement): string | null {
 
 /** Returns the names by which a statement's columns may be qualified. */
 function listQualifiers(statement: Statement): readonly (string | undefined)[] {
-  if (statement.type === 'update') return [statement.table.name, statement.table.alias];
-  if (statement.type === 'delete') return [statement.from.name, statement.from.alias];
-  if (statement.type === 'insert') return [statement.into.name, statement.into.alias, 'excluded'];
+  if (statement.type === 'update') return [statement.table.alias ?? statement.table.name];
+  if (statement.type === 'delete') return [statement.from.alias ?? statement.from.name];
+  if (statement.type === 'insert') return [statement.into.alias ?? statement.into.name, 'excluded'];
   const from = statement.type === 'select' ? statement.from?.[0] : undefined;
   if (from?.type === 'statement') return [from.alias];
   return from?.type === 'table' ? [from.name.alias ?? from.name.name] : [];

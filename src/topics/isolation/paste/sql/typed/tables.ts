@@ -15,7 +15,10 @@ export interface TypedTable extends InferredTable {
 }
 
 /** Returns the columns of a preset's table, its key first; `null` unless `shown` has that table. */
-function findPresetColumns(name: string, { tables, rows, program }: Script): string[] | null {
+export function findPresetColumns(
+  name: string,
+  { tables, rows, program }: Script,
+): string[] | null {
   const [schema, shown] = [findSchemaByTable(name), tables.find((table) => table.name === name)];
   if (!schema || !shown) return null;
   const columns = [schema.keyColumn, schema.valueColumn];
@@ -95,7 +98,9 @@ function chooseKey(
   if (key) return key;
   const inserts = queries.filter((query) => query.kind === 'insert');
   if (inserts.some(({ ifThere }) => ifThere !== 'fail'))
-    throw new ParseError(`${name} has no key to conflict on. Add ALTER TABLE … ADD UNIQUE (…).`);
+    throw new ParseError(
+      `${name} has no key to conflict on. Add CREATE UNIQUE INDEX before BEGIN.`,
+    );
   return inserts.length > 0 ? [] : [...new Set(inferPrimaryKey(queries))];
 }
 
