@@ -64,6 +64,8 @@ function describeEvent(state: RaftState, event: RaftEvent): string {
       return describeCommit(state, event);
     case 'learn':
       return `${name} learns from ${formatServer(event.from)} that its log is committed up to index ${event.upTo}.`;
+    case 'crash':
+      return `${name} crashes.`;
     case 'restart':
       return describeRestart(state, event);
   }

@@ -31,7 +31,7 @@ export function* requireCapacity(state: RaftState, server: number): Conditions {
 }
 
 /** Counts client requests so far. Every entry stays in the `leaderLog` of its writer. */
-function countRequests({ termRecords }: RaftState): number {
+export function countRequests({ termRecords }: RaftState): number {
   const written = termRecords.flatMap((row, t) =>
     row.map(
       ({ leaderLog }) =>

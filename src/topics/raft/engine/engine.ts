@@ -21,6 +21,7 @@ export const raftEngine = createEngineTables<RaftConfig, RaftState, RaftEvent>()
     stand: { mark: ['election', 'ink'] },
     lead: { mark: ['new leader', 'accent'], stepSize: 'turn' },
     commit: { mark: ['commit', 'fresh'], stepSize: 'turn' },
+    crash: { mark: ['crash', 'danger'] },
     restart: { mark: ['restart', 'danger'] },
   },
   stepSizes: { move: 'Action', turn: 'Election or commit' },

@@ -1,13 +1,26 @@
+import * as v from 'valibot';
 import { nonNegativeInteger } from '#core/action.ts';
 import type { Step } from '#core/engine.ts';
-import { type Conditions, requireCapacity, requireLeader, row } from './conditions.ts';
+import {
+  type Conditions,
+  countRequests,
+  requireCapacity,
+  requireLeader,
+  row,
+} from './conditions.ts';
 import { countServers, getLatestConfig, listServers } from './derived.ts';
 import { formatServer, formatServers } from './format.ts';
-import type { MemberSet, RaftEvent, RaftState } from './types.ts';
+import type { Entry, RaftEvent, RaftState } from './types.ts';
 import { withServer, withTermRecord } from './updates.ts';
 
+/** Length limit of a write's name, in UTF-16 units. It has room for two words with `=` between them. */
+const MAX_NAME_LENGTH = 120;
+
 export const clientRequest = row(
-  { server: nonNegativeInteger },
+  {
+    server: nonNegativeInteger,
+    name: v.exactOptional(v.pipe(v.string(), v.nonEmpty(), v.maxLength(MAX_NAME_LENGTH))),
+  },
   {
     label: (_, { server }) => `A client sends a request to ${formatServer(server)}`,
     title: (_, { server }) => `${formatServer(server)} rejects the client request`,
@@ -15,7 +28,10 @@ export const clientRequest = row(
       yield requireLeader(state, server, 'Only a leader accepts client requests.');
       yield* requireCapacity(state, server);
     },
-    apply: (state, { server }) => appendToLeader(state, server, {}),
+    apply(state, { server, name }) {
+      const entry = state.config.hasNames && { name: name ?? `#${countRequests(state) + 1}` };
+      return appendToLeader(state, server, entry ?? {});
+    },
   },
 );
 
@@ -50,7 +66,7 @@ export const changeMembers = row(
 function appendToLeader(
   state: RaftState,
   server: number,
-  entry: { readonly members?: MemberSet },
+  entry: Pick<Entry, 'members' | 'name'>,
 ): Step<RaftState, RaftEvent> {
   const { term, log } = state.servers[server]!;
   const leaderLog = [...log, { term, writer: server, ...entry }];

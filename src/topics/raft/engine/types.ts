@@ -56,6 +56,8 @@ export interface RaftConfig {
   /** Membership changes: single-server, joint consensus, or `null` for none. */
   readonly members: 'single' | 'joint' | null;
   readonly broken: BrokenRule | null;
+  /** Whether a reader has named writes. The others are then numbered, so that no letter clashes. */
+  readonly hasNames?: true;
 }
 
 export interface Entry {
@@ -64,6 +66,8 @@ export interface Entry {
   readonly writer: number;
   /** Original term, if a later leader has restamped the entry (`stamp-anew`). */
   readonly written?: number;
+  /** Name of the write, in a run that `hasNames`. */
+  readonly name?: string;
   /** New membership, in a configuration entry. */
   readonly members?: MemberSet;
 }
@@ -85,6 +89,8 @@ export interface Server {
   readonly log: readonly Entry[];
   /** Commit index. */
   readonly commit: number;
+  /** Whether the server is down. Only a typed run has the action `crash`. */
+  readonly isCrashed?: boolean;
 }
 
 /** `lastLogTerm` and `lastLogIndex` of a RequestVote; both 0 for an empty log. */
@@ -175,4 +181,5 @@ export type RaftEvent =
       readonly from: number;
       readonly upTo: number;
     }
+  | { readonly kind: 'crash'; readonly server: number }
   | { readonly kind: 'restart'; readonly server: number };

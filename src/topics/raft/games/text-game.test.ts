@@ -5,7 +5,10 @@ import { runToEnd } from '#core/slices.ts';
 import { getBranch } from '#core/timeline.ts';
 import { createGameLink } from '#paste/games/command.ts';
 import { cleanText } from '#paste/text.ts';
+import { listOffers } from '../engine/board/offers.ts';
 import { becomeLeader, campaign, commit, replicate, vote, write } from '../engine/builders.ts';
+import { getBoardTraffic } from '../figures/board/board-traffic.ts';
+import { createBoardView, type RaftFrame } from '../figures/board/board-view.ts';
 import { anyGame } from '../scenarios/typed.ts';
 import { notation, reading } from './text-game.ts';
 
@@ -62,7 +65,7 @@ test.each([
   '- Ada Stands # first\n- Ben votes for Ada.\n- Ada becomes leader of term 1\n- Ada writes x\n- Ada replicates index 1 to Ben\n- ADA commits',
   'n0: timeout\nn0 -> n1: RequestVote(term=1)\nn0: leader\nn0: write(x)\nn0 -> n1: AppendEntries(term=1, prevLogIndex=0)\nn0: commit(1)',
 ])('%j is recognised as one committed write', async (text) => {
-  expect(play(text).moves.map(({ action }) => action)).toEqual(
+  expect(play(text).moves.map(({ action }) => action)).toMatchObject(
     [
       campaign('A'),
       vote(1, 'A', 'B'),
@@ -98,4 +101,72 @@ test('a game that the figure cannot draw is still judged', () => {
 test('every sample line is accepted', () => {
   for (const [, example] of Object.values(notation.verbs))
     expect(read(example).summary).not.toBeNull();
+});
+
+const NAMED_WRITES = `members: S1, S2, S3, S4, S5
+S1 times out
+S2, S3 vote for S1
+S1 leads
+S1 writes a
+S1 writes b
+S1 replicates to S2
+S1 crashes
+S5 times out
+S5 times out
+S3, S4 vote for S5
+S5 leads
+S5 writes c
+S5 replicates to S2, S3
+S5 commits`;
+
+/** Opens the link of a text, and returns its frames and the picture of each. */
+async function draw(text: string) {
+  const url = new URL(createGameLink('raft', play(text))!, 'https://example.org');
+  const { timeline, branch, frame, notice } = await openLink(anyGame, url.searchParams);
+  expect(notice).toBeNull();
+  const frames = getBranch(timeline, branch).frames.slice(0, frame + 1) as readonly RaftFrame[];
+  return { frames, views: frames.map((_, index) => createBoardView(frames, index)) };
+}
+
+const listCommands = (entries: readonly { readonly command: string }[]) =>
+  entries.map(({ command }) => command);
+
+test('a crashed server is drawn as crashed, and can only restart', async () => {
+  const { frames, views } = await draw(NAMED_WRITES);
+  const roles = views.map(({ servers }) => servers[0]!.role);
+  expect([roles[7], ...new Set(roles.slice(8))]).toEqual(['Leader', 'Crashed']);
+  for (const { state, index } of frames.slice(8)) {
+    expect(listOffers(state)[0]!.map(({ action }) => action.type)).toEqual(['restart']);
+    expect(getBoardTraffic(frames, index, true).messages.filter(({ to }) => to === 0)).toEqual([]);
+  }
+});
+
+test('the crash and the restart of a follower are steps', async () => {
+  const { views } = await draw('A times out\nB crashes\nB is down\nB restarts');
+  expect(views.slice(2).map(({ servers }) => servers[1]!.role)).toEqual(['Crashed', 'Follower']);
+});
+
+test('a crash and its restart lose an unsynced entry only once', () => {
+  const text = 'board without answer-before-disk\nA times out\nB votes for A\nA leads';
+  const { moves } = play(`${text}\nA writes\nA writes\nA crashes\nA restarts`);
+  expect(moves.at(-1)!.state.servers[0]!.log).toHaveLength(1);
+});
+
+test('writes keep their names', async () => {
+  const { servers, truncation } = (await draw(NAMED_WRITES)).views.at(-1)!;
+  expect(servers.map(({ log }) => listCommands(log).join())).toEqual(['a,b', 'c', 'c', '', 'c']);
+  expect(listCommands(truncation!.entries)).toEqual(['a', 'b']);
+});
+
+test.each([
+  ['A writes x=5\nA: write(y = tea)\nwrite A z=1', ['x=5', 'y=tea', 'z=1']],
+  ['A writes\nA writes b\nA writes to disk', ['#1', 'b', '#3']],
+  ['A writes invoice41', ['inv…41']],
+  [
+    'A writes x\nA copies to B\nB times out\nC votes for B\nB leads\nB writes y\nB copies to A',
+    ['x', 'y'],
+  ],
+])('%j gives the log %j', async (text, commands) => {
+  const { views } = await draw(`A times out\nB votes for A\nA leads\n${text}`);
+  expect(listCommands(views.at(-1)!.servers[0]!.log)).toEqual(commands);
 });

@@ -72,7 +72,6 @@ function listRepairs(
 
 function describeAction(state: RaftState, action: RaftAction, { verb }: Move): string {
   const name = formatServer(action.server);
-  if (verb === 'crash') return `${name} crashes`;
   if (action.type !== 'request-vote' || verb === 'request')
     return boardEngine.describe(state, action);
   return `${name} ${verb === 'vote' ? 'votes for' : 'refuses'} ${formatServer(action.from)} in term ${action.term}`;
@@ -84,18 +83,15 @@ function playMoves(
   config: RaftConfig,
 ): Pick<RaftGame, 'moves' | 'refused' | 'repairs'> {
   const moves: PlayedMove[] = [];
-  const crashed = new Set<number>();
   let state = boardEngine.init(config, 0);
   for (const move of script) {
     for (const actor of resolveNames(members, move.actors)) {
-      // The engine has no downtime: its `restart` action is applied at the crash.
-      if (move.verb === 'restart' && crashed.delete(actor)) continue;
       for (const action of toActions(state, move, actor, resolveNames(members, move.peers))) {
         if (isNoOp(state, action, move)) continue;
         const label = { line: move.line.number, move: describeAction(state, action, move) };
-        const refusal = findRefusal(state, action, move, crashed.has(action.server));
+        const refusal = findRefusal(state, action, move);
         if (refusal) {
-          const running = members.filter((_, i) => !crashed.has(i));
+          const running = members.filter((_, i) => !state.servers[i]!.isCrashed);
           return {
             moves,
             refused: { ...label, ...refusal },
@@ -106,7 +102,6 @@ function playMoves(
         state = step.state;
         moves.push({ ...label, caption: boardEngine.caption(state, step.events), action, state });
       }
-      if (move.verb === 'crash') crashed.add(actor);
     }
   }
   return { moves, refused: null, repairs: [] };
@@ -128,7 +123,7 @@ function judge(moves: readonly PlayedMove[], committed: number): Game['outcome']
   };
 }
 
-/** Replaces the board's letters with the names in the text. */
+/** Replaces the board's letters with the names in the text. A write keeps its name. */
 function translateRun(
   { moves, refused }: Pick<RaftGame, 'moves' | 'refused'>,
   outcome: Game['outcome'],
@@ -136,7 +131,7 @@ function translateRun(
 ): Pick<RaftGame, 'moves' | 'refused' | 'outcome'> {
   const translate = (sentence: string): string =>
     sentence.replaceAll(
-      /\b[A-I]\b(?! client)/g,
+      /(?<!committed entry \S*)\b[A-I]\b(?! client)/g,
       (letter) => members[parseServer(letter)] ?? letter,
     );
   return {
@@ -169,6 +164,7 @@ function play(lines: readonly Line[]): RaftGame {
     restarts: true,
     members: count('change') > 0 ? changeMode : null,
     broken: setup.broken,
+    ...(script.some(({ name }) => name) && { hasNames: true }),
   });
   const run = playMoves(script, members, config);
   const servers = run.moves.map(({ state, action }) => state.servers[action.server]!);

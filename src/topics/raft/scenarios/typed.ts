@@ -27,6 +27,7 @@ export const anyGame = defineScenario(boardEngine, {
     restarts: v.boolean(),
     members: v.nullable(v.picklist(['single', 'joint'])),
     broken: v.nullable(v.picklist(BROKEN_RULES)),
+    hasNames: v.exactOptional(v.literal(true)),
   }),
   course: createScriptedCourse(
     [

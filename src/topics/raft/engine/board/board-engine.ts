@@ -71,6 +71,8 @@ function caption(state: RaftState, [event]: readonly RaftEvent[]): string {
       return describeCommit(state, event);
     case 'learn':
       return `${name} learns from ${formatServer(event.from)} that index ${event.upTo} is committed.`;
+    case 'crash':
+      return `${name} crashes. It sends and receives nothing until it restarts.`;
     case 'restart':
       return state.config.broken === 'forget-vote'
         ? `${name} restarts, and has forgotten its vote.`

@@ -27,10 +27,10 @@ function getWriterTone(writer: number, servers: number): keyof typeof LETTERS {
 
 /**
  * Returns the view of the entry at `index`, from 1. A leader’s first entry in a non-empty log is
- * shown as a no-op.
+ * shown as a no-op, unless it has a name.
  */
 export function getEntryView(log: readonly Entry[], index: number, servers: number): EntryView {
-  const { term, writer, written = term, members } = log[index - 1]!;
+  const { term, writer, written = term, members, name } = log[index - 1]!;
   const id = `${written}-${writer}-${index}`;
   if (members) {
     const set = listServers(members.voters);
@@ -38,14 +38,26 @@ export function getEntryView(log: readonly Entry[], index: number, servers: numb
     const kind = members.joint ? 'joint membership' : 'membership';
     return { id, tone: 'empty', text, term, name: `the ${kind} entry ${text}` };
   }
+  const tone = getWriterTone(writer, servers);
+  if (name) return { id, tone, text: name, term, name: `write ${name}` };
   const before = log[index - 2];
   if (before && (before.written ?? before.term) !== written) {
     return { id, tone: 'empty', text: '', term, name: `the no-op of term ${term}` };
   }
-  const tone = getWriterTone(writer, servers);
   const own = log.slice(0, index - 1).filter((entry) => entry.writer === writer).length;
   const text = LETTERS[tone][own] ?? '?';
   return { id, tone, text, term, name: `write ${text}` };
+}
+
+/** Characters of a reader's name that fit a log's cell. */
+const MAX_COMMAND_LENGTH = 6;
+
+/** Returns an entry's text as a cell or button shows it. */
+export function formatCommand(text: string): string {
+  const letters = [...text];
+  if (letters.length <= MAX_COMMAND_LENGTH) return text || 'no-op';
+  // Names such as `order1` and `order2` differ at their end.
+  return `${letters.slice(0, 3).join('')}…${letters.slice(-2).join('')}`;
 }
 
 /** Lists the entries that leaders have committed, each with the term of the commit. */

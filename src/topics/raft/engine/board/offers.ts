@@ -4,7 +4,7 @@ import { raftEngine } from '../engine.ts';
 import { formatServer } from '../format.ts';
 import { rules } from '../rules.ts';
 import type { ActionOfType, RaftAction, RaftState } from '../types.ts';
-import { getEntryView } from './entries.ts';
+import { formatCommand, getEntryView } from './entries.ts';
 
 /** Action button beside a server, with a short label. */
 export interface Offer {
@@ -86,7 +86,7 @@ function formatLabel(state: RaftState, action: RaftAction): string {
   const { servers } = state;
   const formatEntry = (server: number, index: number) => {
     const { text } = getEntryView(servers[server]!.log, index, servers.length);
-    return text || 'no-op';
+    return formatCommand(text);
   };
   switch (action.type) {
     case 'timeout':
@@ -107,8 +107,9 @@ function formatLabel(state: RaftState, action: RaftAction): string {
       return `commit ${formatEntry(action.server, action.upTo)}`;
     case 'commit-index':
       return 'learn';
+    case 'crash':
     case 'restart':
-      return 'restart';
+      return action.type;
   }
 }
 

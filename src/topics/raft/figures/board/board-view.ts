@@ -1,5 +1,5 @@
 import type { Frame } from '#core/engine.ts';
-import { getEntryView } from '../../engine/board/entries.ts';
+import { formatCommand, getEntryView } from '../../engine/board/entries.ts';
 import { getLatestConfig, getTermRecord, listReplicas, listServers } from '../../engine/derived.ts';
 import { formatServer } from '../../engine/format.ts';
 import type { Entry, RaftAction, RaftEvent, RaftState } from '../../engine/types.ts';
@@ -17,7 +17,7 @@ export type RaftFrame = Frame<RaftState, RaftAction, RaftEvent>;
 export const listEntries = ({ servers }: RaftState, log: readonly Entry[]): readonly EntryView[] =>
   log.map((_, i) => {
     const { id, term, text } = getEntryView(log, i + 1, servers.length);
-    return { id, term, command: text || 'no-op' };
+    return { id, term, command: formatCommand(text) };
   });
 
 /** Counts servers towards each majority that `server` needs under its own membership. */

@@ -9,11 +9,12 @@ export function createServerView(
   server: number,
   log: readonly EntryView[],
 ): ServerView {
-  const { role, term, vote, commit } = servers[server]!;
+  const { role, term, vote, commit, isCrashed } = servers[server]!;
   const isReplaced = servers.some((other) => other.role === 'leader' && other.term > term);
+  const running = role === 'leader' && isReplaced ? 'Old leader' : ROLES[role];
   return {
     name: formatServer(server),
-    role: role === 'leader' && isReplaced ? 'Old leader' : ROLES[role],
+    role: isCrashed ? 'Crashed' : running,
     term,
     votedFor: vote === NONE ? null : formatServer(vote),
     log,

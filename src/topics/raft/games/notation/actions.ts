@@ -3,6 +3,7 @@ import { getLastEntry, getSenderRecord, toBitSet, wouldVote } from '../../engine
 import { describeLogEnd, formatServer } from '../../engine/format.ts';
 import { rules } from '../../engine/rules.ts';
 import type { RaftAction, RaftState } from '../../engine/types.ts';
+import { withServer } from '../../engine/updates.ts';
 import type { Move } from './moves.ts';
 
 function toDeliveries(
@@ -48,21 +49,30 @@ export function toActions(
     case 'lead':
       return [{ type: 'become-leader', server }];
     case 'write':
-      return [{ type: 'client-request', server }];
+      return [{ type: 'client-request', server, ...(move.name && { name: move.name }) }];
     case 'commit':
       return [{ type: 'advance-commit', server, upTo: move.upTo ?? (log.length || 1) }];
     case 'change':
       return [{ type: 'change-members', server, members: toBitSet([...new Set(peers)]) }];
     case 'crash':
     case 'restart':
-      return [{ type: 'restart', server }];
+      return [{ type: move.verb, server }];
     default:
       return toDeliveries(state, move, server, peers);
   }
 }
 
 /** Tests whether Raft allows an action that the engine rejects only because it has no effect. */
-export function isNoOp(state: RaftState, action: RaftAction, { verb }: Move): boolean {
+export function isNoOp(
+  state: RaftState,
+  action: RaftAction,
+  { verb }: Pick<Move, 'verb'>,
+): boolean {
+  if (state.servers[action.server]!.isCrashed && verb !== 'restart')
+    return (
+      verb === 'crash' ||
+      isNoOp(withServer(state, action.server, { isCrashed: false }), action, { verb })
+    );
   const refusal = rules.getRefusal(state, action);
   if (!refusal) return false;
   if (action.type !== 'request-vote') return refusal.rule.includes('changes nothing');
@@ -75,19 +85,12 @@ export function findRefusal(
   state: RaftState,
   action: RaftAction,
   move: Move,
-  isDown: boolean,
 ): Omit<RefusedMove, 'line' | 'move'> | null {
   const name = formatServer(action.server);
-  if (isDown)
-    return {
-      title: `${name} cannot act`,
-      rule: 'A crashed server must restart before it acts.',
-      reasons: ['It has crashed.'],
-    };
   const refusal = rules.getRefusal(state, action);
   if (refusal)
     return {
-      title: refusal.title,
+      title: state.servers[action.server]!.isCrashed ? `${name} cannot act` : refusal.title,
       rule: refusal.rule,
       reasons: refusal.reasons.map(({ text }) => text),
     };

@@ -1,6 +1,6 @@
 import { EVENT_WORDS } from '#paste/games/event-words.ts';
 import { getSeries, isName, isWildcard } from '#paste/games/members.ts';
-import type { Statement } from '#paste/games/statements.ts';
+import { type Statement, stripDecoration } from '#paste/games/statements.ts';
 import type { Line } from '#paste/text.ts';
 
 export const VERBS = {
@@ -40,11 +40,13 @@ export interface Move {
   readonly term: number | undefined;
   readonly after: number | undefined;
   readonly upTo: number | undefined;
+  /** Name of a write, such as `x` or `x=5`. */
+  readonly name?: string;
 }
 
 function assignRoles(
   move: Move,
-  { subjects, recipients }: Statement<Verb>,
+  { subjects, recipients, operands }: Statement<Verb>,
   words: readonly string[],
 ): Move | null {
   const { verb } = move;
@@ -62,8 +64,10 @@ function assignRoles(
     return subjects.length > 0 && words.length > 0 ? null : { ...move, actors: names };
   const [actor, operand, excess] = names;
   if (subjects.length > 1 || excess !== undefined) return null;
-  // Entries have no content, so the label of a write is dropped.
-  if (verb === 'write' || operand === undefined) return { ...move, actors: [actor!] };
+  if (operand === undefined) return { ...move, actors: [actor!] };
+  // “A writes to disk” names no entry.
+  const isPlace = operands.at(-2)?.toLowerCase() === 'to';
+  if (verb === 'write') return { ...move, actors: [actor!], ...(!isPlace && { name: operand }) };
   return /^\d{1,3}$/.test(operand) ? { ...move, actors: [actor!], upTo: Number(operand) } : null;
 }
 
@@ -89,6 +93,13 @@ function needsPreposition(
   });
 }
 
+/** Joins the last two words again if they are an assignment such as `x=5`. */
+function joinAssignment(words: readonly string[], { text }: Line): readonly string[] {
+  const assignment = words.slice(-2).join('=');
+  const isWritten = stripDecoration(text).replaceAll(/ ?= ?/g, '=').includes(assignment);
+  return words.length > 1 && isWritten ? [...words.slice(0, -2), assignment] : words;
+}
+
 /** Parses `vote A: B C`, `B votes for A in term 2` or `A -> B: AppendEntries`; `null` if malformed. */
 export function parseMove(statement: Statement<Verb>): Move | null {
   const { line, verb } = statement;
@@ -110,7 +121,7 @@ export function parseMove(statement: Statement<Verb>): Move | null {
   const move = assignRoles(
     { line, verb, actors: [], peers: [], term, after, upTo },
     statement,
-    words,
+    verb === 'write' ? joinAssignment(words, line) : words,
   );
   // The label of a write may be `x'` or `F#`.
   const isWord = (word: string): boolean =>
