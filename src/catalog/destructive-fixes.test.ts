@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { ERROR_PAGES } from './errors.ts';
 import { readAnyText } from './grammars.ts';
 
 const PRECONDITION = 'At least one of the pre-conditions you specified did not hold';
@@ -19,26 +20,38 @@ test.each([
   expect((await readAnyText(text)).analysis?.answer.facts.signatures).toEqual([id]);
 });
 
+/** An instruction that can lose data or availability, at the start of a sentence or clause. */
+const RISKY_STEP =
+  /(?:^|[.,;:] |\b(?:and|then|or) )(?:restart|reboot|reopen|delete|drop|repair|restore|force|rewind|rebuild|reinitialize|replace|terminate|bootstrap|stop|remove|reset) (?:it|the|this|that|a|each|from|Docker|PostgreSQL)\b|--force|force-unlock|ORDER BY id FOR UPDATE/i;
+
+/** Rows whose step concerns code, a client's own state or a key that awaits deletion. */
+const HARMLESS = [
+  'automerge-missing-dependency',
+  'cloud-kms-destroyed',
+  'ld-not-pic',
+  'lease-not-found',
+  'pgbouncer-startup-parameter',
+  'rust-refcell',
+  'storage-lease-lost',
+  'upnp-permanent',
+  'zookeeper-session-expired',
+];
+
+test('no row tells the reader to restart, delete, repair, restore or force', () => {
+  const risky = [...ERROR_PAGES.keys()].filter(({ remedy }) => RISKY_STEP.test(remedy));
+  expect(risky.map(({ id }) => id).sort()).toEqual(HARMLESS);
+});
+
+// Each of these steps lost data or stopped the system when it was run.
 test.each([
-  [PRECONDITION, /new ETag/, /If-Match/],
-  ['the object has been modified; please apply your changes', /Remove resourceVersion/, /only if/],
-  ['Precondition failed: UID in precondition', /Remove uid/, /only if/],
-  ['secrets "db" already exists', /update/i, /only if/],
-  ['duplicate key value violates unique constraint', /KEY UPDATE/, /only if/],
-  ['database disk image is malformed', /backup/, /only if/i],
-  ['invalid page in block 7 of relation base/1/2', /backup/, /only if/i],
-  ['Database page corruption on disk or a failed file read', /backup/, /only if/i],
-  ['could not locate a valid checkpoint record', /complete backup/, /only if/],
-  ['database "shop" must be vacuumed within 9 transactions', /drop a slot/i, /only if/],
-  ['leadership lost while committing log', /repeat/i, /idempotent or conditional/],
-  ['My wal position exceeds maximum replication lag', /timeline first/, /position/],
-  ['raft: failed to heartbeat to: peer=b', /lost its data/, /new member/],
-])(
-  'after %j, the step %s has its condition in the same sentence',
-  async (text, step, condition) => {
-    const { remedy } = (await readAnyText(text)).analysis!.answer.errors![0]!;
-    const sentences = remedy.split(/(?<=\.) (?=[A-Z])/).filter((each) => step.test(each));
-    expect(sentences).not.toEqual([]);
-    for (const sentence of sentences) expect(sentence).toMatch(condition);
-  },
-);
+  // LevelDB 1.23 deletes every table of a database that has lost CURRENT.
+  ['/db: does not exist (create_if_missing is false)', /\.ldb.*do not set create_if_missing/],
+  // PostgreSQL 18 silently drops a row whose generated ID is taken.
+  ['duplicate key value violates unique constraint', /ON CONFLICT \(columns\)/],
+  // PostgreSQL 18's subscriber stops at the first UPDATE.
+  ['table "t" does not have a replica identity and publishes updates', /FULL stops.*json/],
+  [PRECONDITION, /new ETag only if you sent If-Match/],
+  ['leadership lost while committing log', /only if it is idempotent or conditional/],
+])('the advice for %j has its condition', async (text, condition) => {
+  expect((await readAnyText(text)).analysis!.answer.advice[0]).toMatch(condition);
+});

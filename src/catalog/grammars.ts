@@ -57,7 +57,10 @@ function isIncidental(
 ): boolean {
   const isOwn = ({ signature }: ErrorMatch): boolean => signatures.includes(signature);
   const identifiesKind = errors.some((match) => isOwn(match) && !match.signature.isGeneric);
-  if (identifiesKind || errors.every(isOwn)) return false;
+  const isOutranked = errors.some(
+    (match, i) => i === 0 && match.signature.severity && !isOwn(match),
+  );
+  if ((identifiesKind && !isOutranked) || errors.every(isOwn)) return false;
   const unknown = answer.lines.filter(({ status }) => status === 'unknown');
   const isGuess = answer.model !== undefined && 2 * unknown.length >= answer.lines.length;
   return !hasConclusion(answer) || isGuess;

@@ -28,7 +28,7 @@ const CASES: readonly (readonly [
   [
     'error-precondition-on-lock',
     null,
-    [/force-unlock[^.]* only if/, /fencing-tokens/],
+    [/Lock Info.*state\/locking/, /fencing-tokens/],
     /ETag|erasure-coding/,
   ],
 ];

@@ -35,6 +35,7 @@ const heading = $derived(
 );
 /** Label at the start of an advice, which is set in bold. */
 const LEAD = /^(?:Now|For good|Fix|Long-term fix)\b[^:.]{0,32}[:.]/;
+const LINK = /<(https:\/\/[^\s>]+)>/;
 /** Code whose button was pressed last, and that button's label. */
 let copied = $state.raw<{ readonly text: string; readonly label: string }>();
 
@@ -78,7 +79,9 @@ async function copy(text: string): Promise<void> {
         {const [prose, ...code] = $derived(advice.split('\n'))}
         {const [lead = ''] = $derived(LEAD.exec(prose!) ?? [])}
         <li>
-          {#if lead}<b>{lead}</b>{/if}{prose!.slice(lead.length)}
+          {#if lead}<b>{lead}</b>{/if}{#each prose!.slice(lead.length).split(LINK) as part, i}
+            {#if i % 2}<a href={part} target="_blank" rel="noreferrer">{part}</a>{:else}{part}{/if}
+          {/each}
           {#if code.length > 0}
             {const text = $derived(code.join('\n'))}
             <code>

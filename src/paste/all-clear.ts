@@ -20,9 +20,9 @@ const MAX_QUOTED_LINES = 3;
 const MAX_QUOTE_LENGTH = 80;
 
 /** Tests whether a recognized line has words that its grammar passed over. */
-function hasRemark(text: string, { ownPhrases, allowsSentences }: Grammar): boolean {
+function hasRemark(text: string, { ownPhrases }: Grammar): boolean {
   const rest = ownPhrases ? text.replaceAll(ownPhrases, '|') : text;
-  return COMPLAINT.test(rest) || (!allowsSentences && CLAUSE.test(rest));
+  return COMPLAINT.test(rest) || CLAUSE.test(rest);
 }
 
 /** Returns the texts of the unknown lines and of those with a remark, by line number. */

@@ -10,23 +10,22 @@ import type { CleanText, Line } from './text.ts';
 const ERROR_HANDLING =
   /^[\s}]*(?:else )?(?:if|elif|elsif|catch|except|rescue|when|case|throw|raise|return|import|from|res\.status)\b/;
 
-/** Finds the errors of a grammar's own systems, and those of a table in the remaining lines. */
-export function* findAllErrors(
+/** Finds the errors of a grammar's own systems, and those of a table in the lines that it left open. */
+export function findAllErrors(
   answer: Answer,
   { lines }: CleanText,
   { signatures = [] }: Grammar,
   table: ErrorTable,
 ): SlicedTask<number, readonly ErrorMatch[]> {
-  const own = yield* findErrors(lines, [signatures]);
   // A grammar that reads a log knows the system, so it explains a line better than a general row.
   const diagnosed =
     hasFinding(answer) && !answer.model
       ? answer.lines.filter(({ status }) => status === 'read').map(({ line }) => line)
       : [];
-  const explained = new Set(diagnosed.concat(own.flatMap((match) => match.lines)));
+  const explained = new Set(diagnosed);
   const isSkipped = ({ number, text }: Line): boolean =>
     explained.has(number) || (answer.model !== undefined && ERROR_HANDLING.test(text));
-  return [...own, ...(yield* findErrors(lines, table, isSkipped))];
+  return findErrors(lines, table, { own: signatures, isSkipped });
 }
 
 /** Applies the rules that hold for every kind of text to a grammar's answer. */

@@ -26,11 +26,22 @@ interface LineMatch {
 
 const getStart = ({ text }: Line): string => text.slice(0, MAX_LINE_LENGTH).trimStart();
 
+/** What a grammar adds to a search. */
+interface GrammarRows {
+  /** Its own rows. They are looked for in every line, and outrank the table's of the same weight. */
+  readonly own: readonly ErrorSignature[];
+  /** Tests whether a line is closed to the table's rows. */
+  readonly isSkipped: (line: Line) => boolean;
+}
+
 /** Orders the rows of different pages that match one line, the most specific first. */
-const bySpecificity = (a: LineMatch, b: LineMatch): number =>
-  Number(a.signature.isMinor === true) - Number(b.signature.isMinor === true) ||
-  Number(!a.signature.context) - Number(!b.signature.context) ||
-  b.quote.length - a.quote.length;
+const bySpecificity =
+  (own: readonly ErrorSignature[]) =>
+  (a: LineMatch, b: LineMatch): number =>
+    Number(a.signature.isMinor === true) - Number(b.signature.isMinor === true) ||
+    Number(own.includes(b.signature)) - Number(own.includes(a.signature)) ||
+    Number(!a.signature.context) - Number(!b.signature.context) ||
+    b.quote.length - a.quote.length;
 
 /** Returns the text that a pattern matches, extended to whole words. */
 function quoteMatch(line: string, pattern: RegExp): string {
@@ -43,59 +54,64 @@ function quoteMatch(line: string, pattern: RegExp): string {
   return line.slice(from, to);
 }
 
-function matchLine(
+const matchLine = (
   line: string,
   table: ErrorTable,
-  hasContext: (signature: ErrorSignature) => boolean,
-): LineMatch | undefined {
-  const matches: LineMatch[] = [];
-  for (const rows of table) {
-    const signature = rows.find((row) => row.pattern.test(line) && hasContext(row));
-    if (signature) matches.push({ signature, quote: quoteMatch(line, signature.pattern) });
-  }
-  return matches.sort(bySpecificity)[0];
-}
+  holds: (signature: ErrorSignature) => boolean,
+): LineMatch[] =>
+  table.flatMap((rows) => {
+    const signature = rows.find((row) => row.pattern.test(line) && holds(row));
+    return signature ? { signature, quote: quoteMatch(line, signature.pattern) } : [];
+  });
 
 function createContextTest(lines: readonly Line[]): (signature: ErrorSignature) => boolean {
   const results = new Map<RegExp, boolean>();
-  return ({ context }) => {
-    if (!context) return true;
-    const result = results.get(context) ?? lines.some((line) => context.test(getStart(line)));
-    results.set(context, result);
+  const occurs = (pattern: RegExp): boolean => {
+    const result = results.get(pattern) ?? lines.some((line) => pattern.test(getStart(line)));
+    results.set(pattern, result);
     return result;
   };
+  return ({ context, unless }) => (!context || occurs(context)) && !(unless && occurs(unless));
 }
 
-/** Puts minor errors last. Otherwise the page with the earliest error leads, as the likely cause. */
+const WEIGHTS = ['data loss', 'crash', 'usual', 'minor'] as const;
+
+const getWeight = ({ signature, isMinor }: ErrorMatch): (typeof WEIGHTS)[number] =>
+  isMinor ? 'minor' : (signature.severity ?? 'usual');
+
+/** Orders by weight. Then the grammar's own rows lead, and then the page with the earliest error. */
 function rank(byPage: readonly (readonly ErrorMatch[])[]): ErrorMatch[] {
   const getFirstLine = (matches: readonly ErrorMatch[]): number =>
     Math.min(...matches.map(({ lines }) => lines[0]!));
-  return [false, true].flatMap((isMinor) =>
-    byPage
-      .map((matches) => matches.filter((match) => match.isMinor === isMinor))
-      .filter((matches) => matches.length > 0)
-      .sort((a, b) => getFirstLine(a) - getFirstLine(b))
-      .flat(),
-  );
+  return WEIGHTS.flatMap((weight) => {
+    const [own = [], ...pages] = byPage.map((matches) =>
+      matches.filter((match) => getWeight(match) === weight),
+    );
+    const found = pages.filter((matches) => matches.length > 0);
+    return [own, ...found.sort((a, b) => getFirstLine(a) - getFirstLine(b))].flat();
+  });
 }
 
 /** Finds the known errors of a text, at most one in each line, the most important first. */
 export function* findErrors(
   lines: readonly Line[],
   table: ErrorTable,
-  isSkipped: (line: Line) => boolean = () => false,
+  { own, isSkipped }: GrammarRows = { own: [], isSkipped: () => false },
 ): SlicedTask<number, readonly ErrorMatch[]> {
-  const hasContext = createContextTest(lines);
+  const pages = [own, ...table.map((rows) => rows.filter((row) => !own.includes(row)))];
+  const holds = createContextTest(lines);
   const found = new Map<ErrorSignature, LineMatch & { readonly lines: number[] }>();
   for (let from = 0; from < lines.length; from += LINES_PER_SLICE) {
     yield 1;
-    const block = lines.slice(from, from + LINES_PER_SLICE).filter((line) => !isSkipped(line));
+    const block = lines.slice(from, from + LINES_PER_SLICE);
     const trigrams = collectTrigrams(block.map(getStart));
-    const candidates = table
-      .map((rows) => rows.filter(({ pattern }) => getPrefilter(pattern)(trigrams)))
-      .filter((rows) => rows.length > 0);
+    const [ownRows, ...others] = pages.map((rows) =>
+      rows.filter(({ pattern }) => getPrefilter(pattern)(trigrams)),
+    );
+    const candidates = [ownRows!, ...others.filter((rows) => rows.length > 0)];
     for (const line of block) {
-      const match = matchLine(getStart(line), candidates, hasContext);
+      const matches = matchLine(getStart(line), isSkipped(line) ? [ownRows!] : candidates, holds);
+      const [match] = matches.sort(bySpecificity(own));
       if (!match) continue;
       if (!found.has(match.signature)) found.set(match.signature, { ...match, lines: [] });
       found.get(match.signature)!.lines.push(line.number);
@@ -106,7 +122,7 @@ export function* findErrors(
       ? lines.some(({ number, text }) => number !== first && rule.test(text))
       : rule === true;
   return rank(
-    table.map((rows) =>
+    pages.map((rows) =>
       rows
         .flatMap((row) => found.get(row) ?? [])
         .map((match) => ({ ...match, isMinor: isMinor(match.signature, match.lines[0]!) })),

@@ -56,6 +56,8 @@ export interface Answer {
    * turns it into an all-clear only if the grammar `searchesRuns`.
    */
   readonly isClear?: boolean;
+  /** Whether the finding is damaged or lost data, which only an error with a `severity` outranks. */
+  readonly isSevere?: boolean;
   /** Sentences on what this kind of log, status output or measurement cannot show. */
   readonly cannotShow?: readonly string[];
   /** Whether only the reader's confirmation of the model is missing for an all-clear. */
@@ -99,7 +101,7 @@ export interface ErrorSignature {
   /** Diagnosis in at most seven words. */
   readonly verdict: string;
   readonly cause: string;
-  /** A destructive step has its condition in the same sentence. */
+  /** What to look at, and the setting or technique that governs it. May have a link as `<URL>`. */
   readonly remedy: string;
   /** File or specification in which the system defines the error. */
   readonly source: string;
@@ -107,6 +109,10 @@ export interface ErrorSignature {
   readonly section?: string;
   /** Pattern that some line of the text must match, if the message alone has other causes. */
   readonly context?: RegExp;
+  /** Pattern that no line of the text may match, because the advice would then be wrong. */
+  readonly unless?: RegExp;
+  /** Puts it before other errors, and data loss before a crash, which it may have caused. */
+  readonly severity?: 'data loss' | 'crash';
   /** Whether other programs print it too, so that the row holds only in its grammar's texts. */
   readonly isGeneric?: true;
   /** Whether other findings outrank it: always, or if another line matches this pattern. */
@@ -126,8 +132,6 @@ export interface Grammar {
   readonly maxBytes: number;
   /** Whether a text is a program whose runs are searched. No other text can get an all-clear. */
   readonly searchesRuns?: true;
-  /** Whether a recognized line may have any sentence without a complaint (`all-clear.ts`). */
-  readonly allowsSentences?: true;
   /**
    * Tests whether a line belongs to this grammar. Needs no context, since people paste excerpts.
    */

@@ -35,14 +35,14 @@ export const hasFinding = (answer: Answer): boolean => hasConclusion(answer) && 
 
 /**
  * Puts the known errors in a text before the grammar's own conclusion. A finding of the grammar
- * follows them as advice; its all-clear is dropped.
+ * follows them as advice, unless it outranks them; its all-clear is dropped.
  */
 export function applyErrors(answer: Answer, found: readonly ErrorMatch[]): Answer {
   if (found.length === 0) return answer;
-  const minor = found.filter(({ isMinor }) => isMinor);
-  const major = found.filter(({ isMinor }) => !isMinor);
-  const reported = [...major, ...minor].slice(0, MAX_REPORTED_ERRORS);
-  const main = major[0] ?? (hasFinding(answer) ? undefined : minor[0]);
+  const reported = found.slice(0, MAX_REPORTED_ERRORS);
+  const first = found[0]!;
+  const isOutranked = first.isMinor || (answer.isSevere && !first.signature.severity);
+  const main = hasFinding(answer) && isOutranked ? undefined : first;
   const byLine = new Map(found.flatMap(({ signature, lines }) => lines.map((n) => [n, signature])));
   const lines = answer.lines.map((annotation) => {
     const signature = byLine.get(annotation.line);

@@ -9,7 +9,7 @@ export default [
     cause:
       'Deletes, expired TTLs, nulls and replaced collections leave tombstones, which reads must skip until compaction removes them. Cassandra warns at one threshold, and aborts the query at a higher one.',
     remedy:
-      'Narrow the query, or partition by time so that it avoids the deleted rows. Lower gc_grace_seconds only if every repair finishes within the new period, because deleted data can otherwise return.',
+      'Narrow the query, or partition by time so that it avoids the deleted rows. Tombstones stay for gc_grace_seconds, and a shorter period can bring deleted data back. See <https://cassandra.apache.org/doc/5.0/cassandra/managing/operating/compaction/tombstones.html>.',
     source: 'Cassandra, db/ReadCommand.java',
     section: 'deletes-and-tombstones',
     examples: [
@@ -24,7 +24,7 @@ export default [
     cause:
       'A compaction writes its output before it deletes its input. With size-tiered compaction, that can take as much space again as the table.',
     remedy:
-      'Add disk space, or clear snapshots if no backup needs them (nodetool listsnapshots). Do not delete SSTables by hand. Deleting rows frees nothing until they are compacted.',
+      'Check what uses the disk with df and nodetool listsnapshots, and add space. Do not delete SSTables by hand. Deleting rows frees nothing until they are compacted.',
     source: 'Cassandra, db/compaction/CompactionTask.java',
     section: 'leveled-or-tiered-compaction',
     examples: [
@@ -38,7 +38,7 @@ export default [
     cause:
       'Each insert creates a part in every partition that it touches. Either small inserts create parts faster than they are merged, the merges are stuck, or the table has too many partitions.',
     remedy:
-      'Count the active parts per partition in system.parts, and check system.merges and the free disk space. For many parts in one partition, use larger batches or async_insert. For many partitions, use a coarser partition key.',
+      'Count the active parts per partition in system.parts, and check system.merges and the free disk space. For many parts in one partition, insert larger batches. Many partitions point to a partition key that is too fine.',
     source: 'ClickHouse, MergeTree setting parts_to_throw_insert',
     section: 'in-practice-write-stalls-and-disk-space',
     examples: [

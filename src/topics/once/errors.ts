@@ -99,7 +99,7 @@ export default [
     cause:
       'The message was acknowledged twice, in automatic mode, or on a different channel, as happens after a reconnection. RabbitMQ closes the channel and requeues its unacknowledged messages.',
     remedy:
-      'If the first message already fails, turn automatic acknowledgement off. Acknowledge each message once, on the channel that delivered it.',
+      'Acknowledge each message once, on the channel that delivered it. If the first message already fails, check whether the consumer also has automatic acknowledgement on.',
     source: 'RabbitMQ documentation, Consumer Acknowledgements and Publisher Confirms',
     section: 'at-least-once-or-at-most-once',
     examples: ['PRECONDITION_FAILED - unknown delivery tag 1'],

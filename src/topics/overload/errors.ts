@@ -8,7 +8,7 @@ export default [
     cause:
       'Each file and connection needs a descriptor, so the limit is too low for the load or the program leaks them. With “in system”, the limit is fs.file-max. For a file watcher, it is often fs.inotify.max_user_instances.',
     remedy:
-      'Compare the entries in /proc/PID/fd with /proc/PID/limits. If their number grows under constant load, find what is not closed with lsof -p. Otherwise raise ulimit -n, or LimitNOFILE in systemd, and restart the process.',
+      'Compare the entries in /proc/PID/fd with /proc/PID/limits. If their number grows under constant load, find what is not closed with lsof -p. Otherwise the limit is too low; a process gets it at its start from ulimit -n, or from LimitNOFILE in systemd.',
     source: 'Linux manual, open(2) and inotify_init(2), EMFILE',
     examples: [
       'too many open files',
@@ -132,7 +132,7 @@ export default [
     cause:
       'No complete response arrived within the client’s timeout. The server was slow, or was never reached because of DNS, a proxy or a firewall.',
     remedy:
-      'Send one request with curl -v from the same host. If it cannot connect, check the network. If requests fail only under load, reduce the load instead of adding retries.',
+      'If the message says “while reading body”, the response had begun, so allow more time for large downloads. Otherwise send one request with curl -v from the same host. If requests fail only under load, reduce the load instead of adding retries.',
     source: 'Go, net/http/client.go',
     section: 'queue-utilization-and-goodput',
     isMinor: true,

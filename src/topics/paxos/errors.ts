@@ -39,7 +39,7 @@ export default [
     cause:
       'A lightweight transaction needs a majority of the partition’s replicas, whatever the consistency level of the write. SERIAL counts the replicas in all data centres.',
     remedy:
-      'Compare nodetool status with the keyspace’s replication factors and data centre names, and start the missing nodes. Use LOCAL_SERIAL only if all transactions on a partition go to one data centre.',
+      'Compare nodetool status with the keyspace’s replication factors and data centre names. A node that was down for longer than gc_grace_seconds can bring deleted data back. Use LOCAL_SERIAL only if all transactions on a partition go to one data centre.',
     source: 'Cassandra, exceptions/UnavailableException.java',
     section: 'quorums-have-to-intersect',
     examples: [

@@ -3,12 +3,14 @@ import type { KnownError } from '#paste/reading.ts';
 export default [
   {
     id: 'postgres-fsync-failed',
-    pattern: /could not (?:f(?:data)?sync (?:log )?file \\?"[^"%]{1,300}"|flush dirty data): [A-Z]/,
+    pattern:
+      /could not (?:f(?:data)?sync (?:log )?file \\?"[^"%]{1,300}"|flush dirty data): [A-Z][\w/ ]{0,40}/,
+    severity: 'data loss',
     verdict: 'PostgreSQL could not sync a file.',
     cause:
       'The end of the message gives the reason. After an I/O error or a full disk, the kernel may have dropped the data, so PostgreSQL stops instead of repeating the fsync. “Invalid argument” or “Function not implemented” means that the file system lacks the call.',
     remedy:
-      'Check dmesg, the free space, the file’s permissions and the type of the file system. Fix the storage and restart, so that PostgreSQL replays its WAL. Leave fsync on and data_sync_retry off.',
+      'Check dmesg, the free space, the file’s permissions and the type of the file system. The WAL may hold the only copy of the changes, so leave pg_wal alone, fsync on and data_sync_retry off. See <https://www.postgresql.org/docs/15/runtime-config-error-handling.html>.',
     source: 'PostgreSQL manual, Error Handling, data_sync_retry',
     section: 'when-fsync-fails',
     examples: [
@@ -21,11 +23,12 @@ export default [
     id: 'postgres-invalid-page',
     pattern:
       /invalid page in block \d+ of relation|page verification failed, calculated checksum \d+|invalid page header in block \d+/,
+    severity: 'data loss',
     verdict: 'A PostgreSQL page is corrupt.',
     cause:
       'The page’s header or checksum is wrong. After a power failure, suspect a torn page, which survives recovery if full_page_writes or fsync was off or the storage ignores flushes. Otherwise suspect the disk, the memory or a copy of a running server’s files.',
     remedy:
-      'Stop the server, copy its data directory, and check dmesg. Start it again, and identify the relation with pg_filenode_relation. If it is an index, REINDEX rebuilds it without loss. Only if it is a table, recover its rows from a standby or from a backup that you restore to another directory.',
+      'Check dmesg, and identify the relation with pg_filenode_relation. Attempt no repair before you have a copy of the data directory. See <https://wiki.postgresql.org/wiki/Corruption>.',
     source: 'PostgreSQL, src/backend/storage/page/bufpage.c',
     section: 'torn-pages',
     examples: [
@@ -37,6 +40,7 @@ export default [
   {
     id: 'postgres-crash-recovery',
     pattern: /database system was not properly shut down; automatic recovery in progress/,
+    severity: 'crash',
     verdict: 'PostgreSQL is recovering from a crash.',
     cause:
       'The server stopped without a final checkpoint, so it replays its WAL. A following “invalid record length” normally marks only the end of that log.',
@@ -44,17 +48,17 @@ export default [
       'Let the recovery finish. Look for the cause in the earlier log lines and in dmesg, such as the OOM killer or a container’s stop timeout.',
     source: 'PostgreSQL, src/backend/access/transam/xlogrecovery.c',
     section: 'checkpoints-and-wal-recovery',
-    isMinor: true,
     examples: ['LOG:  database system was not properly shut down; automatic recovery in progress'],
   },
   {
     id: 'innodb-corrupt-page',
     pattern: /Database page corruption on disk or a failed/,
+    severity: 'data loss',
     verdict: 'An InnoDB page is corrupt or unreadable.',
     cause:
       'After a power failure, suspect a torn page, especially if innodb_doublewrite was off. Otherwise suspect the disk, the memory or a copy of a running server’s files.',
     remedy:
-      'Stop the server, copy its data directory, and check dmesg. Reboot, because only the cached page may be damaged. Only if the error remains, use a replica or restore a backup, which loses the commits that it lacks. If you have neither, start a second copy with innodb_force_recovery=1 and dump what it can read.',
+      'Check dmesg, and which table and page the log names. Attempt no recovery before you have a copy of the data directory. See <https://dev.mysql.com/doc/refman/9.5/en/forcing-innodb-recovery.html>.',
     source: 'MySQL, storage/innobase/buf/buf0buf.cc',
     section: 'torn-pages',
     examples: [
@@ -64,11 +68,12 @@ export default [
   {
     id: 'sqlite-malformed',
     pattern: /database disk image is malformed/,
+    severity: 'data loss',
     verdict: 'SQLite found a corrupt database.',
     cause:
       'Common causes are a copy that was made during a write, a deleted or mismatched -wal or -journal file, broken locking on a network file system, and a power failure without working fsync. A full-text index that disagrees with its table gives the same error.',
     remedy:
-      'Stop all writers, and copy the database with its -wal or -journal file. Run PRAGMA integrity_check on the copy to see what is damaged. If only an index is damaged, try REINDEX or the full-text table’s rebuild command there. Only if tables are damaged, restore a backup, which loses later changes, or extract the readable rows into a new file with .recover, which some builds of sqlite3 lack.',
+      'Keep the database together with its -wal or -journal file. On a copy of them that was made while no program had them open, run PRAGMA integrity_check to see what is damaged. See <https://www.sqlite.org/pragma.html>.',
     source: 'SQLite, result code SQLITE_CORRUPT',
     section: 'sqlite-and-the-write-ahead-log',
     examples: ['sqlite3.DatabaseError: database disk image is malformed'],
@@ -77,11 +82,12 @@ export default [
     id: 'git-empty-object',
     pattern:
       /object file \S{1,300}[\da-f]{38} is empty|loose object [\da-f]{40,64} \(stored in .{1,300}?\) is corrupt/,
+    severity: 'data loss',
     verdict: 'A Git object is empty or corrupt.',
     cause:
       'An empty object typically follows a power failure or a VM reset: the file’s name reached the disk, but its data did not. Other damage points to the disk or to a program that synchronizes the directory.',
     remedy:
-      'Copy the repository, and list the damage with git fsck --full. If a remote has the commits, clone it into a new directory and bring your working files over. Keep the old repository for its unpushed branches and stashes. From Git 2.36, core.fsync=all syncs such files, which makes writes slower.',
+      'Copy the repository, and list the damage with git fsck --full. If a remote has the commits, clone it into a new directory. Keep the old one, which has your working files, unpushed branches and stashes. From Git 2.36, core.fsync=all syncs such files, which makes writes slower.',
     source: 'Git, object-file.c and git-config(1)',
     section: 'crash-states-what-a-power-failure-can-leave',
     examples: [
@@ -97,7 +103,7 @@ export default [
     cause:
       'A newer Git or another tool may have written an intact index with a feature that this version lacks. A damaged index can give the same message.',
     remedy:
-      'Run git status with the newest Git that has used this repository. Only if that fails too and you can stage your changes again, move .git/index aside and run git reset without --hard.',
+      'Run git status with the newest Git that has used this repository. Keep .git/index, which holds your staged changes.',
     source: 'Git, read-cache.c',
     section: 'crash-states-what-a-power-failure-can-leave',
     examples: [
@@ -107,11 +113,12 @@ export default [
   {
     id: 'git-corrupt-index',
     pattern: /index file smaller than expected|fatal: index file corrupt/,
+    severity: 'data loss',
     verdict: 'Git’s index is truncated or corrupt.',
     cause:
       'This often follows a power failure, because Git does not sync the index by default. The index holds the staged changes, but no commits or working files.',
     remedy:
-      'If you can stage your changes again, move .git/index aside and run git reset without --hard. Then check the repository with git fsck.',
+      'Only if you can stage your changes again and no merge or rebase is in progress, move .git/index aside and run git reset without --hard. Then check the repository with git fsck.',
     source: 'Git, read-cache.c',
     section: 'crash-states-what-a-power-failure-can-leave',
     examples: ['fatal: .git/index: index file smaller than expected', 'fatal: index file corrupt'],
@@ -120,11 +127,12 @@ export default [
     id: 'redis-truncated-aof',
     pattern:
       /(?:Unexpected end of file|Bad file format) reading the append only file|short read while loading the AOF file/,
+    severity: 'data loss',
     verdict: 'Redis’s append-only file is truncated or corrupt.',
     cause:
       'A crash or a full disk can leave an incomplete last command, which Redis drops by default. “Bad file format” means invalid bytes, which can also be in the middle of the file.',
     remedy:
-      'If Redis does not start, copy the files and run redis-check-aof to find the damage. Add --fix only if you can lose every command after that offset.',
+      'If Redis does not start, copy the files, and run redis-check-aof on the copy to find the damage. Its option --fix discards every command after that offset.',
     source: 'Redis, src/aof.c',
     section: 'crash-states-what-a-power-failure-can-leave',
     examples: [
@@ -170,7 +178,7 @@ export default [
     cause:
       'If this is a file after a crash, its length probably reached the disk before its data. Otherwise, the input is UTF-16 or binary, or includes the unused part of a buffer.',
     remedy:
-      'Inspect the input with xxd. Replace a file with its backup only if zeros have taken the place of its contents, and keep a copy. To save safely, write a temporary file, fsync it, rename it and fsync the directory.',
+      'Inspect the input with xxd. To save safely, write a temporary file, fsync it, rename it and fsync the directory.',
     source: 'Go, encoding/json; .NET, System.Text.Json',
     section: 'crash-states-what-a-power-failure-can-leave',
     examples: [
@@ -182,11 +190,12 @@ export default [
     id: 'storage-truncated-file',
     pattern:
       /codec footer (?:mismatch \(file truncated\?\)|\(file truncated\?\))|Unexpected EOF reading RDB file|Value log truncate required to run DB|last record is torn/,
+    severity: 'data loss',
     verdict: 'A data file is truncated or damaged.',
     cause:
       'An interrupted copy or replica transfer leaves the original intact. After a crash or a full disk, the end of a log may be only a write that was never acknowledged. Faulty storage can also truncate a file.',
     remedy:
-      'Check dmesg and the free space, and repeat an interrupted transfer. If the program cannot open its data, stop it and copy its directory. Only then try its repair, which discards the damaged part, or a replica or backup, which loses the writes that it lacks.',
+      'Check dmesg and the free space, and whether a transfer was interrupted. Keep a copy of the directory before you follow the program’s recovery procedure, because a repair discards the damaged part.',
     source: 'Lucene, CodecUtil.java; Redis, src/rdb.c; Badger; Prometheus',
     section: 'crash-states-what-a-power-failure-can-leave',
     examples: [
@@ -203,7 +212,8 @@ export default [
     verdict: 'The disk delays ZooKeeper’s fsync.',
     cause:
       'ZooKeeper acknowledges a write only after syncing its log, so requests wait and sessions can time out.',
-    remedy: 'Check the latency with iostat -x, and give dataLogDir a disk of its own.',
+    remedy:
+      'Check the latency of the disk under dataLogDir with iostat -x, and what else writes to it. The log needs a disk of its own, and its files hold the latest writes, so they must not be left behind.',
     source: 'ZooKeeper, FileTxnLog.java',
     section: 'the-write-path-page-cache-and-writeback',
     examples: ['fsync-ing the write ahead log in SyncThread:1 took'],

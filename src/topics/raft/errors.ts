@@ -28,7 +28,7 @@ export default [
     cause:
       'That is normal during an election. If it lasts, this server cannot reach a majority of the voters, or a new cluster has fewer servers than bootstrap_expect.',
     remedy:
-      'List the voters with “operator raft list-peers -stale” in Consul or Nomad. Start the missing servers with their data, and check their RPC port. Recover with peers.json only if a majority is lost for good and the remaining servers are stopped, because that can lose writes.',
+      'List the voters with “operator raft list-peers -stale” in Consul or Nomad, and check that a majority runs and reaches each other’s RPC port. Keep every data directory. If a majority is lost for good, follow the product’s outage guide, such as <https://developer.hashicorp.com/nomad/docs/manage/outage-recovery>.',
     source: 'Consul and Nomad, ErrNoLeader',
     section: 'leader-election',
     examples: [
@@ -55,7 +55,7 @@ export default [
     cause:
       'This manager cannot reach a majority of the managers, or an election is in progress. Running tasks continue, but nothing can be changed.',
     remedy:
-      'Start the missing managers, and check TCP port 2377 between them. Only if a majority is lost for good, back up /var/lib/docker/swarm while Docker is stopped, and then run docker swarm init --force-new-cluster on one remaining manager, which loses the changes that this manager lacks.',
+      'Check that a majority of the managers runs, and TCP port 2377 between them. Keep /var/lib/docker/swarm on each. If a majority is lost for good, follow Docker’s guide to administering a swarm.',
     source: 'Docker documentation, Administer and maintain a swarm',
     section: 'leader-election',
     examples: [
@@ -69,7 +69,7 @@ export default [
     cause:
       'Its Raft configuration is empty or does not list it as a voter. It has not joined yet, was removed, or has a new node ID.',
     remedy:
-      'Check its join addresses, node ID and data directory against the leader’s list of peers. Bootstrap only if no cluster exists yet, because you would otherwise create a second one.',
+      'Check its join addresses, node ID and data directory against the leader’s list of peers. Bootstrapping it beside an existing cluster would create a second one.',
     source: 'hashicorp/raft, raft.go',
     section: 'membership-changes',
     isMinor: true,
@@ -146,7 +146,7 @@ export default [
     cause:
       'The candidate’s ID is not in this server’s Raft configuration. This server has not learned of a new member yet, or the candidate has a new node ID or was removed. The cluster may have no leader.',
     remedy:
-      'Compare the candidate’s node ID with the list of peers on each server. Stop the candidate only if the cluster has a leader whose list lacks it. Without a leader, keep every data directory, and start the listed voters with their original IDs and data.',
+      'Compare the candidate’s node ID with the list of peers on each server. Keep every data directory, because an election needs the listed voters with their original IDs and data.',
     source: 'hashicorp/raft, raft.go',
     section: 'leader-election',
     examples: [
@@ -163,7 +163,7 @@ export default [
     cause:
       'This server still has a leader, but the candidate does not hear from it. The candidate restarted, is cut off or was removed from the cluster, or the leader has only just failed.',
     remedy:
-      'If it repeats, look for the candidate in the leader’s member list. Stop it only if it was removed; otherwise check its load and its connection to the leader.',
+      'If it repeats, look for the candidate in the leader’s member list. If it is there, check its load and its connection to the leader.',
     source: 'hashicorp/raft, raft.go; etcd-io/raft, raft.go; LogCabin, RaftConsensus.cc',
     section: 'leader-election',
     examples: [
@@ -182,7 +182,7 @@ export default [
     cause:
       'The peer is down, slow or unreachable, or its address has changed. The cluster works only while a majority of the voters responds.',
     remedy:
-      'Read the error at the end of the line, and compare the address with the list of peers. Restart a stopped peer with its data. If it has lost its data, remove it while the others have a quorum and add it as a new member, because it has forgotten its votes and entries.',
+      'Read the error at the end of the line, and compare the address with the list of peers. A peer that has lost its data has forgotten its votes and entries, so it must not return under its old ID.',
     source: 'hashicorp/raft, replication.go and raft.go',
     section: 'log-replication-the-normal-run',
     examples: [

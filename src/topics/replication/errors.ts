@@ -1,4 +1,5 @@
 import type { KnownError } from '#paste/reading.ts';
+import { REPLICA_ERROR } from '#paste/replica-error.ts';
 
 export default [
   {
@@ -35,7 +36,7 @@ export default [
     cause:
       'This server may be connecting to a former primary, in which case it has the newer commits. Otherwise it was promoted by mistake, or found another recovery’s history file in the archive.',
     remedy:
-      'Check that primary_conninfo or the repmgr target names the current primary, and check recovery_target_timeline. Rewind or rebuild this server only if the upstream is the primary that clients use and you have saved the commits that it lacks.',
+      'Check that primary_conninfo or the repmgr target names the current primary, and check recovery_target_timeline. Keep this server’s data, because a rewind or rebuild discards the commits that it alone has. See <https://www.postgresql.org/docs/15/app-pgrewind.html>.',
     source: 'PostgreSQL, walreceiver.c; repmgr',
     section: 'split-brain-timelines-and-fencing',
     examples: [
@@ -48,11 +49,12 @@ export default [
     id: 'postgres-timeline-fork',
     pattern:
       /new timeline \d+ forked off current database system timeline|timeline \d+ is not (?:a child of|in this server's history)|target timeline \S{1,200} forked from backup timeline|is not in the history of target timeline|requested timeline \d+ does not contain minimum recovery point/,
+    severity: 'data loss',
     verdict: 'The PostgreSQL timelines have diverged.',
     cause:
       'Each promotion starts a new timeline, and this server’s WAL does not lead to the one that it should follow. It was ahead of the promoted standby, was promoted itself, or found another recovery’s history file in the archive.',
     remedy:
-      'When restoring a backup, set recovery_target_timeline to a timeline that descends from it. After a failover, make sure that only one primary accepts writes. Run pg_rewind on a server that has diverged from that primary only after you have saved the commits that it alone has, because they are discarded.',
+      'Compare the .history files in pg_wal and in the archive, and check recovery_target_timeline. After a failover, check that only one primary accepts writes. A rewind discards the commits that this server alone has. See <https://www.postgresql.org/docs/15/app-pgrewind.html>.',
     source: 'PostgreSQL, src/backend/access/transam/xlogrecovery.c; pgBackRest; repmgr',
     section: 'split-brain-timelines-and-fencing',
     examples: [
@@ -104,7 +106,7 @@ export default [
     verdict: 'The standby lags too much for promotion.',
     cause: 'It is more than maximum_lag_on_failover behind the primary’s last known position.',
     remedy:
-      'Run patronictl list. If there is a leader, let the standby catch up; otherwise start Patroni on the most recent primary. Force a failover only if that primary is stopped and you can lose the commits that the candidate lacks. To choose a candidate, compare the timeline first and then the received WAL position.',
+      'Run patronictl list. If there is a leader, let the standby catch up. Otherwise find out why the last primary is down, because a forced failover loses the commits that the candidate lacks. See <https://patroni.readthedocs.io/en/latest/replication_modes.html>.',
     source: 'Patroni, patroni/ha.py',
     section: 'in-practice-postgresql-patroni-mysql-and-redis',
     examples: ['INFO: My wal position exceeds maximum replication lag'],
@@ -116,7 +118,7 @@ export default [
     cause:
       'The quoted reason says why. “Purged” or “Could not find first log file” means that the log is gone or its name is wrong. A position beyond the file, or extra GTIDs, means that the replica is ahead, as after a crash of the source. Other reasons include max_allowed_packet and a duplicate server ID.',
     remedy:
-      'Compare SHOW REPLICA STATUS with the source’s SHOW BINARY LOGS and gtid_executed, and correct any wrong setting. Rebuild the replica only if no server or backup has the missing events and you have saved what it alone has. Skipping to a newer position leaves the data different.',
+      'Compare SHOW REPLICA STATUS with the source’s SHOW BINARY LOGS and gtid_executed. Keep the replica’s data, since it may have transactions that the source lacks. Skipping to a newer position leaves the data different.',
     source: 'MySQL server error reference, error 1236',
     examples: [
       "Got fatal error 1236 from source when reading data from binary log: 'Could not find first log file name in binary log index file'",
@@ -125,16 +127,29 @@ export default [
   {
     id: 'mysql-replica-diverged',
     pattern: /Error_code: 10(?:32|62); handler error HA_ERR_/,
+    severity: 'data loss',
     verdict: 'The replica’s rows differ from the source’s.',
     cause:
       'A replicated change found its row missing (1032) or already present (1062). A client wrote to the replica, events were filtered or skipped, or replication started at the wrong position.',
     remedy:
-      'Look for the replica’s own transactions in gtid_executed, and set super_read_only. Compare the tables, and repair the rows or rebuild the replica once you have saved what only it has. Skipping the event hides the difference.',
+      'Replication has stopped at this change. Look for the replica’s own transactions in gtid_executed, and compare the row on both servers. Skipping the event hides the difference. The setting super_read_only prevents writes to a replica.',
     source: 'MySQL server error reference, errors 1032 and 1062',
     section: 'split-brain-timelines-and-fencing',
     examples: [
       "Could not execute Update_rows event on table shop.orders; Can't find record in 'orders', Error_code: 1032; handler error HA_ERR_KEY_NOT_FOUND",
     ],
+  },
+  {
+    id: 'replica-stopped',
+    pattern: REPLICA_ERROR,
+    verdict: 'A replica stopped applying changes.',
+    cause:
+      'The error comes from replication, and not from an application. A duplicate or missing row means that the replica’s data differs from its source’s.',
+    remedy:
+      'Read the error in the replica’s log, and compare that table on both servers. Skipping the change leaves the data different. Meanwhile the replica falls behind, and a PostgreSQL publisher’s WAL keeps growing.',
+    source: 'MySQL, SHOW REPLICA STATUS; PostgreSQL manual, Logical Replication',
+    section: 'split-brain-timelines-and-fencing',
+    examples: ['ERROR:  conflict detected on relation "public.t": conflict=insert_exists'],
   },
   {
     id: 'mysql-read-only',
@@ -143,7 +158,7 @@ export default [
     cause:
       'The server is a replica, or was made read-only for maintenance. After a failover, pooled connections and cached DNS records can still lead to the former primary.',
     remedy:
-      'Run SELECT @@hostname on that connection, and reconnect to the current primary. Turn read_only off only if this server is meant to be the one primary.',
+      'Run SELECT @@hostname on that connection, and reconnect to the current primary. Turning read_only off on a replica lets its data diverge.',
     source: 'MySQL server error reference, error 1290',
     section: 'asynchronous-replication-and-failover',
     examples: [
@@ -181,7 +196,7 @@ export default [
     cause:
       'Fewer than min-replicas-to-write replicas responded within min-replicas-max-lag, so the write was rejected. This limits what an isolated primary can lose.',
     remedy:
-      'Run INFO replication, and reconnect the missing replicas. Lower the setting only if no other primary exists and you accept losing more writes in a failover.',
+      'Run INFO replication, and check the missing replicas and whether another primary exists. A lower setting loses more writes in a failover.',
     source: 'Redis, src/server.c',
     section: 'in-practice-postgresql-patroni-mysql-and-redis',
     examples: ['NOREPLICAS Not enough good replicas to write.'],
@@ -206,7 +221,7 @@ export default [
     cause:
       'The client is connected directly to a secondary, an election has just taken place, or the replica set has no primary.',
     remedy:
-      'Run rs.status(). If there is a primary, list the members and replicaSet in the connection string, without directConnection. Otherwise bring a majority of the members back, or run rs.initiate() only if no member has ever belonged to a set. An interrupted write to several documents may be partly applied, so repeat it only if it is idempotent.',
+      'Run rs.status(). If there is a primary, list the members and replicaSet in the connection string, without directConnection. Otherwise check whether the set was ever initiated, and whether a majority of its members runs. An interrupted write to several documents may be partly applied, so repeat it only if it is idempotent.',
     source: 'MongoDB error codes 10107 and 13435',
     section: 'asynchronous-replication-and-failover',
     examples: [
@@ -232,11 +247,12 @@ export default [
     id: 'repmgr-role-mismatch',
     pattern:
       /registered as standby but running as primary|running as primary but the repmgr node record is inactive|! running as primary/,
+    severity: 'data loss',
     verdict: 'There may be two primaries.',
     cause:
       'A node accepts writes, although these repmgr records do not list it as the primary. Often the old primary restarted after a failover, or a standby was promoted outside repmgr.',
     remedy:
-      'Run SELECT pg_is_in_recovery() on every node. If only one returns false, the records are outdated. If two do, pause the clients’ writes and find out which node has received them since the promotion. Rejoin the other node only after you have saved the commits that it alone has, because a rewind discards them.',
+      'Run SELECT pg_is_in_recovery() on every node. If only one returns false, the records are outdated. If two do, find out which has received writes since the promotion, because a rejoin discards the commits that a node alone has. See <https://www.postgresql.org/docs/15/app-pgrewind.html>.',
     source: 'repmgr, repmgr-client.c',
     section: 'split-brain-timelines-and-fencing',
     examples: [
@@ -252,7 +268,7 @@ export default [
     cause:
       'The timeline histories of the two servers have no common start. The command names the wrong server or directory, or a history file is incomplete.',
     remedy:
-      'Check both arguments, and compare the .history files in pg_wal. Rebuild the target only if the source is its current primary and you have saved the commits that the target alone has.',
+      'Check both arguments, and compare the .history files in pg_wal. Keep the target’s data, since it may have commits that the source lacks. See <https://www.postgresql.org/docs/15/app-pgrewind.html>.',
     source: 'PostgreSQL, pg_rewind.c',
     section: 'split-brain-timelines-and-fencing',
     examples: [
@@ -267,7 +283,7 @@ export default [
     cause:
       'pg_rewind needs the WAL back to the last shared checkpoint, and either checksums or wal_log_hints from before the divergence.',
     remedy:
-      'If WAL is missing, supply it from the archive. Rebuild this server from a new base backup only if it cannot be rewound and you have saved the commits that it alone has. For the next failover, set wal_log_hints = on and restart each server.',
+      'Look for the missing WAL in the archive, and check wal_log_hints and the checksum version with pg_controldata. Keep this server’s data, since it may have commits that no other has. See <https://www.postgresql.org/docs/15/app-pgrewind.html>.',
     source: 'PostgreSQL, src/bin/pg_rewind',
     section: 'split-brain-timelines-and-fencing',
     examples: [
@@ -283,7 +299,7 @@ export default [
     cause:
       'The standby asked for WAL that its upstream does not have. The upstream is a standby that is still catching up, is the wrong server, or lost that WAL in a failover or a restore.',
     remedy:
-      'Check primary_conninfo, and wait if the upstream is itself a standby. Rewind or rebuild the standby that is ahead only if the upstream is the one current primary and you have saved the commits that it lacks.',
+      'Check primary_conninfo, and wait if the upstream is itself a standby. Keep the data of the standby that is ahead, since it may have the only copy of some commits. See <https://www.postgresql.org/docs/15/app-pgrewind.html>.',
     source: 'PostgreSQL, walsender.c',
     section: 'split-brain-timelines-and-fencing',
     examples: ['is ahead of the WAL flush position of this server'],
@@ -291,11 +307,12 @@ export default [
   {
     id: 'patroni-stale-primary',
     pattern: /demoting self because i am not the healthiest node/,
+    severity: 'data loss',
     verdict: 'Patroni demoted an outdated primary.',
     cause:
       'This node ran as a primary without the leader lock, and Patroni will not let it lead, typically because another node was promoted in the meantime. It may have commits that no other node has.',
     remedy:
-      'Compare the timelines with patronictl list and patronictl history. Copy this node’s data directory now, because Patroni may rewind it automatically. Reinitialize it only after you have saved the commits that it alone has.',
+      'Compare the timelines with patronictl list and patronictl history. Copy this node’s data directory now, because Patroni may rewind it automatically, which discards the commits that it alone has.',
     source: 'Patroni, ha.py',
     section: 'in-practice-postgresql-patroni-mysql-and-redis',
     examples: ['INFO: demoting self because i am not the healthiest node'],
@@ -308,7 +325,7 @@ export default [
     cause:
       'The node is behind, is on an older timeline, or is not eligible, for example because it was not synchronous. For a standby, this is normal if another member becomes the leader. A former primary on an older timeline may have commits that no other node has.',
     remedy:
-      'If patronictl list shows no leader, start Patroni on the most recent primary. Force a failover only if that primary is stopped and you can lose the commits that the candidate lacks. To choose a candidate, compare the timeline first and then the received WAL position.',
+      'Run patronictl list. If there is no leader, find out why the last primary is down, because a forced failover loses the commits that the candidate lacks. See <https://patroni.readthedocs.io/en/latest/replication_modes.html>.',
     source: 'Patroni, patroni/ha.py',
     section: 'in-practice-postgresql-patroni-mysql-and-redis',
     examples: [
@@ -320,11 +337,12 @@ export default [
     id: 'mysql-errant-transactions',
     pattern:
       /member has more executed transactions than those present in the group|contains transactions that do not originate from the/,
+    severity: 'data loss',
     verdict: 'This server has transactions that others lack.',
     cause:
       'A client wrote to it directly, it was the primary before a failover, or the group was restarted from a member that was behind.',
     remedy:
-      'Find the extra transactions with GTID_SUBTRACT. If the group was restarted from a member that was behind, this server may have the only copy of acknowledged commits. Rebuild it only after you have saved those that you need.',
+      'Find the extra transactions with GTID_SUBTRACT. Keep this server’s data, because it may have the only copy of acknowledged commits.',
     source: 'MySQL Group Replication; MySQL Shell',
     section: 'split-brain-timelines-and-fencing',
     examples: [
@@ -340,7 +358,7 @@ export default [
     cause:
       'With acks=all, a write needs min.insync.replicas. Brokers are down or lagging, or the replication factor is below that setting. A write that failed after its append may still be delivered.',
     remedy:
-      'Compare Replicas and Isr in kafka-topics.sh --describe, and restore the missing replicas. A lower minimum risks losing acknowledged writes.',
+      'Compare Replicas and Isr in kafka-topics.sh --describe, and read the logs of the missing brokers. A lower minimum risks losing acknowledged writes.',
     source: 'Kafka, protocol/Errors.java; librdkafka',
     section: 'synchronous-replication-what-a-commit-waits-for',
     examples: [
@@ -370,7 +388,7 @@ export default [
     cause:
       'Other members are down or unreachable, so this one refuses writes to prevent split brain. A node that is still joining can report the same.',
     remedy:
-      'Check whether the node is still joining, and whether the other members have a majority without it. Start the missing members, and check the network. Force a new cluster only if no majority can return and the others are stopped, because it can lose writes. Choose the node with the latest transactions: in MongoDB, compare the term before the time.',
+      'Check whether the node is still joining, whether the other members run and have a majority without it, and the network between them. Forcing a new cluster can lose writes or create two primaries.',
     source: 'MongoDB; Galera; MySQL Group Replication',
     section: 'the-cap-theorem-and-pacelc',
     examples: [

@@ -8,7 +8,7 @@ export default [
     cause:
       'Its ID does not follow the lastMutationID that the server has for this client. The server’s database was reset or restored, or an earlier mutation failed without advancing that ID.',
     remedy:
-      'Update lastMutationID in the same transaction as each mutation, and also when you reject one for good. After a reset of the server, clear the client’s storage only if its pending changes may be lost.',
+      'Update lastMutationID in the same transaction as each mutation, and also when you reject one for good. The client’s storage may hold the only copy of its pending changes. See <https://doc.replicache.dev/reference/server-push>.',
     source: 'Replicache documentation, Remote Mutations; Zero, process-mutations.ts',
     section: 'push-poke-and-pull-in-replicache',
     examples: [

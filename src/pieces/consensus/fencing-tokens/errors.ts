@@ -42,7 +42,7 @@ export default [
     cause:
       'Another NameNode became active with a higher epoch, so the JournalNodes reject this one’s writes.',
     remedy:
-      'Restart this NameNode as a standby, and look for the pause or network failure that caused the failover.',
+      'Check which NameNode is active with hdfs haadmin -getAllServiceState, and look for the pause or network failure that caused the failover.',
     source: 'Hadoop, qjournal/server/Journal.java',
     examples: ["IPC's epoch 21 is less than the last promised epoch 22"],
   },
@@ -55,7 +55,7 @@ export default [
     cause:
       'The write that takes the lock was rejected. Another run holds the lock, or an interrupted run left it behind.',
     remedy:
-      'Find the holder under “Lock Info”, and wait for it, for example with -lock-timeout=10m. Run terraform force-unlock only if that run has ended, because two writers can corrupt the state.',
+      'Find the holder under “Lock Info”, and wait for it, for example with -lock-timeout=10m. Two writers can corrupt the state, so for a lock that was left behind, see <https://developer.hashicorp.com/terraform/language/state/locking>.',
     source: 'Terraform documentation, State Locking',
     examples: [
       'Error: Error acquiring the state lock\nConditionalCheckFailedException: The conditional request failed',

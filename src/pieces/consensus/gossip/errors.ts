@@ -20,7 +20,7 @@ export default [
     cause:
       'Two nodes share a name or an address, or a node returned with a different one while its peers remember the old.',
     remedy:
-      'Give each node a unique name and advertised address, and let it leave the cluster before you replace it.',
+      'Look for the name and the address in the member list. Each node needs a unique name and advertised address.',
     source: 'memberlist, state.go and net.go',
     examples: ["memberlist: Got ping for unexpected node 'node-2' from=10.0.0.7:7946"],
   },

@@ -60,7 +60,7 @@ export default [
     cause:
       'The unlock ran on a different server connection from the lock, as happens with transaction pooling. Alternatively, the lock was never taken or is already released.',
     remedy:
-      'Use pg_try_advisory_xact_lock inside one transaction. Connect migration tools directly to PostgreSQL.',
+      'Check the pooler’s mode. A session-level lock needs a direct connection or session mode, as migration tools do. With transaction pooling, use pg_try_advisory_xact_lock inside one transaction, and continue only if it returns true.',
     source: 'PostgreSQL, storage/lmgr/lock.c; Rails, active_record/migration.rb',
     examples: ["WARNING: you don't own a lock of type ExclusiveLock"],
   },
@@ -132,7 +132,8 @@ export default [
     pattern: /transaction blocks not allowed in statement pooling mode/,
     verdict: 'Statement pooling forbids transactions.',
     cause: 'PgBouncer takes the server connection back after each statement, so it rejects BEGIN.',
-    remedy: 'Set pool_mode to transaction, or turn on autocommit in the driver.',
+    remedy:
+      'Set pool_mode to transaction. Autocommit also avoids the error, but the statements are then no longer atomic together.',
     source: 'PgBouncer, src/server.c',
     examples: ['transaction blocks not allowed in statement pooling mode'],
   },

@@ -21,7 +21,7 @@ export default [
     cause:
       'A pod’s requests must fit on one node, beside the requests of the pods already there, whatever their real usage. A node also has no GPUs to offer if its device plugin is not running.',
     remedy:
-      'Compare the pod’s requests with Allocatable and Allocated resources in kubectl describe node. Lower the requests, add a node, or address the other reasons in the message.',
+      'Compare the pod’s requests with Allocatable and Allocated resources in kubectl describe node. Add a node, or address the other reasons in the message. Requests below the real usage risk eviction.',
     source: 'Kubernetes, plugins/noderesources/fit.go',
     examples: ['0/3 nodes are available: 3 Insufficient nvidia.com/gpu.'],
   },

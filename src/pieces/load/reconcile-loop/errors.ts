@@ -8,7 +8,7 @@ export default [
     cause:
       'The object changed after the client read it, or the client read it from a stale cache. The API server rejects the update so that the newer change is not lost.',
     remedy:
-      'Read the object again and repeat the change, by requeueing or with retry.RetryOnConflict. Remove resourceVersion from a saved manifest only if it may overwrite the newer changes, which kubectl diff then shows. Occasional conflicts are normal.',
+      'Read the object again and repeat the change, by requeueing or with retry.RetryOnConflict. For a saved manifest, start from the current object instead. Occasional conflicts are normal.',
     source: 'Kubernetes, registry/generic/registry/store.go',
     examples: [
       'the object has been modified; please apply your changes to the latest version and try again',
@@ -61,7 +61,7 @@ export default [
     verdict: 'The object was deleted or replaced.',
     cause: 'The client’s copy, often from a cache, has the UID of an object that no longer exists.',
     remedy:
-      'Read the object again, and end the reconciliation if it is gone. Remove uid from a saved manifest only if it is meant to recreate the object or overwrite its replacement.',
+      'Read the object again, and end the reconciliation if it is gone. A saved manifest with the old uid describes an object that no longer exists.',
     source: 'Kubernetes apiserver, pkg/storage/interfaces.go',
     examples: ['Precondition failed: UID in precondition'],
   },

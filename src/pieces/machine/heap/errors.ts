@@ -5,6 +5,7 @@ export default [
     id: 'glibc-heap-corruption',
     pattern:
       /double free or corruption|free\(\): double free detected|\b(?:free|malloc|realloc|munmap_chunk|malloc_consolidate)\(\): (?:invalid|corrupted|unaligned|memory corruption|\w{1,10} double linked list)|corrupted (?:size vs\. prev_size|double-linked list)|pointer being freed was not allocated|(?:Incorrect|incorrect) checksum for freed object|Attempt to free invalid pointer|HEAP CORRUPTION DETECTED/,
+    severity: 'crash',
     verdict: 'The allocator found invalid heap data.',
     cause:
       'Native code freed a block twice, freed an invalid pointer, or wrote outside a live block. The faulty code may have run long before this abort.',
@@ -25,6 +26,7 @@ export default [
     id: 'asan-heap',
     pattern:
       /AddressSanitizer: (?:heap-use-after-free|heap-buffer-overflow|attempting double-free)/,
+    severity: 'crash',
     verdict: 'The program accessed invalid heap memory.',
     cause:
       'The code accessed memory outside an allocated block, or used or freed a block that was already freed.',
@@ -37,12 +39,12 @@ export default [
     id: 'gc-heap-full',
     pattern:
       /JavaScript heap out of memory|OutOfMemoryError: (?:Java heap space|GC overhead limit exceeded)/,
-    isMinor: true,
+    severity: 'crash',
     verdict: 'The garbage collector cannot free enough memory.',
     cause:
       'The live objects and the new allocation do not fit within the heap’s limit. Usage that keeps growing under steady load suggests a leak.',
     remedy:
-      'Take a heap snapshot to see what holds the memory. If the data is needed and the machine has room, raise -Xmx in Java or --max-old-space-size in Node.js.',
+      'Take a heap snapshot on a test instance, because it pauses the process and needs more memory. If the data is needed and the machine has room, raise -Xmx in Java or --max-old-space-size in Node.js.',
     source: 'Node.js, src/node_errors.cc; Java troubleshooting guide, OutOfMemoryError',
     examples: ['Allocation failed - JavaScript heap out of memory'],
   },

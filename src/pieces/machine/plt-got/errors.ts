@@ -9,7 +9,7 @@ export default [
     cause:
       'The code was built against a different version of a library than the one now loaded, or was not linked with a library that it needs.',
     remedy:
-      'Run the program with LD_DEBUG=libs to see which files are loaded. Install matching versions, or rebuild against the installed ones.',
+      'List the libraries that the program loads with ldd. Install matching versions, or rebuild against the installed ones.',
     source: 'glibc, elf/dl-lookup.c',
     examples: [
       './app: symbol lookup error: ./app: undefined symbol: report',

@@ -10,7 +10,7 @@ export default [
     cause:
       'With huge pages, a small write can allocate or copy 2 MiB, which can raise latency and memory use. The warning does not stop the server.',
     remedy:
-      'On the host, set the value that the message recommends in /sys/kernel/mm/transparent_hugepage, and restart the database.',
+      'Compare the host’s values in /sys/kernel/mm/transparent_hugepage with those that your version of the database recommends.',
     source: 'Redis, src/syscheck.c; MongoDB, startup_warnings_mongod.cpp',
     examples: ['WARNING you have Transparent Huge Pages (THP) support enabled in your kernel.'],
   },
@@ -21,7 +21,7 @@ export default [
     cause:
       'With huge_pages = on, too few huge pages are free. Otherwise, the request exceeds the available memory.',
     remedy:
-      'Compare the requested size with /proc/meminfo. Raise vm.nr_hugepages, or lower shared_buffers.',
+      'Compare the requested size with /proc/meminfo. It follows shared_buffers, and huge pages come from vm.nr_hugepages, which takes memory from all other programs. See <https://www.postgresql.org/docs/15/kernel-resources.html>.',
     source: 'PostgreSQL, port/sysv_shmem.c',
     examples: ['FATAL: could not map anonymous shared memory: Cannot allocate memory'],
   },

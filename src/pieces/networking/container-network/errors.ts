@@ -21,7 +21,7 @@ export default [
     cause:
       'A firewall reload removed Docker’s chains, or the kernel lacks a module that the rule needs.',
     remedy:
-      'If you can interrupt the containers, restart Docker to recreate the chains. If that fails, check the running kernel’s netfilter modules.',
+      'Look for Docker’s chains with iptables -t nat -S, and for the netfilter modules with lsmod. Docker creates the chains when it starts. See <https://docs.docker.com/engine/network/firewall-iptables/>.',
     source: 'Moby, libnetwork/iptables/iptables.go',
     examples: [
       'iptables failed: iptables --wait -t nat -A DOCKER -p tcp -j DNAT: iptables: No chain/target/match by that name.',
@@ -44,7 +44,8 @@ export default [
     pattern: /IPv4 forwarding is disabled/,
     verdict: 'The host does not forward packets.',
     cause: 'Packets between the bridge and other networks need forwarding, which is off.',
-    remedy: 'Check the firewall’s FORWARD rules, and then set net.ipv4.ip_forward to 1.',
+    remedy:
+      'Check net.ipv4.ip_forward, which Docker needs to be 1. The host then routes between all its networks, unless the firewall’s FORWARD rules prevent it. See <https://docs.docker.com/engine/network/packet-filtering-firewalls/>.',
     source: 'Moby, daemon/daemon_unix.go',
     examples: ['WARNING: IPv4 forwarding is disabled. Networking will not work.'],
   },
@@ -65,8 +66,7 @@ export default [
     verdict: 'The container’s veth pair was not created.',
     cause:
       'The running kernel cannot load the veth module, often because an upgrade removed its modules.',
-    remedy:
-      'Run modprobe veth. If that fails, install the kernel’s modules or reboot into the new kernel.',
+    remedy: 'Run modinfo veth, and compare uname -r with the directories in /lib/modules.',
     source: 'Moby, libnetwork/drivers/bridge',
     examples: [
       'failed to add the host (veth1) <=> sandbox (veth2) pair interfaces: operation not supported',

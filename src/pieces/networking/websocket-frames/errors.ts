@@ -59,7 +59,8 @@ export default [
     verdict: 'Two writers used one WebSocket at once.',
     cause:
       'The library allows one writer at a time, because the bytes of two frames must not interleave.',
-    remedy: 'Send from one task, or hold a lock until each write has finished.',
+    remedy:
+      'Send all messages from one task, and let the others pass theirs to it through a queue.',
     source: 'Gorilla WebSocket, conn.go; Tomcat; .NET',
     examples: [
       'panic: concurrent write to websocket connection',

@@ -4,6 +4,7 @@ export default [
   {
     id: 'kms-pending-deletion',
     pattern: /arn:aws:kms:\S{1,150} is pending deletion/,
+    severity: 'data loss',
     verdict: 'The master key is scheduled for deletion.',
     cause:
       'KMS refuses to use the key during the waiting period. After that period, all data that depends on it becomes unreadable for good.',
@@ -17,6 +18,7 @@ export default [
   {
     id: 'cloud-kms-destroyed',
     pattern: /is not enabled, current state is: (?:DESTROYED|DESTROY_SCHEDULED)/,
+    severity: 'data loss',
     verdict: 'The key is destroyed or awaiting destruction.',
     cause:
       'Cloud KMS refuses to use this key version. Once it is destroyed, the data that depends on it is unreadable unless the key was imported and you have a copy.',

@@ -9,7 +9,7 @@ export default [
     cause:
       'Another write or a compaction added or replaced files that this operation depends on. Conflicts are detected per file, so different rows can conflict too.',
     remedy:
-      'Check the table’s history, and run the operation again only if the other commit was not the same job and, for an overwrite, its rows may be replaced. Give concurrent writers separate partitions, and name the partition in each statement’s condition.',
+      'Check the table’s history for the other commit, because repeating the operation can duplicate or overwrite its rows. Give concurrent writers separate partitions, and name the partition in each statement’s condition.',
     source:
       'Iceberg, MergingSnapshotProducer.java; Delta Lake documentation, concurrency control; Hudi',
     examples: [

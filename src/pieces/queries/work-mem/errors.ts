@@ -7,7 +7,7 @@ export default [
     verdict: 'The sort spilled to disk.',
     cause: 'The rows did not fit into work_mem, so PostgreSQL sorted them in temporary files.',
     remedy:
-      'If this step takes much of the query’s time, sort fewer rows or add an index with that order. Alternatively, use SET LOCAL work_mem with several times the reported disk size, if memory allows.',
+      'If this step takes much of the query’s time, sort fewer rows, or use SET LOCAL work_mem with several times the reported disk size if memory allows. An index with that order avoids the sort, but a plain CREATE INDEX blocks writes.',
     source: 'PostgreSQL, utils/sort/tuplesort.c',
     examples: ['Sort Method: external merge  Disk: 1768kB'],
   },

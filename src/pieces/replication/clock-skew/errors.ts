@@ -13,10 +13,12 @@ export default [
   {
     id: 'cockroach-clock',
     pattern: /clock synchronization error: this node is more than/,
+    severity: 'crash',
     verdict: 'This node’s clock differs from the others.',
     cause:
       'CockroachDB orders transactions by timestamps, so a node stops when its clock is too far off.',
-    remedy: 'Synchronize all nodes with the same time source, and then restart this one.',
+    remedy:
+      'Compare the nodes’ clocks, for example with chronyc tracking. All nodes need the same time source. See <https://www.cockroachlabs.com/docs/stable/cockroach-start>.',
     source: 'CockroachDB, pkg/rpc/clock_offset.go',
     examples: [
       'clock synchronization error: this node is more than 500ms away from at least half of the known nodes',

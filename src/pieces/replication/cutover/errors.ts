@@ -20,7 +20,8 @@ export default [
     pattern: /does not have (?:a )?replica identity and publishes (?:updates|deletes)/,
     verdict: 'A published table has no replica identity.',
     cause: 'Subscribers could not identify the changed row, so PostgreSQL rejects the statement.',
-    remedy: 'Add a primary key, or set REPLICA IDENTITY FULL, which writes more WAL.',
+    remedy:
+      'Check the table’s keys with \\d. It needs a primary key or another replica identity, and adding one locks the table. REPLICA IDENTITY FULL stops the subscriber if a column, such as one of type json, has no equality operator.',
     source: 'PostgreSQL, executor/execReplication.c',
     examples: [
       'cannot update table "orders" because it does not have a replica identity and publishes updates',

@@ -19,7 +19,7 @@ export default [
     verdict: 'The target precedes the backup’s end.',
     cause: 'Recovery can stop only after the point at which the base backup finished.',
     remedy:
-      'List the backups, and check the target’s time zone. Restore a backup that ended before the target into an empty directory, or choose a later target.',
+      'List the backups, and check the target’s time zone. The target needs a backup that ended before it. See <https://www.postgresql.org/docs/15/continuous-archiving.html>.',
     source: 'PostgreSQL, access/transam/xlogrecovery.c; pgBackRest; Barman',
     examples: [
       'FATAL: requested recovery stop point is before consistent recovery point',
@@ -32,11 +32,12 @@ export default [
     id: 'postgres-missing-wal',
     pattern:
       /could not locate (?:a valid|required) checkpoint record|WAL ends before (?:end of online backup|consistent recovery point)/,
+    severity: 'data loss',
     verdict: 'Recovery lacks the WAL that it needs.',
     cause:
       'The WAL is missing or damaged. After a restore, the backup’s WAL was probably not supplied. Otherwise, files were deleted or lost, or two servers shared the directory.',
     remedy:
-      'Copy the data directory first. Supply the WAL through restore_command and recovery.signal. Restore a complete backup only if that WAL is gone, because the commits after the last archived WAL are then lost. Removing a backup’s backup_label or running pg_resetwal can corrupt the data.',
+      'Keep a copy of the data directory, and look for the WAL in the archive and on the standbys. Removing a backup’s backup_label or running pg_resetwal can corrupt the data. See <https://www.postgresql.org/docs/15/continuous-archiving.html>.',
     source: 'PostgreSQL, access/transam/xlogrecovery.c',
     examples: ['PANIC: could not locate a valid checkpoint record'],
   },

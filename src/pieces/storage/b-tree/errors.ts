@@ -1,15 +1,17 @@
 import type { KnownError } from '#paste/reading.ts';
+import { REPLICA_ERROR } from '#paste/replica-error.ts';
 
 export default [
   {
     id: 'btree-key-size',
     pattern:
       /index row size \d+ exceeds (?:btree version \d+ )?maximum|index row requires \d+ bytes, maximum size|Specified key was too long; max key length is \d+|Index column size too large\. The maximum column size|ORA-01450: maximum key length|Values larger than 1\/3 of a buffer page cannot be indexed/,
+    unless: REPLICA_ERROR,
     verdict: 'The key is too large to index.',
     cause:
       'An index page must hold several keys so that it can split, which limits each key’s size in bytes.',
     remedy:
-      'Index a shorter column, a prefix or a hash of the value. In MySQL, ROW_FORMAT=DYNAMIC raises InnoDB’s limit from 767 to 3,072 bytes.',
+      'Index a shorter column, a prefix or a hash of the value; a unique index on a prefix also rejects different values. InnoDB’s limit is 767 bytes with the old row formats, and 3,072 with DYNAMIC.',
     source:
       'PostgreSQL, access/nbtree/nbtutils.c; MySQL error reference, errors 1071 and 1709; Oracle error ORA-01450',
     examples: [

@@ -19,18 +19,19 @@ export default [
     cause:
       'A clone shares the blocks of the snapshot from which it was created, so ZFS keeps that snapshot.',
     remedy:
-      'Find the clones with zfs list -o name,origin. Use zfs promote to move the snapshot to a clone that you need. The suggested option -R also destroys the clones.',
+      'Find the clones with zfs list -o name,origin. The suggested option -R also destroys them. See <https://openzfs.github.io/openzfs-docs/man/master/8/zfs-destroy.8.html>.',
     source: 'OpenZFS manual, zfs-destroy(8)',
     examples: ["cannot destroy 'pool/data@first': snapshot has dependent clones"],
   },
   {
     id: 'thin-pool-full',
     pattern: /switching pool to out-of-data-space/,
+    severity: 'data loss',
     verdict: 'The thin pool has no free blocks.',
     cause:
       'Volumes and their snapshots share the pool. Even overwriting data needs a new block if a snapshot holds the old one.',
     remedy:
-      'Check Data% in lvs, and extend the pool. Then check the file systems, because writes may have failed.',
+      'Check Data% and Meta% in lvs, and the free space in vgs, because the pool must grow. Look in dmesg for writes that have failed. See lvmthin(7).',
     source: 'Linux, drivers/md/dm-thin.c',
     examples: ['switching pool to out-of-data-space'],
   },

@@ -18,6 +18,7 @@ export default [
     id: 'hdfs-missing-block',
     pattern:
       /Could not obtain block:? (?:BP-|blk_)|No live nodes contain (?:current )?block|There are [1-9]\d{0,9} missing blocks/,
+    severity: 'data loss',
     verdict: 'No replica of a block is readable.',
     cause: 'The replicas are offline or corrupt, or the client cannot reach their DataNodes.',
     remedy:
@@ -32,7 +33,7 @@ export default [
     cause:
       'The NameNode refuses changes until the DataNodes have reported enough blocks. Low disk space or an administrator can also turn safe mode on.',
     remedy:
-      'Read the reason after the message, and start the missing DataNodes or free space. Leave safe mode by hand only once that reason is resolved.',
+      'Read the reason after the message, and check the DataNodes with hdfs dfsadmin -report and the NameNode’s free space. See <https://hadoop.apache.org/docs/current/hadoop-project-dist/hadoop-hdfs/HdfsUserGuide.html>.',
     source: 'Hadoop, FSNamesystem.java',
     examples: ['Cannot create directory /data. Name node is in safe mode.'],
   },
@@ -42,7 +43,7 @@ export default [
     verdict: 'No DataNode can replace the failed one.',
     cause:
       'A write lacks a replica, and no other DataNode is available. This is common if the cluster has no more DataNodes than replicas.',
-    remedy: 'Repair or add a DataNode, and compare dfs.replication with their number.',
+    remedy: 'Compare dfs.replication with the live DataNodes in hdfs dfsadmin -report.',
     source: 'Hadoop, DataStreamer.java',
     examples: [
       'Failed to replace a bad datanode on the existing pipeline due to no more good datanodes being available to try.',
@@ -57,7 +58,7 @@ export default [
     cause:
       'DataNodes are down, full or busy, or too few match the replication factor and the rack or storage policy.',
     remedy:
-      'Compare hdfs dfsadmin -report with the file’s replication factor, and repair or add DataNodes.',
+      'Compare the live DataNodes and their free space in hdfs dfsadmin -report with the file’s replication factor.',
     source: 'Hadoop, BlockPlacementPolicyDefault.java and NamenodeFsck.java',
     examples: [
       'Failed to place enough replicas, still in need of',

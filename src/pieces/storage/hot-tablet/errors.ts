@@ -28,12 +28,11 @@ export default [
     id: 'throughput-exceeded',
     pattern:
       /level of configured provisioned throughput for the table was exceeded|Rate exceeded for shard/i,
-    isMinor: true,
     verdict: 'A table or shard exceeded its throughput.',
     cause:
       'Either the total capacity is too low, or the requests concentrate on one partition. Throttling despite spare total capacity points to a hot key or short bursts.',
     remedy:
-      'Compare the consumed capacity with the limit. Spread a hot key over several keys, and otherwise add capacity or slow the clients.',
+      'Compare the consumed capacity with the limit. If the total is below it, look for a hot key, which more capacity does not cure. Otherwise add capacity or slow the clients.',
     source: 'DynamoDB and Kinesis, ProvisionedThroughputExceededException',
     examples: [
       'level of configured provisioned throughput for the table was exceeded',

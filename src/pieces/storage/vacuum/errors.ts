@@ -9,7 +9,7 @@ export default [
     cause:
       'VACUUM has not frozen old rows, so their transaction IDs cannot be reused. It is failing, too slow, or held back by an old transaction or replication slot.',
     remedy:
-      'Look for a blocker in pg_stat_activity, pg_prepared_xacts and pg_replication_slots. End a session only if its work may be rolled back, finish a prepared transaction only as its coordinator decided, and drop a slot only if its consumer is gone or can be rebuilt. Then run plain VACUUM, without FULL, as a superuser in the named database.',
+      'Look for the oldest blocker in pg_stat_activity, pg_prepared_xacts and pg_replication_slots. Once it is gone, the named database needs a plain VACUUM, without FULL. See <https://www.postgresql.org/docs/15/routine-vacuuming.html>.',
     source: 'PostgreSQL, access/transam/varsup.c',
     examples: [
       'database is not accepting commands to avoid wraparound data loss in database "app"',

@@ -2,6 +2,17 @@ import type { KnownError } from '#paste/reading.ts';
 
 export default [
   {
+    id: 'database-crash',
+    pattern: /PANIC: {2}|\(PID \d+\) was terminated by signal \d+|mysqld got signal \d+/,
+    severity: 'crash',
+    verdict: 'A database server process crashed.',
+    cause: 'The server ends all sessions, and replays its log before it accepts connections again.',
+    remedy:
+      'Read the reason in this line, in the earlier ones and in dmesg. Signal 9 often comes from the OOM killer.',
+    source: 'PostgreSQL, postmaster.c; MySQL',
+    examples: ['LOG:  server process (PID 412) was terminated by signal 9: Killed'],
+  },
+  {
     id: 'sql-server-being-recovered',
     pattern: /is being recovered\. Waiting until recovery is finished/,
     verdict: 'SQL Server is still recovering this database.',

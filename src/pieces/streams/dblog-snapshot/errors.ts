@@ -17,7 +17,8 @@ export default [
       /Incremental snapshot for table \S{1,200} skipped (?:be)?cause the table has no primary keys/,
     verdict: 'The table has no primary key.',
     cause: 'The connector needs a key to divide the table into chunks and match rows with changes.',
-    remedy: 'Add a primary key, or name a unique column as surrogate-key in the signal.',
+    remedy:
+      'Name a unique column without nulls as surrogate-key in the signal. See <https://debezium.io/documentation/reference/stable/connectors/postgresql.html#postgresql-incremental-snapshots>.',
     source: 'Debezium, AbstractIncrementalSnapshotChangeEventSource.java',
     examples: [
       "Incremental snapshot for table 'public.cart' skipped because the table has no primary keys",

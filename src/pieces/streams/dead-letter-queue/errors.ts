@@ -9,7 +9,7 @@ export default [
     cause:
       'The Java consumer stops at this offset on every attempt, whereas other clients may move past the record. If all records fail, the deserializer or its schema registry is at fault. Otherwise, this is a poison message.',
     remedy:
-      'Compare the producer’s format with the deserializer, and check that the schema registry responds. Skip the record only if other records can be decoded and you have copied it to a dead-letter queue.',
+      'Compare the producer’s format with the deserializer, and check that the schema registry responds. Seeking past the record loses it, unless a dead-letter queue has a copy.',
     source: 'Kafka, CompletedFetch.java; Confluent clients; Spring Kafka',
     examples: [
       'Error deserializing key/value for partition orders-0 at offset 2. If needed, please seek past the record to continue consumption.',
@@ -26,7 +26,7 @@ export default [
     cause:
       'Converting, transforming or writing a record failed. The last “Caused by” line gives the reason.',
     remedy:
-      'Fix that error first. If only a few records are bad, give a sink both errors.tolerance=all and errors.deadletterqueue.topic.name, because the first alone discards them.',
+      'Fix that error. With errors.tolerance=all, a connector discards such records, unless it is a sink with a dead-letter queue. See <https://kafka.apache.org/42/kafka-connect/user-guide/>.',
     source: 'Kafka Connect, RetryWithToleranceOperator.java',
     examples: ['ConnectException: Tolerance exceeded in error handler'],
   },

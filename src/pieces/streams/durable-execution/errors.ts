@@ -9,7 +9,7 @@ export default [
     cause:
       'Replay produced different steps from those recorded. The code changed while the workflow was running, or it depends on time, randomness or other outside state.',
     remedy:
-      'After a code change, restore the old steps and put the new ones behind a patch or version check. Workflows that have already run the new steps need a worker with that code. Move outside reads into activities or steps, and test by replaying the history.',
+      'Replay the workflow’s history in a test to find the step that differs. Put changed steps behind a patch or version check, and move outside reads into activities or steps. A plain rollback can break the workflows that have already run the new steps.',
     source:
       'Temporal Go SDK, internal/internal_command_state_machine.go; Temporal TypeScript SDK; DBOS',
     examples: [

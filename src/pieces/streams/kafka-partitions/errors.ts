@@ -40,7 +40,7 @@ export default [
     cause:
       'Retention deleted the messages before they were read, or the log was truncated or recreated. An offset below the earliest one indicates retention.',
     remedy:
-      'Compare it with the partition’s earliest and latest offsets. Reset it to earliest only if messages may be processed twice, and to latest only if you can lose all that remain unread.',
+      'Compare it with the partition’s earliest and latest offsets. A reset to earliest can repeat messages, and one to latest skips all that remain unread. See <https://kafka.apache.org/42/operations/basic-kafka-operations/>.',
     source: 'Kafka, FetchCollector.java; kafka-python',
     examples: [
       'Offsets out of range with no configured reset policy for partitions: {orders-0=41}',
@@ -54,7 +54,7 @@ export default [
     verdict: 'The group’s members share no assignment strategy.',
     cause: 'Clients with different assignors or protocols use the same group ID.',
     remedy:
-      'Give unrelated applications their own group.id, and keep a common partition.assignment.strategy within a group.',
+      'Compare the members’ partition.assignment.strategy, and look for an unrelated application with this group.id. A new group.id has no committed offsets, so it skips or repeats messages.',
     source: 'Kafka, protocol/Errors.java; Sarama',
     examples: [
       'Broker: Inconsistent group protocol',

@@ -6,7 +6,8 @@ export default [
     pattern: /prepared transactions are disabled/,
     verdict: 'Prepared transactions are turned off.',
     cause: 'A client began a two-phase commit, but max_prepared_transactions is 0.',
-    remedy: 'If you need two-phase commit, raise that setting and restart, on the standbys first.',
+    remedy:
+      'Check whether the client is meant to use two-phase commit, which needs a transaction manager. The setting changes only when a server starts, and a standby’s value must not be lower. See <https://www.postgresql.org/docs/15/sql-prepare-transaction.html>.',
     source: 'PostgreSQL, access/transam/twophase.c',
     examples: ['ERROR: prepared transactions are disabled'],
   },
@@ -16,7 +17,7 @@ export default [
     verdict: 'Too many transactions are prepared.',
     cause: 'The limit is too low for the load, or a coordinator has left transactions in doubt.',
     remedy:
-      'Check their age in pg_prepared_xacts. Commit or roll back an old one only after you have looked up the coordinator’s decision.',
+      'Check their age in pg_prepared_xacts, and whether their coordinator runs. Only the coordinator knows their outcome. See <https://www.postgresql.org/docs/15/sql-prepare-transaction.html>.',
     source: 'PostgreSQL, access/transam/twophase.c',
     examples: ['ERROR: maximum number of prepared transactions reached'],
   },
@@ -37,7 +38,7 @@ export default [
     cause:
       'A prepared transaction has not learned the coordinator’s decision, so it keeps its locks.',
     remedy:
-      'Find it in DBA_2PC_PENDING, and restore contact with the coordinator. Force an outcome only if you know the coordinator’s decision.',
+      'Find it in DBA_2PC_PENDING, and check the connection to the coordinator. A forced outcome can contradict the coordinator’s decision.',
     source: 'Oracle error messages, ORA-01591',
     examples: ['ORA-01591: lock held by in-doubt distributed transaction 1.21.17'],
   },
@@ -45,6 +46,7 @@ export default [
     id: 'xa-heuristic',
     pattern:
       /transaction\.HeuristicMixedException(?::|$)|Heuristic completion: outcome state is mixed/,
+    severity: 'data loss',
     verdict: 'The participants’ outcomes may differ.',
     cause:
       'A participant failed during the commit or decided on its own, so only part of the transaction may be committed.',
@@ -63,7 +65,7 @@ export default [
     cause:
       'The database prepared the transaction, and then lost contact before it learned the decision. It keeps the locks, and normally resolves the transaction when contact returns.',
     remedy:
-      'Find it in DBA_2PC_PENDING, and restore contact with the other databases. Repeat the work or force an outcome only if you know the decision.',
+      'Find it in DBA_2PC_PENDING, and check the connections to the other databases. Do not repeat the work, because it may still commit.',
     source: 'Oracle error messages, ORA-02054',
     examples: ['ORA-02054: transaction 1.2.3 in-doubt'],
   },

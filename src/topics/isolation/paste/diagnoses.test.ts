@@ -48,7 +48,7 @@ describe('texts modelled on public reports', () => {
 
   test.each([
     ['two-sessions-labelled', 'Deadlock', /same order/],
-    ['deadlock-one-statement', 'Deadlock', /ORDER BY id FOR UPDATE/],
+    ['deadlock-one-statement', 'Deadlock', /same order.*FOR UPDATE also blocks/],
     ['sqlite-busy-wrapper', 'locked', /BEGIN IMMEDIATE/],
   ])('%s: %s', async (id, name, fix) => {
     const { verdict, advice } = await getAnswer(load(id));

@@ -155,6 +155,15 @@ function createVisualization(
     : null;
 }
 
+/** Names what a fix blocks outside the two transactions that were checked. */
+function describeBlocking({ setupSql, patch, config }: VerifiedFix): string {
+  if (setupSql)
+    return ' Adding it can block reads and writes of the table, also while it waits for older transactions.';
+  return config.system.startsWith('postgresql') && /FOR UPDATE(?! SKIP)/i.test(patch.sql)
+    ? ' FOR UPDATE also blocks inserts that refer to the row, and can deadlock with them; FOR NO KEY UPDATE does not, unless you delete the row or change its key.'
+    : '';
+}
+
 function formatAdvice(fix: VerifiedFix, { lines }: SqlAnalysis['compiled']): string {
   const { location, sql } = fix.patch;
   const text = lines.flat().map((line) => line.parameterizedSql ?? line.text);
@@ -165,7 +174,7 @@ function formatAdvice(fix: VerifiedFix, { lines }: SqlAnalysis['compiled']): str
   const deadlockNote = fix.canDeadlock
     ? ' The transactions can then deadlock, so retry after that error.'
     : '';
-  return `${fix.title}. ${fix.tradeoff}${deadlockNote}${parameterNote}${location && ` ${location}:`}\n${sql}`;
+  return `${fix.title}. ${fix.tradeoff}${describeBlocking(fix)}${deadlockNote}${parameterNote}${location && ` ${location}:`}\n${sql}`;
 }
 
 function listAdvice(analysis: SqlAnalysis): readonly string[] {

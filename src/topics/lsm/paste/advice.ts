@@ -47,7 +47,7 @@ function adviseOnRocksDB(options: Options, isHardLimit: boolean): Advice {
 }
 
 const OSQUERY: readonly string[] = [
-  'Let osquery record fewer events at once: turn off a publisher that you do not query, such as with --disable_audit=true; its tables then stay empty.',
+  'Let osquery record fewer events at once: look in the table osquery_events for a busy publisher that you do not query.',
   'osquery’s hidden flag --rocksdb_write_buffer allows more memtables, each of which takes memory.',
 ];
 

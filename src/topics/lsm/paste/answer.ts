@@ -88,6 +88,7 @@ function diagnoseStore(store: StoreEvidence): Diagnosis | null {
   const worst = diagnoses.find(({ isClear }) => !isClear) ?? diagnoses[0]!;
   return {
     heading: worst.heading,
+    isSevere: worst.isSevere ?? false,
     isDescriptive: worst.isDescriptive,
     isOpeningOnly: worst.isOpeningOnly,
     causeLines: worst.causeLines,
@@ -193,13 +194,16 @@ function combineDiagnoses(
     source ? `${source}: ${summary}` : summary,
   );
   const several = sources.length > 1 ? `These are ${sources.length} separate databases. ` : '';
-  const troubled = all.filter(({ isClear }) => !isClear);
+  const troubled = all
+    .filter(({ isClear }) => !isClear)
+    .sort((a, b) => Number(b.isSevere ?? false) - Number(a.isSevere ?? false));
   const headings = new Set(troubled.map(({ heading }) => heading));
   return {
     heading:
       headings.size > 1 && sources.length > 1
         ? `${troubled.length} databases have problems.`
         : (troubled[0] ?? first[1]).heading,
+    isSevere: troubled[0]?.isSevere ?? false,
     isDescriptive: first[1].isDescriptive,
     isOpeningOnly: all.every(({ isOpeningOnly }) => isOpeningOnly),
     causeLines: all.flatMap(({ causeLines }) => causeLines),
@@ -260,6 +264,7 @@ export function* buildAnswer(
       : {
           verdict: diagnosis.heading,
           isClear,
+          ...(diagnosis.isSevere && { isSevere: true }),
           ...(diagnosis.isRefusal && { isRefusal: true }),
           ...describeScope(stores, diagnosis),
         }),

@@ -49,15 +49,15 @@ export function diagnoseDisabledCompactions(store: StoreEvidence): Diagnosis | n
     families.length > 0 ? ` for ${formatList(families.map((name) => `“${name}”`))}` : '';
   const change =
     first.name === 'compaction_style'
-      ? 'reopen the database with another compaction_style'
-      : 'set disable_auto_compactions to false';
+      ? 'RocksDB compacts by itself only with another compaction_style, such as kCompactionStyleLevel; FIFO would delete old data'
+      : 'run CompactRange and then set disable_auto_compactions to false. In the other order, writes can stall until level 0 has shrunk';
   return {
     heading: 'Automatic compactions are disabled.',
     causeLines: [first.line, ...(store.backlog ? [store.backlog.line] : [])],
     summary: `Line ${first.line} sets ${first.name}${scope}, so flushed files stay in level 0, where each one makes reads slower.${peak ? ` ${describePeak(peak)}` : ''}`,
     isClear: false,
     advice: [
-      `Unless a bulk load is still running or your program schedules its own compactions, run CompactRange and then ${change}. In the other order, writes can stall until level 0 has shrunk. More threads do not start any compaction.`,
+      `Unless a bulk load is still running or your program schedules its own compactions, ${change}. More threads do not start any compaction.`,
     ],
     facts: {
       ...(store.stallGroups.size === 0 && { waits: 0 }),

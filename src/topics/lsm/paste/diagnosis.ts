@@ -1,7 +1,8 @@
 import type { Answer } from '#paste/reading.ts';
 
 /** Conclusion drawn from the lines of one store. */
-export interface Diagnosis extends Pick<Answer, 'summary' | 'advice' | 'facts' | 'missing'> {
+export interface Diagnosis
+  extends Pick<Answer, 'summary' | 'isSevere' | 'advice' | 'facts' | 'missing'> {
   /** At most seven words. */
   readonly heading: string;
   /** Numbers of the lines that hold the fault; none where nothing is wrong. */

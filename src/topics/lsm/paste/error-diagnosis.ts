@@ -1,6 +1,6 @@
 import { findSignature } from '#paste/signatures.ts';
 import type { Diagnosis } from './diagnosis.ts';
-import { EXPORT_FIRST, SIGNATURES } from './signatures.ts';
+import { EXPORT_AND_COPY, SIGNATURES } from './signatures.ts';
 import type { StoreEvidence } from './store.ts';
 
 /** Diagnoses background errors, a full disk first; `null` if there are none. */
@@ -14,8 +14,9 @@ export function diagnoseErrors({ errors, implementation }: StoreEvidence): Diagn
       causeLines,
       summary: `${implementation} found no space left on the disk for a file, and rejects writes until there is room.`,
       isClear: false,
+      isSevere: true,
       advice: [
-        'Free space on this disk first, with other files than the store’s own: a compaction must write its output before it can delete its inputs.',
+        'Add space to this disk. Do not delete the store’s files, including its numbered .log files, which are its WAL. Deleting keys does not help yet, because a compaction must write its output before it can delete its inputs.',
       ],
       facts: { cause: 'disk full' },
       missing: ['How much is free: df -h in the store’s directory.'],
@@ -29,11 +30,12 @@ export function diagnoseErrors({ errors, implementation }: StoreEvidence): Diagn
     causeLines,
     summary: `${implementation} may reject writes after this error: “${first.text.slice(0, 160)}”.`,
     isClear: false,
+    isSevere: mentionsCorruption && !isKnown,
     advice:
       isKnown || !mentionsCorruption
         ? []
         : [
-            `The cause of this message is not known here, and a store also reports intact files as corrupt if it cannot decode them. ${EXPORT_FIRST} Then open a copy with the build, the options and the version that last wrote to it. Do not run a repair on the original, because a repair drops every table that it cannot read.`,
+            `The cause of this message is not known here, and a store also reports intact files as corrupt if it cannot decode them. ${EXPORT_AND_COPY}`,
           ],
     facts: { cause: 'error' },
     missing: isKnown ? [] : ['Disk errors at that time: dmesg, or the system’s journal.'],

@@ -134,7 +134,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   },
   'rocksdb-no-space': {
     summary: /^RocksDB found no space left on the disk/,
-    advice: /Free space/,
+    advice: /Add space.*Do not delete/,
     missing: /df -h/,
     forbidden: /\.sst|max_|write_buffer/,
   },

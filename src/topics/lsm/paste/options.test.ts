@@ -43,7 +43,7 @@ test.each([
   const answer = await read(text);
   expect(answer.verdict).toContain('disabled');
   expect(answer.summary).toContain('140');
-  expect(answer.advice.join()).toContain('CompactRange');
+  expect(answer.advice.join()).toMatch(/CompactRange|kCompactionStyleLevel; FIFO would delete/);
   expect(getAllText(answer)).not.toMatch(/raise max_background|grep.*disable_auto/i);
 });
 

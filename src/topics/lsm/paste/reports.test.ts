@@ -54,10 +54,10 @@ test('stalls at different times of day suggest no scheduled job', async () => {
   expect(getAllText(answer)).not.toContain('scheduled job');
 });
 
-test('CURRENT is rewritten on a copy before any repair', async () => {
+test('an empty CURRENT is compared with the MANIFEST files', async () => {
   const { kind, answer } = (await readAnyText(load('empty-current'))).analysis!;
   expect(kind).toBe('lsm');
-  expect(answer.advice[0]).toMatch(/copy.*name of the newest MANIFEST.*RepairDB/);
+  expect(answer.advice[0]).toMatch(/CURRENT with the MANIFEST.*copy/);
 });
 
 testSignatures(reading, {

@@ -17,8 +17,8 @@ const DURATION_HINT =
   'How long writes stalled: the line “Cumulative stall” under ** DB Stats ** in the same LOG (grep "Cumulative stall" LOG).';
 
 const adviseOnStuckCompaction = (options: Options): readonly string[] => [
-  `Raising ${formatOption(options, 'hard_pending_compaction_bytes_limit', '256 GB')} above the backlog with SetOptions lets writes continue, at the cost of disk space.`,
-  'Then run a manual compaction (CompactRange). If the backlog still does not shrink, report it to RocksDB together with the LOG.',
+  `Raising ${formatOption(options, 'hard_pending_compaction_bytes_limit', '256 GB')} above the backlog with SetOptions lets writes continue, at the cost of disk space. They stay delayed while it exceeds the soft limit.`,
+  'Then run a manual compaction (CompactRange), if the disk has room for its output. If the backlog still does not shrink, report it to RocksDB together with the LOG.',
 ];
 
 /** Returns a clause such as “level 0 had 36 files”. */

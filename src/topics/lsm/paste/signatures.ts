@@ -8,10 +8,13 @@ const STATUS = 'RocksDB, util/status.cc';
  * First step of every remedy for files that may be missing or damaged. A running store keeps its
  * tables open, so it can still read one that was deleted or replaced, until it is closed.
  */
-export const EXPORT_FIRST =
-  'If the database is still running, do not stop it: it may hold the only readable copy of some keys, which a checkpoint or a copy of the directory would lack. First export the keys through that process to another disk, with an iterator, and check its status at the end.';
+const EXPORT_FIRST =
+  'If the database is still running, do not stop it: it may hold the only readable copy of some keys, which a checkpoint or a copy of the directory would lack. First export the keys through that process to another disk, with an iterator. Check its status at the end, because it stops at a damaged block.';
 
-const USE_WRITING_VERSION = `${EXPORT_FIRST} Then open the database with the version that last wrote to it. Do not run a repair with this version, because a repair drops every table that it cannot read.`;
+const USE_A_COPY =
+  'Keep the directory as it is, and try a copy with the build, version and options that wrote it. A repair drops what it cannot read, and can bring back deleted values. See <https://github.com/facebook/rocksdb/wiki/RocksDB-Repairer>.';
+
+export const EXPORT_AND_COPY = `${EXPORT_FIRST} ${USE_A_COPY}`;
 
 /** Errors of RocksDB, LevelDB and Pebble. A full disk is diagnosed in `error-diagnosis.ts`. */
 export const SIGNATURES: readonly ErrorSignature[] = [
@@ -22,26 +25,28 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     cause:
       'The store keeps its table files open, and has reached the limit of the process. This does not damage data.',
     remedy:
-      'Raise the limit (ulimit -n, or LimitNOFILE in systemd) or set max_open_files below it, and then reopen the database.',
+      'Compare the entries in /proc/PID/fd with /proc/PID/limits. The limit (ulimit -n, or LimitNOFILE in systemd) must be well above max_open_files, which RocksDB leaves unlimited by default. After a failed flush, writes can keep failing until the database is next opened.',
     source: POSIX,
     isGeneric: true,
   },
   {
     id: 'disk-io',
     pattern: /Input\/output error/i,
+    severity: 'data loss',
     verdict: 'The disk reported an I/O error.',
     cause:
       'The operating system could not read or write a file. After a failed write, the store rejects further writes.',
-    remedy: `${EXPORT_FIRST} Then check dmesg and the disk’s SMART data. If the disk is failing, copy the directory to a different disk before you reopen the database.`,
+    remedy: `${EXPORT_FIRST} Then check dmesg and the disk’s SMART data.`,
     source: POSIX,
     isGeneric: true,
   },
   {
     id: 'read-only-disk',
     pattern: /Read-only file system/i,
+    severity: 'data loss',
     verdict: 'The file system is read-only.',
     cause: 'It was mounted that way, or the kernel remounted it after a disk error.',
-    remedy: `${EXPORT_FIRST} Then check the mount options and dmesg, and reopen the database once the file system is writable.`,
+    remedy: `${EXPORT_FIRST} Then check the mount options and dmesg.`,
     source: POSIX,
     isGeneric: true,
   },
@@ -63,7 +68,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     cause:
       'Only one handle can have a database open for writing. A different process, or an unclosed handle in this one, holds the lock.',
     remedy:
-      'Find the holder with lsof on the LOCK file, and close it there. Do not delete LOCK, because two writers would corrupt the database.',
+      'Find the holder with lsof on the LOCK file. Within one process, share a single handle. Do not delete LOCK, because two writers would corrupt the database.',
     source: 'RocksDB, env/fs_posix.cc; LevelDB, util/env_posix.cc',
   },
   {
@@ -84,7 +89,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     verdict: 'This build may lack a compression library.',
     cause:
       'A block could not be decompressed. If this build lacks the library that compressed it, the files are probably intact. A damaged block gives the same error.',
-    remedy: `${EXPORT_FIRST} Then open the database with a build that has that library; RocksDB’s LOG lists them under “Compression algorithms supported”. Do not run a repair with this build, because a repair drops every table that it cannot read. Suspect the disk only if the build that wrote the files fails too.`,
+    remedy: `${EXPORT_FIRST} RocksDB’s LOG lists a build’s libraries under “Compression algorithms supported”. ${USE_A_COPY}`,
     source: 'RocksDB and LevelDB, table/format.cc; Pebble',
   },
   {
@@ -94,7 +99,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     verdict: 'This version lacks the table’s checksum type.',
     cause:
       'A newer RocksDB probably wrote the file: type 4, for example, is XXH3, which older versions cannot read. A damaged footer gives the same error.',
-    remedy: USE_WRITING_VERSION,
+    remedy: EXPORT_AND_COPY,
     source: 'RocksDB, table/format.cc and table/block_based/reader_common.cc',
   },
   {
@@ -105,7 +110,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     cause:
       'The store syncs its directory to make new files durable. Some network shares and shared folders of virtual machines, such as CIFS and vboxsf, reject that call.',
     remedy:
-      'Check the type of the mount with findmnt -T DIRECTORY. Stop the program, and move the database to a local file system; in Docker, use a named volume.',
+      'Check the type of the mount with findmnt -T DIRECTORY. The database needs a local file system, such as a named volume in Docker.',
     source: POSIX,
   },
   {
@@ -115,16 +120,17 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     verdict: 'The file format is not supported.',
     cause:
       'A newer version or a different store probably wrote this file, although damage can give the same error.',
-    remedy: USE_WRITING_VERSION,
+    remedy: EXPORT_AND_COPY,
     source: 'RocksDB, table/format.cc and db/version_edit.cc; Pebble',
   },
   {
     id: 'checksum',
     pattern: /block checksum mismatch|Corruption: checksum mismatch/,
+    severity: 'data loss',
     verdict: 'Data corruption: a checksum does not match.',
     cause:
       'The bytes that were read differ from those that were written. The usual causes are faulty memory, a faulty disk or, in a WAL or MANIFEST, a write that a crash interrupted.',
-    remedy: `${EXPORT_FIRST} Then copy the directory, check dmesg, and read the copy on another machine. Only if the error recurs there, restore from a replica or from a backup, which lacks the later writes. A repair discards what it cannot read.`,
+    remedy: `${EXPORT_FIRST} Check dmesg, and whether another machine reads the same bytes. ${USE_A_COPY}`,
     source: 'RocksDB, table/block_based/reader_common.cc; LevelDB, table/format.cc',
     context: /Corruption|rocksdb|leveldb|\.sst\b|\.ldb\b/i,
   },
@@ -132,20 +138,22 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     id: 'truncated-table',
     pattern:
       /Bad table magic number|not an sstable \(bad magic number\)|Sst file size mismatch|file is too short (?:\(\d+ bytes\) )?to be an sstable/,
+    severity: 'data loss',
     verdict: 'A table file has unexpected contents.',
     cause:
       'Either a different store, table format or encryption key was used to write it, or it is damaged. Damage follows an incomplete copy, or a power failure on storage that ignores fsync.',
-    remedy: `${EXPORT_FIRST} Then open a complete copy of the directory with the program and the options that wrote it. Only if that fails too, restore from a replica or from a backup, which lacks the later writes. A repair loses the keys in this file.`,
+    remedy: EXPORT_AND_COPY,
     source: 'RocksDB and LevelDB, table/format.cc',
   },
   {
     id: 'missing-files',
     pattern:
       /Corruption: \d+ missing files|IO error: .{0,300}?\.(?:sst|ldb): No such file or directory/,
+    severity: 'data loss',
     verdict: 'Files of the database are missing.',
     cause:
       'The MANIFEST and the directory disagree. A read-only handle outlived a compaction, the directory was copied while in use, or files were deleted. The path of an external file to ingest can also be wrong.',
-    remedy: `${EXPORT_FIRST} Then copy the directory, reopen the database, and check for cleanup jobs and a second process. Only if it does not open and the file is lost, restore from a backup, which lacks the later writes. A repair cannot bring back the file’s keys.`,
+    remedy: `${EXPORT_FIRST} Look for cleanup jobs and a second process. ${USE_A_COPY}`,
     source: 'RocksDB, db/version_edit_handler.cc; LevelDB, db/db_impl.cc',
     section: 'scores-and-the-manifest',
   },
@@ -153,20 +161,22 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     id: 'current-file',
     pattern:
       /CURRENT file does not end with newline|CURRENT points to a non-existent file|CURRENT file corrupted/,
+    severity: 'data loss',
     verdict: 'The CURRENT file names no usable MANIFEST.',
     cause:
       'CURRENT holds only the name of the active MANIFEST. It is empty, incomplete or out of date, typically after a power failure, a full disk or a copy of an open database. The other files may be intact.',
-    remedy: `${EXPORT_FIRST} Once no process has the database open, copy the directory, write the name of the newest MANIFEST and a newline into the copy’s CURRENT, as in echo MANIFEST-000123 > CURRENT, and open that copy. Only if that fails, restore a backup or run RepairDB on a copy with the build and options that wrote it. A repair can bring back deleted or older values.`,
+    remedy: `${EXPORT_FIRST} Compare the name in CURRENT with the MANIFEST files in the directory. ${USE_A_COPY}`,
     source: 'RocksDB and LevelDB, db/version_set.cc',
     section: 'scores-and-the-manifest',
   },
   {
     id: 'manifest-incomplete',
     pattern: /no (?:meta-nextfile|meta-lognumber|last-sequence-number) entry in descriptor/,
+    severity: 'data loss',
     verdict: 'The database’s metadata is damaged.',
     cause:
       'The MANIFEST is incomplete, typically after a power failure or a full disk. The table files may be intact.',
-    remedy: `${EXPORT_FIRST} Then, if this directory is a copy, copy the original again while it is closed. Only if no complete MANIFEST exists, restore a backup or run RepairDB on a copy with the build and options that wrote it. A repair can bring back deleted or older values.`,
+    remedy: EXPORT_AND_COPY,
     source: 'LevelDB, db/version_set.cc',
     section: 'scores-and-the-manifest',
   },
@@ -176,7 +186,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     verdict: 'RocksDB could not load its files.',
     cause:
       'RocksDB appends this to other errors that occur while it loads the MANIFEST and its tables. The words before it give the reason, and the MANIFEST may be intact.',
-    remedy: USE_WRITING_VERSION,
+    remedy: EXPORT_AND_COPY,
     source: 'RocksDB, db/version_edit_handler.cc',
     section: 'scores-and-the-manifest',
   },
@@ -186,7 +196,8 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     verdict: 'The configured space limit is reached.',
     cause:
       'The SstFileManager’s limit stopped a flush or compaction. The disk itself may have room.',
-    remedy: 'Raise the limit with SetMaxAllowedSpaceUsage, and then resume or reopen the database.',
+    remedy:
+      'Compare the directory’s size with the free disk space, and raise the limit with SetMaxAllowedSpaceUsage if there is room. Writes still fail until RocksDB has recovered from the error.',
     source: 'RocksDB, db/db_impl/db_impl_compaction_flush.cc',
     section: 'in-practice-write-stalls-and-disk-space',
   },
@@ -206,7 +217,8 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     pattern: /Column families not opened|You have to open all column families/,
     verdict: 'Not all column families were opened.',
     cause: 'Opening a database for writing requires every existing column family.',
-    remedy: 'Get the names with ListColumnFamilies, and pass all of them to Open.',
+    remedy:
+      'Get the names with ListColumnFamilies, and pass all of them to Open, each with the options that it was written with.',
     source: 'RocksDB, db/version_edit_handler.cc',
   },
   {
@@ -215,7 +227,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     verdict: 'The column family does not exist.',
     cause: 'Open was given a column family that this database does not have.',
     remedy:
-      'Check the name and the path. For a new column family, set create_missing_column_families.',
+      'Compare the name with ListColumnFamilies, and check the path. Set create_missing_column_families only for a new column family, because a misspelt name then gives an empty one.',
     source: OPEN,
     context: /Invalid argument: Column|rocksdb/i,
   },
@@ -232,10 +244,11 @@ export const SIGNATURES: readonly ErrorSignature[] = [
   {
     id: 'no-database',
     pattern: /does not exist \(create_if_missing is false\)/,
-    verdict: 'There is no database at this path.',
-    cause: 'The directory has no CURRENT file.',
+    verdict: 'No database was found at this path.',
+    cause:
+      'The directory has no CURRENT file. The path is wrong or new, or an existing database has lost that file.',
     remedy:
-      'Check the path and that its volume is mounted. Set create_if_missing only if you want a new, empty database.',
+      'List the directory, and check the path and its mount. If it has .sst, .ldb or MANIFEST files, do not set create_if_missing, because LevelDB then deletes the tables. That option is only for a new, empty database.',
     source: OPEN,
   },
   {

@@ -12,7 +12,7 @@ const FAMILY = /\*\* Compaction Stats \[(.+)\] \*\*/;
 
 /** Headings and figures of a statistics table that are irrelevant to stalls. */
 const IRRELEVANT_LINE =
-  /^\s*(?:Compactions$|Level\s+(?:Files|\|)|Priority\s+Files|\*\* [A-Z]|Uptime\(secs\)|Flush\(GB\)|AddFile\(|Cumulative (?!stall)|Interval (?!stall)|Estimated pending|Blob file count|Block cache |Count: |Min: |Percentiles: |[[(] *\d+, +\d+ [\])]|File Read Latency|Write Stall \(count\): write-buffer-manager-limit-stops: 0,?$|rocksdb\.[\w.-]+ (?:COUNT|P50))/;
+  /^\s*(?:Compactions$|Level\s+(?:Files|\|)|Priority\s+Files|\*\* [A-Z]|Uptime\(secs\)|Flush\(GB\)|AddFile\(|Cumulative (?!stall)|Interval (?!stall)|Estimated pending|Blob file count|Block cache |Count: |Min: |Percentiles: |[[(] *\d+, +\d+ [\])]|File Read Latency|Write Stall \(count\): write-buffer-manager-limit-stops: 0,?$|rocksdb\.(?![\w.]*stall.* COUNT : [1-9])[\w.-]+ (?:COUNT|P50))/;
 
 /** Names of both forms: `Stalls(count)` until RocksDB 8.0, and `Write Stall (count)`. */
 const COUNTERS: Readonly<Record<string, keyof StallCounts>> = {

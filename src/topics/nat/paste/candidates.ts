@@ -161,7 +161,12 @@ export function summarizeCandidates(candidates: readonly Located<Candidate>[]): 
   const isOpen =
     own.some(({ ip }) => classifyIpv4(ip) === 'public') &&
     seen.every((reflexive) => own.some(({ ip }) => ip === reflexive.ip));
+  // Browsers may hide the related address, which a single IPv4 host address then supplies.
+  const hosts = new Set(own.map(({ ip }) => ip).filter((ip) => !ip.includes(':')));
+  const socketAddress =
+    seen[0]?.base?.split(':')[0] ?? (hosts.size === 1 ? [...hosts][0] : undefined);
   const findings: NetworkFindings = {
+    ...(seen[0] && socketAddress && { socketAddress }),
     ...(udp.some(({ type }) => type === 'srflx') && { udp: true }),
     ...(candidates.some(({ type, ip }) => type !== 'relay' && isGlobalIpv6(ip)) && { ipv6: true }),
     ...(splitMappingLines.length > 0 && { mapping: 'address-dependent' }),

@@ -147,7 +147,7 @@ describe('tailscale status', () => {
   ])('names the home relay and the peer without replies (%#)', async (text) => {
     const answer = await read(text);
     expect(answer.verdict).toContain('relay');
-    expect(getAllText(answer)).toContain('received nothing from build-2');
+    expect(getAllText(answer)).toContain('from build-2 (rx 0)');
   });
 
   test('quotes any other health warning', async () => {

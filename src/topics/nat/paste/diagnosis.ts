@@ -1,6 +1,6 @@
 import type { Absence } from './absences.ts';
 import { classifyIpv4, describeLocalAddress } from './addresses.ts';
-import { isSeenFromInside, type NetworkReport } from './network-report.ts';
+import { isSeenFromInside, isTranslated, type NetworkReport } from './network-report.ts';
 import type { NetworkFindings } from './observation.ts';
 import { hasCarrierNat, isOffline } from './pair.ts';
 
@@ -28,7 +28,7 @@ export function describeRouter({ findings }: NetworkReport): string {
 }
 
 const diagnoseCarrierNat: DiagnosisRule = (network) => {
-  const { wan, portMapping, mapping } = network.findings;
+  const { wan, socketAddress, portMapping, mapping } = network.findings;
   if (!hasCarrierNat(network)) return null;
   const subject =
     portMapping === true
@@ -39,6 +39,12 @@ const diagnoseCarrierNat: DiagnosisRule = (network) => {
     : mapping === 'endpoint-independent'
       ? ' The mapping is endpoint-independent (an easy NAT), so hole punching still works.'
       : ' The NAT is also symmetric: it uses a different public port for each destination.';
+  if (classifyIpv4(wan ?? '') !== 'carrier')
+    return [
+      'You are probably behind carrier-grade NAT.',
+      `This host’s address ${socketAddress} is in 100.64.0.0/10, which carriers use inside a NAT that many customers share. Some VPNs, such as Tailscale, and some clouds use that range too.${kind}`,
+      'mapping',
+    ];
   return [
     'You are behind carrier-grade NAT (CGNAT).',
     `${subject} be reached from the internet, because the router’s WAN address ${wan} is inside a carrier’s NAT, which many customers share.${kind}`,
@@ -221,7 +227,7 @@ const diagnoseEasyNat: DiagnosisRule = (network) => {
   if (mapping !== 'endpoint-independent') return null;
   if (filtering === 'endpoint-independent') {
     return [
-      'This is a full-cone NAT, or none.',
+      `This is a full-cone NAT${isTranslated(network) ? '' : ', or none'}.`,
       'Mapping and filtering are both endpoint-independent: a socket keeps one public port, which accepts packets from any source. Hole punching works through such a NAT.',
     ];
   }
@@ -253,7 +259,7 @@ const diagnoseHardNat: DiagnosisRule = ({ findings: { mapping, portMapping, ipv6
 };
 
 const diagnoseIceFailure: DiagnosisRule = ({ findings, candidates }) =>
-  findings.iceFailed
+  findings.iceFailed && (findings.mapping ?? 'endpoint-independent') === 'endpoint-independent'
     ? [
         'ICE failed.',
         `No candidate pair passed its connectivity check${candidates && candidates.relayedCount === 0 ? ', and there was no relay candidate to fall back on' : ''}.`,
@@ -350,13 +356,13 @@ const RULES: readonly DiagnosisRule[] = [
   diagnoseRefusedMapping,
   diagnoseInsideServer,
   diagnosePortMapping,
+  diagnoseTurnLogin,
+  diagnoseIceFailure,
   diagnoseNoNat,
   diagnoseIpv6Only,
   diagnoseConsole,
   diagnoseEasyNat,
   diagnoseHardNat,
-  diagnoseIceFailure,
-  diagnoseTurnLogin,
   diagnosePing,
   diagnosePartialEvidence,
 ];

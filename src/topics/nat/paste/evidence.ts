@@ -22,6 +22,7 @@ import type {
   SourceProgram,
   TurnEvent,
 } from './observation.ts';
+import { findSilence } from './overlay.ts';
 import {
   createDescription,
   hasFixedAddresses,
@@ -187,8 +188,12 @@ export class EvidenceDraft {
     const report = this.#reportWith('');
     report.programs.add('stun');
     if (!report.ports[side].has(port)) report.ports[side].set(port, line);
-    if (side === 'local') return;
-    const address = (classifyIpv4(ip) ?? 'hidden') === 'hidden' ? {} : { address: ip };
+    const isKnown = (classifyIpv4(ip) ?? 'hidden') !== 'hidden';
+    if (side === 'local') {
+      if (isKnown) report.findings = { ...report.findings, socketAddress: ip };
+      return;
+    }
+    const address = isKnown ? { address: ip } : {};
     if (report.sources.length < MAX_SOURCE_LINES) report.sources.push({ line, findings: address });
     report.findings = mergeFindings(report.findings, { udp: true, ...address });
   }
@@ -213,6 +218,7 @@ export class EvidenceDraft {
       from: 'netbird',
       line: this.#netbirdLine,
       path: isUp ? path : status === 'Disconnected' ? 'offline' : 'idle',
+      ...(isUp && { silence: findSilence(fields) }),
       ...(local && local !== '-' && { local }),
       ...(remote && remote !== '-' && { remote }),
     });
@@ -270,6 +276,9 @@ function finishReport({
     candidates: null,
     findings: {
       ...(local.size > 0 && mapped.size > 0 && { portKept: kept }),
+      ...(kept &&
+        findings.address &&
+        findings.address === findings.socketAddress && { open: true }),
       ...findings,
       ...(isHard && HARD),
     },

@@ -15,6 +15,7 @@ import { findProducts, isRecognizedLine, parseLinePart, splitLine } from './line
 import { analyzeNetbirdServers } from './netbird-servers.ts';
 import { analyzeNetworks } from './networks.ts';
 import type { Candidate, Observation } from './observation.ts';
+import { OWN_PHRASES } from './own-phrases.ts';
 import { canSimulate, pairNetworks, pairWithHome } from './pair.ts';
 import { EMPTY_PART } from './part.ts';
 import { analyzePeerCandidates } from './peer-candidates.ts';
@@ -27,8 +28,6 @@ import { analyzeTurnLog } from './turn.ts';
 
 const MAX_PROMPT_CHARS = 200;
 const MAX_MEANINGS_PER_LINE = 4;
-/** TURN’s first challenge and nonce renewal. */
-const OWN_PHRASES = /error (?:401|438)\b:? ?\(?(?:Stale Nonce)?/gi;
 
 /** Labels with which programs log the candidates that they have received. */
 const REMOTE_LABEL =
@@ -200,7 +199,6 @@ export const reading: Grammar = {
   maxBytes: 5e6,
   signatures: SIGNATURES,
   topicErrors,
-  allowsSentences: true,
   ownPhrases: OWN_PHRASES,
   recognises: ({ text }) => isRecognizedLine(text),
   read,

@@ -27,15 +27,18 @@ const applyRemedy = (id: RemedyId, config: PairConfig): PairConfig | null =>
   REMEDIES.find((remedy) => remedy.id === id)!.apply(config, 'a');
 
 /** A home with a forwarded port, and a phone that can only be met at such a port. */
-const createForwardedPair = (network: NetworkReport | null): PairConfig => {
+const createForwardedPair = (network: NetworkReport): PairConfig => {
   const homes = withLocation('mobile-hard', withLocation('home', TYPICAL_PAIR, 'a'), 'b');
-  return { ...(network ? withNetwork(homes, 'a', network) : homes), forwards: ['a'] };
+  return { ...withNetwork(homes, 'a', network), forwards: ['a'] };
 };
 
 function* adviseOnCarrierNat(network: NetworkReport): SlicedTask<void, readonly Recommendation[]> {
+  if (network.programs.has('browser')) return yield* adviseTurn();
   const before = createForwardedPair(network);
   const own =
     'Ask your provider for a public IPv4 address, which may cost extra. Forwarded ports then become reachable.';
+  const relay =
+    'If neither is possible, use a relay, such as a TURN server. No setting of your router changes the carrier’s NAT.';
   return [
     ...(yield* recommendIfEffective(own, before, withDevice(before, 'carrier-a', null))),
     ...(yield* recommendIfEffective(
@@ -43,26 +46,14 @@ function* adviseOnCarrierNat(network: NetworkReport): SlicedTask<void, readonly 
       before,
       applyRemedy('ipv6', before),
     )),
-  ];
-}
-
-function* adviseOnDoubleNat(): SlicedTask<void, readonly Recommendation[]> {
-  const after = createForwardedPair(null);
-  const before = withDevice(after, 'carrier-a', { kind: 'linux', name: 'outer router', own: true });
-  const bridge =
-    'If you control both routers, put one in bridge mode. Ports that the other router forwards then become reachable.';
-  return [
-    ...(yield* recommendIfEffective(bridge, before, after)),
-    recommendUnverified(
-      'If neither router has a bridge mode, forward the port twice: from the outer router to the inner router, and from there to the host.',
-    ),
+    recommendUnverified(relay),
   ];
 }
 
 const adviseUpnp = (): SlicedTask<void, readonly Recommendation[]> => {
   const before = withLocation('console-strict', withLocation('home', TYPICAL_PAIR, 'b'), 'a');
   const text =
-    'If UPnP is disabled on the router, enable it and restart the console. Any program in this network can then open a public port.';
+    'If UPnP is disabled on the router, enable it and repeat the console’s test. Any program in this network can then open a public port.';
   return recommendIfEffective(text, before, applyRemedy('ask', before));
 };
 
@@ -101,7 +92,12 @@ const RULES: readonly AdviceRule[] = [
           `Request the mapping from ${refused.client} itself, or use a port other than ${refused.port} if the program allows it.`,
         )
       : null,
-  (network) => (hasDoubleNat(network) ? adviseOnDoubleNat() : null),
+  (network) =>
+    hasDoubleNat(network)
+      ? adviseUnverified(
+          'If you control both routers, forward the port twice: from the outer router to the inner router, and from there to the host. A router’s bridge mode removes one NAT, but also that router’s firewall, and the other may then need your provider’s login; see their manuals.',
+        )
+      : null,
   (network) =>
     isSeenFromInside(network)
       ? adviseUnverified(

@@ -81,6 +81,10 @@ function isSameNetwork(one: NetworkReport, other: NetworkReport): boolean | null
   return isOtherProgram || null;
 }
 
+/** Whether a test shows that the socket's address is translated. */
+export const isTranslated = ({ findings: { address, socketAddress } }: NetworkReport): boolean =>
+  address !== undefined && socketAddress !== undefined && address !== socketAddress;
+
 const isRouterAlone = ({ programs }: NetworkReport): boolean =>
   [...programs].every((program) => program === 'router');
 

@@ -33,7 +33,16 @@ const isUnreachable = (natType: string | undefined): boolean =>
  */
 function collectFacts(network: NetworkReport): Readonly<Record<string, unknown>> {
   const { findings, programs, candidates, hasContradiction } = network;
-  const { address, refused, stunFailed, iceFailed, pinged, console: words, ...facts } = findings;
+  const {
+    address,
+    socketAddress,
+    refused,
+    stunFailed,
+    iceFailed,
+    pinged,
+    console: words,
+    ...facts
+  } = findings;
   const asked = ['tailscale', 'browser', 'stun'].some((program) => programs.has(program as never));
   const unknown = (key: string, is: boolean) => (is ? { [key]: UNKNOWN } : {});
   return {

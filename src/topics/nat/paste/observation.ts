@@ -22,6 +22,8 @@ export interface NetworkFindings {
   readonly open?: boolean;
   /** IPv4 address under which a STUN server saw the machine. */
   readonly address?: string;
+  /** IPv4 address of the socket that the STUN server saw. */
+  readonly socketAddress?: string;
   /** IPv4 address that the router has on its outer side. */
   readonly wan?: string;
   readonly doubleNat?: boolean;
@@ -66,8 +68,8 @@ export interface PeerPath {
   readonly from: 'status' | 'ping' | 'netbird';
   readonly path: 'direct' | 'relayed' | 'offline' | 'idle';
   readonly endpoint?: string;
-  /** Whether bytes were sent to the peer, and none were received. */
-  readonly isUnanswered?: boolean;
+  /** Quote of the field which shows that nothing arrives from the peer. */
+  readonly silence?: string | undefined;
   /** Types of the chosen ICE candidates. */
   readonly local?: string;
   readonly remote?: string;

@@ -1,4 +1,4 @@
-import { isSeenFromInside, type NetworkReport } from './network-report.ts';
+import { isSeenFromInside, isTranslated, type NetworkReport } from './network-report.ts';
 import { hasCarrierNat, isOffline } from './pair.ts';
 
 /** Facts that a pasted report lacks, each with the test that would supply it. */
@@ -81,7 +81,9 @@ export function listOpenQuestions(network: NetworkReport): readonly string[] {
   }
   if (
     findings.mapping === 'endpoint-independent' &&
-    findings.filtering === 'endpoint-independent'
+    findings.filtering === 'endpoint-independent' &&
+    !findings.open &&
+    !isTranslated(network)
   ) {
     missing.push(
       'Whether there is a NAT at all: run “ip addr”. If it lists the public address, there is none.',

@@ -10,7 +10,11 @@ const createPathObservation = (peer: PeerPath, meaning: string): Observation => 
 
 /** The last column of `tailscale status`. */
 function parseStatus(name: string, state: string): Observation {
-  const peer = { name, from: 'status', isUnanswered: /\btx [1-9]\d* rx 0\b/.test(state) } as const;
+  const peer = {
+    name,
+    from: 'status',
+    silence: /\btx [1-9]\d* (rx 0)\b/.exec(state)?.[1],
+  } as const;
   const [, endpoint] = state.match(/\bdirect (\S+?),?(?:\s|$)/) ?? [];
   if (/\boffline\b/.test(state))
     return createPathObservation({ ...peer, path: 'offline' }, `${name} is offline`);
@@ -96,6 +100,16 @@ const createFieldObservation = (name: string, value: string, meaning: string): O
   meaning,
 });
 
+/** No handshake, or one older than the three minutes for which WireGuard uses its keys. */
+const NO_HANDSHAKE = /^(?:-|0001-)|\b(?:hour|day)|\b(?:[3-9]|\d\d) minutes/;
+
+/** Quotes the field of a NetBird peer which shows that nothing arrives from it, if there is one. */
+export function findSilence(fields: ReadonlyMap<string, string>): string | undefined {
+  const handshake = fields.get('handshake') ?? '';
+  if (NO_HANDSHAKE.test(handshake)) return `last WireGuard handshake: ${handshake}`;
+  return /^0 B\/[1-9]/.test(fields.get('transfer') ?? '') ? '0 B received' : undefined;
+}
+
 export const NETBIRD_RULES: readonly LineRule[] = [
   [
     /^([\w<>*-]+(?:\.[\w<>*-]+)+):$/,
@@ -117,8 +131,16 @@ export const NETBIRD_RULES: readonly LineRule[] = [
     /^Status: (Connected|Disconnected|Connecting|Idle)$/,
     ([, status]) => createFieldObservation('status', status!, `${status!.toLowerCase()}`),
   ],
+  [
+    /^Last Wire[Gg]uard handshake: ?(.*)/,
+    ([, time]) => createFieldObservation('handshake', time!, 'the last handshake'),
+  ],
+  [
+    /^Transfer status \(received\/sent\):? ?(.*)/,
+    ([, bytes]) => createFieldObservation('transfer', bytes!, 'bytes received and sent'),
+  ],
   createIgnoreRule(
-    /^(?:Peers detail:|NetBird IP:|Public key:|-- detail --|Direct: |Relay server address:|Last connection update:|Last Wire[Gg]uard handshake:|Transfer status|Quantum resistance:|Routes:|Networks:|Latency:|Daemon version:|CLI version:|Management:|Signal:|Relays:|Nameservers:|FQDN:|Interface type:|Peers count:|OS:|Profile:|NetBird IPv6:|Wireguard port:|Lazy connection:|SSH Server:|Forwarding rules:|Events:)/,
+    /^(?:Peers detail:|NetBird IP:|Public key:|-- detail --|Direct: |Relay server address:|Last connection update:|Quantum resistance:|Routes:|Networks:|Latency:|Daemon version:|CLI version:|Management:|Signal:|Relays:|Nameservers:|FQDN:|Interface type:|Peers count:|OS:|Profile:|NetBird IPv6:|Wireguard port:|Lazy connection:|SSH Server:|Forwarding rules:|Events:)/,
     'another field of netbird',
   ),
 ];

@@ -28,8 +28,11 @@ export const canSimulate = ({ findings, hasContradiction }: NetworkReport): bool
 export const isOffline = ({ noRelay, udp }: NetworkReport['findings']): boolean =>
   noRelay === true && !udp;
 
+/** Tests the router's WAN address, and that of a socket which a server saw at a public one. */
 export const hasCarrierNat = ({ findings }: NetworkReport): boolean =>
-  findings.wan !== undefined && classifyIpv4(findings.wan) === 'carrier';
+  classifyIpv4(findings.wan ?? '') === 'carrier' ||
+  (classifyIpv4(findings.socketAddress ?? '') === 'carrier' &&
+    classifyIpv4(findings.address ?? '') === 'public');
 
 /** Whether a second router of one's own stands in front. */
 export const hasDoubleNat = ({ findings }: NetworkReport): boolean =>

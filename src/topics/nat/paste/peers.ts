@@ -122,7 +122,12 @@ function analyzeNetbird(paths: readonly Located<PeerPath>[]): AnswerPart {
       ]
     : [];
   const [first] = paths;
-  if (paths.length > 1) return { ...analyzeStatus(paths), missing };
+  if (paths.length > 1) {
+    const part = analyzeStatus(paths);
+    const idle = listPeerNames(paths, 'idle');
+    const rest = idle.length > 0 ? ` There is no connection to ${formatList(idle)} now.` : '';
+    return { ...part, summary: part.summary && part.summary + rest, missing };
+  }
   const { path, local, remote, line } = first!;
   const verdict = {
     direct: 'The connection is direct.',
@@ -143,17 +148,18 @@ function analyzeNetbird(paths: readonly Located<PeerPath>[]): AnswerPart {
   };
 }
 
-/** Reports the peers whose counters show traffic in only one direction. */
+/** Reports the peers from which nothing arrives, whatever their path. */
 export function analyzeUnansweredPeers(peers: readonly Located<PeerPath>[]): AnswerPart {
-  const unanswered = peers.filter(({ isUnanswered }) => isUnanswered);
+  const unanswered = peers.filter(({ silence }) => silence);
   if (unanswered.length === 0) return EMPTY_PART;
+  const command = unanswered[0]!.from === 'netbird' ? 'netbird status -d' : 'tailscale status';
   const names = [...new Set(unanswered.map(({ name }) => name))];
   return {
     ...EMPTY_PART,
     verdict: 'A peer has not replied.',
-    summary: `This host has sent data, but has received nothing from ${formatList(names)} (rx 0).`,
+    summary: `Nothing arrives from ${formatList(names)} (${unanswered[0]!.silence}).`,
     causes: unanswered.map(({ line }) => line),
-    missing: [`Whether ${names[0]} is online and reaches its relay: run “tailscale status” there.`],
+    missing: [`Whether ${names[0]} is online and reaches its relay: run “${command}” there.`],
   };
 }
 
@@ -161,7 +167,8 @@ const ANALYZERS = { ping: analyzePing, status: analyzeStatus, netbird: analyzeNe
 
 export function analyzePeerPaths(peers: readonly Located<PeerPath>[]): readonly AnswerPart[] {
   return (['status', 'ping', 'netbird'] as const).flatMap((from) => {
-    const own = peers.filter((peer) => peer.from === from);
+    // NetBird calls a peer connected as soon as it has a path, even if no packet gets through.
+    const own = peers.filter((peer) => peer.from === from && !(from === 'netbird' && peer.silence));
     if (own.length === 0) return [];
     if (from !== 'ping') return [ANALYZERS[from](own)];
     const names = [...new Set(own.map(({ name }) => name))];

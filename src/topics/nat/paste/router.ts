@@ -155,7 +155,7 @@ export const ROUTER_RULES: readonly LineRule[] = [
       createRouterObservation('no UPnP', 'no router responded over UPnP', { portMapping: false }),
   ],
   createIgnoreRule(
-    /^(?:Found valid IGD|Local LAN ip address|InternalIP:Port|upnpc ?:|List of UPNP devices|desc:|st:|Connection Type :|Status : |Time started :|MaxBitRate|i protocol exPort|\(c\) \d{4}|Get\w+Entry\(\) returned 713|HTTP REQUEST from|SOAPAction:|Host: |Found a \(not connected\?\) IGD|Trying to continue anyway|Go to http|for more information|initnatpmp\(\)|using gateway|epoch = )/i,
+    /^(?:Found valid IGD|Local LAN ip address|InternalIP:Port|upnpc ?:|List of UPNP devices|desc:|st:|Connection Type :|Status : Connected|Time started :|MaxBitRate|i protocol exPort|\(c\) \d{4}|Get\w+Entry\(\) returned 713|HTTP REQUEST from|SOAPAction:|Host: |Found a \(not connected\?\) IGD|Trying to continue anyway|Go to http|for more information|initnatpmp\(\)|using gateway|epoch = )/i,
     'a detail of UPnP',
   ),
   createIgnoreRule(

@@ -23,7 +23,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     cause:
       'The TURN server advertises an address that peers on the internet cannot reach. This is typical of a cloud VM or container behind NAT.',
     remedy:
-      'If peers outside that network must connect, set external-ip=PUBLIC/PRIVATE in coturn, and open the relay ports (min-port to max-port).',
+      'If peers outside that network must connect, set external-ip=PUBLIC/PRIVATE in coturn, and open the relay ports (min-port to max-port). Clients can then reach that private address through the relay, even if you deny it, so run no private UDP service there.',
     source: 'coturn, examples/etc/turnserver.conf',
     section: 'relays-turn',
   },
@@ -159,7 +159,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     cause:
       'Peers first reach this host through its home relay (DERP server), so new connections can fail, including direct ones. The warning also appears briefly after a start or a change of relay.',
     remedy:
-      'If it persists, run “tailscale debug derp REGION”, and check outbound HTTPS from this host. For your own relay, check its name, port and certificate, and that any reverse proxy passes the Upgrade header.',
+      'If it persists, run “tailscale debug derp REGION”, and check outbound HTTPS from this host. For your own relay, check its name, port and certificate. Tailscale advises against running it behind an HTTP proxy.',
     source: 'Tailscale, package health',
     section: 'relays-turn',
   },
@@ -222,7 +222,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     verdict: 'The router has no free port mappings.',
     cause: 'Its table of mappings is full (error 728).',
     remedy:
-      'List the mappings with upnpc -l. Delete one only if you know that its host no longer uses it, because the list includes those of other hosts.',
+      'List the mappings with upnpc -l to see which hosts hold them, and make those programs request fewer or shorter leases.',
     source: UPNP_ERRORS,
     section: 'carrier-grade-nat-and-port-mapping',
   },

@@ -1,3 +1,4 @@
+import { describeLocalAddress } from './addresses.ts';
 import type { Located, TurnEvent } from './observation.ts';
 import { type AnswerPart, EMPTY_PART } from './part.ts';
 import { analyzeRetransmissions } from './turn-retransmissions.ts';
@@ -65,7 +66,7 @@ function describeOutcome(
   const { user, allocated, denied } = facts;
   const refusal = listRefusals(events).at(-1);
   const clientName = refusal?.user ?? user ?? 'the client';
-  if (denied) {
+  if (denied && (refusal?.errorCode ?? 403) === 403) {
     return {
       verdict: 'The TURN server denied a peer address.',
       causes: events
@@ -74,7 +75,9 @@ function describeOutcome(
         .slice(0, 1),
       summary: `The relay’s configuration forbids sending to ${denied}.`,
       advice: [
-        'Keep this rule, because it protects the server’s own network from TURN clients. ICE should use a different candidate pair, with the peer’s public address.',
+        describeLocalAddress(denied)
+          ? 'Keep this rule, because it protects the server’s own network from TURN clients. ICE should use a different candidate pair, with the peer’s public address.'
+          : 'If that is the peer’s public address, look for it in the denied-peer-ip ranges of turnserver.conf.',
       ],
       facts,
       missing: [

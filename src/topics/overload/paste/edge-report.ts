@@ -33,6 +33,8 @@ const TRIAL_STOP_FACTOR = 3;
 /** Load up to which a service that is too small is simulated. */
 const MAX_SIMULATED_LOAD = 3;
 
+const DRAINING = 'Without a restart, the queue has to drain first.';
+
 const formatAbout = (ms: number): string => formatDuration(Number(ms.toPrecision(2)));
 const withCode = (prose: string, code?: string): string => (code ? `${prose}\n${code}` : prose);
 
@@ -70,14 +72,14 @@ function listRemedies(
   return [
     [
       'retries-off-restart',
-      `Now: disable retries, wait for the last ones to arrive, and restart the service if you can afford to lose its queue. ${retriesOff[0]} Enable retries again once nothing fails.`,
-      'Requests in flight are lost, and meanwhile clients see every failure.',
+      `Now: disable retries. ${retriesOff[0]} Enable retries again once nothing fails.`,
+      `${DRAINING} Meanwhile clients see every failure.`,
       retriesOff[1],
     ],
     [
       'short-line-restart',
-      `Now, without changing the clients: ${describeQueueLimit(service)}. Then restart it, if you can afford to lose its queue.`,
-      'Requests in flight are lost.',
+      `Now, without changing the clients: ${describeQueueLimit(service)}.`,
+      DRAINING,
     ],
     [
       limitId,
@@ -104,7 +106,7 @@ function* adviseMetastable(service: Service, product: ProductId, fatalStop: numb
     if (time === null) continue;
     const back = time < service.timeout / 10 ? 'at once' : `within ${formatAbout(time)}`;
     const trial = isEmergency(remedy)
-      ? 'Simulated during the retry storm'
+      ? 'Simulated during the retry storm, with a restart that discards the queue'
       : `Simulated with a stall of ${formatDuration(stop)}`;
     advice.push(withCode(`${instruction} ${trial}, the service recovers ${back}. ${cost}`, code));
   }
@@ -132,7 +134,7 @@ function* reportUndersized(
     const { answeredShare } = yield* playTrial(service, 'short-line-restart', service.timeout);
     if (answeredShare > 0)
       advice.push(
-        `Now: ${describeQueueLimit(service)}. Then restart it, if you can afford to lose its queue. In the simulation, ${formatShare(answeredShare)} of the requests succeed.`,
+        `Now: ${describeQueueLimit(service)}. Simulated from an empty queue, ${formatShare(answeredShare)} of the requests succeed.`,
       );
   }
   const changes = [

@@ -137,7 +137,7 @@ describe('numbers', () => {
     );
     expect(facts.remedies).toContainEqual({ remedy: 'budget', backAfterMs: null });
     expect(advice.join()).not.toContain('retry_budget');
-    expect(advice.join()).toContain('use_retry=0');
+    expect(advice.join()).toContain('num_retries to 0');
   });
 
   it('removes the five numbers from a text, and keeps its policy', () => {

@@ -24,8 +24,7 @@ export const PRODUCT_ADVICE: Readonly<Record<ProductId, ProductAdvice>> = {
   },
   envoy: {
     retriesOff: [
-      'Send the command below to the admin port of every calling Envoy; it needs an admin layer in the runtime, and applies to all clusters. The value 100 undoes it.',
-      "curl -X POST 'localhost:9901/runtime_modify?upstream.use_retry=0'",
+      'Set num_retries to 0 in the retry_policy of the routes to this service, in every calling Envoy.',
     ],
     retryLimit: [
       'budget',

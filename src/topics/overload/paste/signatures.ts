@@ -139,10 +139,11 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     id: 'aws-throttling',
     pattern:
       /\b(?:ThrottlingException|ProvisionedThroughputExceededException|RequestLimitExceeded|TooManyRequestsException|SlowDown)[):]/,
+    isMinor: true,
     verdict: 'The AWS service throttled the requests.',
     cause: 'The request rate exceeded a quota or the provisioned capacity.',
     remedy:
-      'Lower the request rate, or raise that quota. Retries with backoff get through a short burst, but add load if the rate stays too high.',
+      'Compare the request rate with the quota. If the total is below it, look for a hot key, which more capacity does not cure. Retries with backoff get through a short burst, but add load if the rate stays too high.',
     source: 'botocore, retries/standard.py',
     isGeneric: true,
   },
@@ -172,7 +173,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     verdict: 'Requests timed out in the client.',
     cause: 'No complete response arrived within the client’s timeout.',
     remedy:
-      'Send a single request. If that is fast, the server was overloaded or stalled, so repeat the test at a lower rate.',
+      'Send a single request. If that is fast, the server was overloaded or stalled, so repeat the test at a lower rate. If the message says “while reading body”, the response may only be too large for the timeout.',
     source: 'Go, net/http/client.go',
     section: 'queue-utilization-and-goodput',
     isGeneric: true,

@@ -32,7 +32,7 @@ test.each<[id: string, facts: object, expected: RegExp, never: RegExp]>([
   ['cp-over-file', { file: '/etc/app/app.conf', counts: { empty: 1 } }, /empty/, /No problem/],
   ['short-write', { shortWrite: { line: 2 } }, /8,192 of 52,117.*Line 5/s, /No problem|is durable/],
   ['rename-onto-itself', { counts: { empty: 1 } }, /temporary file/, /has none|No problem/],
-  ['exdev-same-directory', {}, /overlayfs.*copy/s, /Create the temporary file/],
+  ['exdev-same-directory', {}, /overlayfs.*volume/s, /Create the temporary file/],
   ['shell-wrapper', { durable: true }, /No problem/, /What line/],
   ['csharp', { counts: { empty: 1 } }, /empty.*C#.*rename/s, /No problem/],
 ])('%s', async (id, facts, expected, never) => {

@@ -14,28 +14,31 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     pattern: new RegExp(
       String.raw`${failed(`${CHANGE}|open(?:at)?`, 'ENOSPC')}|\[Errno 28\]|ENOSPC: no space left on device, (?:write|open|close)|write \S{1,200}: no space left on device`,
     ),
+    severity: 'data loss',
     verdict: 'The disk is full.',
     cause:
       'The data was not written completely. A file that was opened with O_TRUNC has already lost its old contents.',
     remedy:
-      'Free space or inodes (df -h, df -i). Write to a temporary file, and rename it only if write, fsync and close all succeed.',
+      'Check the free space and inodes with df -h and df -i. Write to a temporary file, and rename it only if write, fsync and close all succeed.',
     source: 'Linux, write(2)',
     isGeneric: true,
   },
   {
     id: 'quota',
     pattern: new RegExp(`${failed(CHANGE, 'EDQUOT')}|Disk quota exceeded`),
+    severity: 'data loss',
     verdict: 'The disk quota is used up.',
     cause:
       'The data was not written completely. On NFS, this error may be reported only by fsync or close.',
     remedy:
-      'Free space or raise the quota. Rename a temporary file only if write, fsync and close all succeed.',
+      'Check the usage with quota -s. Rename a temporary file only if write, fsync and close all succeed.',
     source: 'Linux, close(2)',
     isGeneric: true,
   },
   {
     id: 'file-size',
     pattern: new RegExp(failed(CHANGE, 'EFBIG')),
+    severity: 'data loss',
     verdict: 'The file reached a size limit.',
     cause:
       'The write exceeded the limit of the process or the file system, so the file is incomplete.',
@@ -46,6 +49,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
   {
     id: 'disk-io',
     pattern: new RegExp(failed(CHANGE, 'EIO')),
+    severity: 'data loss',
     verdict: 'I/O error: the data may be lost.',
     cause:
       'The kernel could not write the file. It reports such an error once, so a second fsync can succeed although the data is not durable. If the descriptor is a terminal, the error usually means only that the terminal was closed.',
@@ -63,7 +67,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     cause:
       'A rename or a hard link works only within one mount. In a container, overlayfs also refuses to rename a directory that comes from an image layer, even within its parent directory.',
     remedy:
-      'Run findmnt -T on both locations. If the mounts differ, put the source, such as a temporary file, in the directory of its target. For a directory on overlayfs, copy it and delete the original once the copy is complete, which is not atomic.',
+      'Run findmnt -T on both locations. If the mounts differ, create the source, such as a temporary file, in the directory of its target. On overlayfs, create the directory at run time or in a volume.',
     source: 'Linux, rename(2) and Documentation/filesystems/overlayfs.rst',
     section: 'atomic-writes-with-rename',
   },
@@ -75,8 +79,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     verdict: 'The target is probably a mount point.',
     cause:
       'A rename cannot replace a file that is itself mounted, as with a single-file bind mount in a container.',
-    remedy:
-      'Mount the directory instead of the file. Writing in place works too, but is not atomic.',
+    remedy: 'Check the target with findmnt, and mount its directory instead of the file.',
     source: 'Linux, rename(2)',
     section: 'atomic-writes-with-rename',
   },

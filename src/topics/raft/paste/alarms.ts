@@ -1,6 +1,6 @@
 import { formatList } from '#core/format.ts';
 import type { Member } from '../engine/status/members.ts';
-import { CLIENT_ERRORS } from './client-errors.ts';
+import { getAlarmError } from './client-errors.ts';
 import { type Evidence, listFactLines } from './evidence.ts';
 import type { Report } from './report.ts';
 
@@ -41,28 +41,16 @@ export function reportAlarms(evidence: Evidence): readonly Report[] {
   return (['NOSPACE', 'CORRUPT'] as const).flatMap((kind): readonly Report[] => {
     const ids = alarms.filter(({ alarm }) => alarm === kind).map(({ id }) => id);
     if (ids.length === 0) return [];
-    const clientError = CLIENT_ERRORS.find(
-      ({ id }) => id === (kind === 'NOSPACE' ? 'no-space' : 'corrupt'),
-    )!;
+    const { id, verdict, help } = getAlarmError(kind);
     const of = `${ids.length === 1 ? 'member' : 'members'} ${formatList(ids)}`;
     const message =
       kind === 'NOSPACE'
         ? `The database of ${of} has reached its quota, so the whole cluster rejects every put; reads and deletions work.`
         : `The data of ${of} is reported to differ from the rest, so the whole cluster rejects every write.`;
+    const lines = listFactLines(evidence, 'alarm', ({ alarm }) => alarm === kind);
     return [
       {
-        findings: [
-          {
-            ...{
-              id: clientError.id,
-              tone: 'bad',
-              verdict: clientError.verdict,
-              message,
-              help: clientError.help,
-            },
-            lines: listFactLines(evidence, 'alarm', ({ alarm }) => alarm === kind),
-          },
-        ],
+        findings: [{ id, tone: 'bad', verdict, message, help, lines }],
         facts: { alarm: kind },
         missing: [
           'How large the databases are: etcdctl --endpoints=A,B,C endpoint status -w table.',

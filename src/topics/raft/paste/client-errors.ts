@@ -1,3 +1,4 @@
+import { FREE_SPACE_HELP } from '../engine/status/capacity.ts';
 import type { ParsedLine } from './evidence.ts';
 
 /** Known error of etcdctl or another client, with heading (`verdict`), explanation and remedy. */
@@ -13,8 +14,6 @@ export interface ClientError {
 
 const STATUS =
   'etcdctl --endpoints=A,B,C endpoint status -w table, with the addresses of all members';
-const FREE_SPACE_HELP =
-  'Compact the history with etcdctl compact, up to a revision below which no client still reads, then run etcdctl defrag on every member, one at a time because it blocks that member, and only then etcdctl alarm disarm.';
 
 /** Known errors; the first match wins. */
 export const CLIENT_ERRORS: readonly ClientError[] = [
@@ -135,6 +134,10 @@ export const CLIENT_ERRORS: readonly ClientError[] = [
     missing: `Which of the two it is: ${STATUS}.`,
   },
 ];
+
+/** Returns the heading and the advice for an alarm, wherever it is reported. */
+export const getAlarmError = (alarm: string): ClientError =>
+  CLIENT_ERRORS.find(({ id }) => id === (alarm === 'CORRUPT' ? 'corrupt' : 'no-space'))!;
 
 /** Lines of a log that a client of etcd has written, rather than a server. */
 const CLIENT = /retry(?:ing of unary invoker|_interceptor)|etcd-client/;

@@ -1,8 +1,16 @@
 import type { Answer } from '#paste/reading.ts';
 import type { Evidence } from './evidence.ts';
+import { GUIDES } from './guides.ts';
 import type { Report } from './report.ts';
 
 type Findings = Report['findings'];
+
+/** Whether a finding is one of damaged data, or of a member that cannot write its log. */
+const isSevere = ({ id, tone }: Findings[number]): boolean =>
+  tone === 'bad' && ['log-lost', 'disk-full', 'corrupt', 'revisions', 'hashes'].includes(id);
+
+const formatHelp = ({ id, tone, help }: Findings[number]): string =>
+  tone !== 'good' && GUIDES[id] ? `${help} ${GUIDES[id]}` : help;
 
 const TONE_WEIGHTS = { bad: 0, watch: 1, good: 2 } as const;
 
@@ -45,7 +53,10 @@ export function composeAnswer(
   const findings = certainFindings(
     reports.flatMap((report) => report.findings),
     unknown,
-  ).toSorted((a, b) => TONE_WEIGHTS[a.tone] - TONE_WEIGHTS[b.tone]);
+  ).toSorted(
+    (a, b) =>
+      Number(isSevere(b)) - Number(isSevere(a)) || TONE_WEIGHTS[a.tone] - TONE_WEIGHTS[b.tone],
+  );
   const all: Answer['facts'] = Object.assign({}, ...reports.toReversed().map(({ facts }) => facts));
   const facts =
     unknown.rows.length === 0
@@ -76,13 +87,14 @@ export function composeAnswer(
   const checked = reports.flatMap((report) => report.checked ?? []);
   return {
     isClear: first.tone === 'good' && checked.length > 0,
+    isSevere: isSevere(first),
     checked,
     assumptions: reports.flatMap((report) => report.assumptions ?? []),
     verdict: (reserve ?? first).verdict,
     summary: main.map(({ message }) => message).join(' '),
     advice: [
-      ...(first.tone === 'good' || first.help === '' ? [] : [first.help]),
-      ...others.map(({ message, help }) => `${message} ${help}`.trim()),
+      ...(first.tone === 'good' || first.help === '' ? [] : [formatHelp(first)]),
+      ...others.map((other) => `${other.message} ${formatHelp(other)}`.trim()),
     ],
     facts,
     missing: [...new Set(missing)],

@@ -11,10 +11,9 @@ const toLogLine = (msg: string, error = ''): string =>
   JSON.stringify({ level: 'fatal', msg, error });
 
 const DESTRUCTIVE =
-  /empty (?:member|data directory)|\breplace (?:it|the)\b|\banew\b|restore the cluster|etcdctl compact/i;
-const CONDITION = /\bif\b|no client still reads/i;
+  /empty (?:member|data directory)|\breplace (?:it|the)\b|\banew\b|restore the cluster|etcdctl (?:compact|defrag|member remove)/i;
 
-test('a step that discards data has its condition in the same sentence', async () => {
+test('no advice has a step that discards data or blocks a member', async () => {
   const texts = [
     ...loadPastedCases('raft').map(({ bytes }) => decodeText(bytes)),
     ...['walpb: crc mismatch', 'alarm raised', 'member has been removed from the cluster'].map(
@@ -25,8 +24,8 @@ test('a step that discards data has its condition in the same sentence', async (
   const steps = [...advice, ...SIGNATURES.map(({ remedy }) => remedy)]
     .flatMap((text) => text.split('. '))
     .filter((sentence) => DESTRUCTIVE.test(sentence));
-  expect(steps.length).toBeGreaterThan(10);
-  expect(steps.filter((sentence) => !CONDITION.test(sentence))).toEqual([]);
+  expect(advice.length).toBeGreaterThan(10);
+  expect(steps).toEqual([]);
 });
 
 test.each([

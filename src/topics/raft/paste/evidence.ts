@@ -33,14 +33,6 @@ export interface DataHash {
   readonly compactRevision: number | null;
 }
 
-/** A server of another system’s Raft cluster. */
-export interface ForeignPeer {
-  readonly system: string;
-  readonly name: string;
-  readonly leads: boolean;
-  readonly voter: boolean;
-}
-
 /** An event in a server’s log. */
 export interface LogEvent {
   readonly kind: string;
@@ -79,7 +71,6 @@ export type Fact =
   | { readonly kind: 'refusal'; readonly id: string; readonly text: string }
   | { readonly kind: 'defragmented' }
   | { readonly kind: 'disarmed' }
-  | { readonly kind: 'foreign'; readonly peer: ForeignPeer }
   | { readonly kind: 'command'; readonly text: string };
 
 /** A fact, and the line that it stands in. */

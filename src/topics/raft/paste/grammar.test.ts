@@ -33,7 +33,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   'fields-three': HEALTHY,
   'json-two-clusters': [
     /two clusters: 192\.0\.2\.63 has another/,
-    /keep clients from writing.*save a copy.*Only if/,
+    /clients wrote.*keep its data directory/,
     /clients wrote to/,
     /compare cluster_id|steps down|tolerates/i,
   ],
@@ -60,19 +60,27 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   'nobody-answers-tls': [/nothing about the cluster/, /--cacert/, /Everything/, /is down/],
   'nobody-answers-refused': [/127\.0\.0\.1:2379.*nothing yet/, /https/, /Everything/, /is down/],
   'cluster-flag-fails': [/--cluster needs a leader/, /--endpoints=A,B,C/, /without --cluster/],
-  'full-wrapped': [/\.31 has reached its quota.*every put/, /compact.*defrag.*disarm/, LIST],
+  'full-wrapped': [
+    /\.31 has reached its quota.*every put/,
+    /Compacting.*Defragmenting.*disarm.*maintenance/,
+    LIST,
+  ],
   'full-after-defrag': [
     /space again.*721 kB.*still active/,
     /^Run etcdctl alarm disarm/,
     LIST,
     /defrag/,
   ],
-  'old-table-uneven': [/\.91 has 2\.1 GB.*probably rejects/, /alarm list.*defrag/, /alarm list/],
-  'quota-36-not-in-use': [/quota of 2\.1 GB.*rejects/, /85 %.*defrag/, LIST, /raise/],
-  'put-refused-only': [/quota; this is not a full disk/, /compact.*defrag.*disarm/, /alarm list/],
+  'old-table-uneven': [/\.91 has 2\.1 GB.*probably rejects/, /alarm list.*Defrag/, /alarm list/],
+  'quota-36-not-in-use': [/quota of 2\.1 GB.*rejects/, /85 %.*Defrag/, LIST, /raise/],
+  'put-refused-only': [
+    /quota; this is not a full disk/,
+    /Compacting.*Defragmenting.*disarm.*maintenance/,
+    /alarm list/,
+  ],
   'half-restore-table': [
     /both report.*term 2.*\.63 is a cluster/,
-    /save a copy/,
+    /keep its data directory/,
     /cluster_id/,
     /catch/,
   ],
@@ -81,9 +89,13 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   'loop-healthy': HEALTHY,
   'health-one-dead': [/2 of 3.*\.52 failed/, /unhealthy cluster/, /endpoint status/],
   'health-no-user': [/no user.*nothing about/, /--user/, /--user/],
-  'health-table-alarm': [/All 3 members respond.*quota/, /defrag.*disarm/, /alarm list/, /is down/],
-  'health-but-full': [/put was rejected/, /defrag/, /alarm list/],
-  'corrupt-one': [/\.72.*rejects every write; plain reads/, /hashkv.*disarming alone leaves/, LIST],
+  'health-table-alarm': [/All 3 members respond.*quota/, /Defrag.*disarm/, /alarm list/, /is down/],
+  'health-but-full': [/put was rejected/, /Defrag/, /alarm list/],
+  'corrupt-one': [
+    /\.72.*rejects every write; plain reads/,
+    /hashkv.*alarm alone leaves.*data_corruption/,
+    LIST,
+  ],
   'log-slow-disk-zap': [
     /2\.9 s for one fsync.*2\.7 s late/,
     /faster disk/,
@@ -93,7 +105,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   'log-heartbeat-33': [/0\.34 s late/, /faster disk/, /election timeout/, /leader was lost/],
   'log-cluster-id': [
     /5fd4fcbd6eaa01fd.*different clusters/,
-    /URLs first.*Only if.*data is needed/,
+    /URLs first.*Keep its data directory/,
     /Which of/,
   ],
   'log-clock': [/192\.0\.2\.63:2380/, /72 s off.*Raft tolerates/s, /quorum/],
@@ -113,7 +125,6 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
     LIST,
     /two clusters|roll back/,
   ],
-  'consul-peers': [/Consul, not etcd: 3 voters, and srv-1 leads/, /^$/, /followers/],
 };
 
 /** The lines at fault; a text that is not here has none. */
@@ -295,7 +306,6 @@ describe('own cases', () => {
     ],
     ['Error: etcdserver: re-configuration failed due to not enough started members', /quorum/],
     ['memberID:10501334649042878790 alarm:NOSPACE', /quota/],
-    ['rabbit@node1 │ leader │ 12', /RabbitMQ, not etcd/],
   ])('%s', async (text, summary) => {
     expect((await read(text)).summary).toMatch(summary);
   });

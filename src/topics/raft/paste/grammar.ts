@@ -7,7 +7,6 @@ import { CLIENT_ERRORS } from './client-errors.ts';
 import { reportCluster, reportMemberList } from './cluster.ts';
 import { composeAnswer } from './compose.ts';
 import { type Evidence, filterFacts, listFactLines } from './evidence.ts';
-import { reportForeignCluster } from './foreign.ts';
 import { reportHashes } from './hashes.ts';
 import { reportHealth } from './health.ts';
 import { isRaftLine, parseText } from './parse.ts';
@@ -58,7 +57,6 @@ function collectReports(evidence: Evidence, cluster: Report | null): readonly Re
     ...(has('hash') ? [reportHashes(evidence)] : []),
     ...(has('health') ? [reportHealth(evidence)] : []),
     ...reportServerLog(evidence),
-    ...(has('foreign') ? [reportForeignCluster(evidence)] : []),
   ];
   return [...parts, ...reportClientErrors(evidence, parts)];
 }

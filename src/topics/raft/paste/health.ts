@@ -1,6 +1,6 @@
 import { formatCount, formatList } from '#core/format.ts';
 import { getQuorumSize, getShortNames } from '../engine/status/members.ts';
-import { CLIENT_ERRORS } from './client-errors.ts';
+import { CLIENT_ERRORS, getAlarmError } from './client-errors.ts';
 import { isAddress } from './columns.ts';
 import { type Evidence, filterFacts, type HealthCheck } from './evidence.ts';
 import { type LocatedFinding, oneOrList, type Report } from './report.ts';
@@ -90,7 +90,7 @@ export function reportHealth(evidence: Evidence): Report {
   const isNamed = checks.length > 0 && checks.every(({ endpoint }) => isAddress(endpoint));
   const endpoints = isNamed ? checks.map(({ endpoint }) => endpoint).join(',') : 'A,B,C';
   const names = getShortNames(checks);
-  const alarms = checks.flatMap(({ error }) => /\b(NOSPACE|CORRUPT)\b/.exec(error)?.[1] ?? []);
+  const alarms = checks.flatMap(({ error }) => error.match(/\b(?:NOSPACE|CORRUPT)\b/g) ?? []);
   const refused = checks
     .map(findClientError)
     .find((clientError) => AUTH_ERROR_IDS.includes(clientError?.id ?? ''));
@@ -105,8 +105,9 @@ export function reportHealth(evidence: Evidence): Report {
     };
   }
   if (alarms.length > 0) {
-    const isFull = alarms[0] === 'NOSPACE';
-    const clientError = CLIENT_ERRORS.find(({ id }) => id === (isFull ? 'no-space' : 'corrupt'))!;
+    const isFull = !alarms.includes('CORRUPT');
+    const alarm = isFull ? 'NOSPACE' : 'CORRUPT';
+    const clientError = getAlarmError(alarm);
     const answering = checks.filter(({ healthy: is, error }) => is || /alarm/i.test(error)).length;
     const reason = isFull
       ? 'some database has reached its quota, so every put is rejected'
@@ -122,7 +123,7 @@ export function reportHealth(evidence: Evidence): Report {
           help: clientError.help,
         },
       ],
-      facts: { answering, alarm: alarms[0] },
+      facts: { answering, alarm },
       missing: [clientError.missing],
     };
   }

@@ -60,7 +60,7 @@ function* normalizeLines(lines: readonly Line[]): SlicedTask<number, readonly Li
   return plain;
 }
 
-/** Whether a line is one of etcd’s or of another Raft server’s, by itself. */
+/** Whether a line is one of etcd’s, by itself. */
 export function isRaftLine(line: Line): boolean {
   const { text } = normalizeLine(line);
   if (isEtcdLogLine(text) || parseHeader(text.slice(0, MAX_ROW_LENGTH))) return true;

@@ -1,7 +1,7 @@
 import { isAddress } from './columns.ts';
 import { createIdleLine, type Fact, type ParsedLine } from './evidence.ts';
 
-/* Sentences of etcdctl, and of other systems’ tools, each of which stands on one line. */
+/* Sentences of etcdctl, each of which stands on one line. */
 
 type Phrase = readonly [pattern: RegExp, parse: (...groups: readonly string[]) => ParsedLine];
 
@@ -32,19 +32,6 @@ function initialCluster(text: string): ParsedLine {
     peers: Object.fromEntries(peers.map(([name, ...url]) => [name!, url.join('=')])),
   });
 }
-
-const peer = (system: string, name: string, state: string, voter: boolean): ParsedLine => {
-  const leads = /leader/i.test(state);
-  return createFactLine(`${name}, a server of ${system}, ${leads ? 'leads' : 'follows'}`, {
-    kind: 'foreign',
-    peer: { system, name, leads, voter },
-  });
-};
-
-/** Consul, Nomad and Vault print the same table, and differ in their default ports. */
-const guessHashicorpProduct = (address: string) =>
-  ({ 8300: 'Consul', 4647: 'Nomad', 8201: 'Vault' })[address.split(':').at(-1) ?? ''] ??
-  'Consul, Nomad or Vault';
 
 const PHRASES: readonly Phrase[] = [
   [
@@ -97,25 +84,6 @@ const PHRASES: readonly Phrase[] = [
     () => createFactLine('a database was defragmented', { kind: 'defragmented' }),
   ],
   [/^compacted revision \d+/, () => createIdleLine('the history was compacted')],
-  [
-    /^(\S+)\s+[\da-f-]{36}\s+(\S+:\d+)\s+(leader|follower|candidate)\s+(true|false)/i,
-    (name = '', address = '', state = '', voter = '') =>
-      peer(guessHashicorpProduct(address), name, state, voter === 'true'),
-  ],
-  [
-    /^(\S+)\s+(\S+:\d+)\s+(leader|follower|candidate)\s+(true|false)\s*$/i,
-    (name = '', address = '', state = '', voter = '') =>
-      peer(guessHashicorpProduct(address), name, state, voter === 'true'),
-  ],
-  [
-    /^Node\s+(?:ID\s+)?Address\s+State\s+Voter/i,
-    () => createIdleLine('the head of a table of Raft peers'),
-  ],
-  [
-    /([\w-]+@[\w.-]+)\s*[│|\t]\s*(leader|follower|candidate|recovering|noproc|nodedown)\b/,
-    (name = '', state = '') => peer('RabbitMQ', name, state, true),
-  ],
-  [/^Status of quorum queue |Node Name.*Raft State/, () => createIdleLine('RabbitMQ’s heading')],
 ];
 
 /** Characters of a line that are parsed; address lists can be long. */

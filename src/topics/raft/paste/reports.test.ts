@@ -14,12 +14,12 @@ test.each<[id: string, facts: object, expected: RegExp, never: RegExp]>([
   [
     'revisions-differ',
     { diverged: '192.0.2.23' },
-    /8,612,907.*hashkv.*snapshot save/s,
+    /8,612,907.*hashkv.*data_corruption/s,
     /No problem/,
   ],
   ['hashkv-differs', { hashesAgree: false, odd: '192.0.2.23' }, /compact_revision/, /No problem/],
   ['key-missing-prose', { leader: '192.0.2.32' }, /-w json.*hashkv.*line 1/s, /No problem/],
-  ['unsafe-release', { version: '3.5.2' }, /13766.*Upgrade.*hashkv/s, /No problem/],
+  ['unsafe-release', { version: '3.5.2' }, /13766.*Later.*hashkv/s, /No problem/],
   ['readindex', { signatures: ['read-index'] }, /slow fdatasync/, /No problem/],
   ['peer-cert-expired', { signatures: ['certificate-expired'] }, /dates.*clocks/, /port is open/],
   [
@@ -143,7 +143,7 @@ test('a routine error does not displace a serious finding', async () => {
 
 test.each([
   ['slow-authenticate', /bcrypt.*CPU.*token/s, /faster disk/],
-  ['snapshot-missing-33', /snap\/db.*backup/s, /No problem/],
+  ['snapshot-missing-33', /snap\/db.*runtime-configuration/s, /No problem/],
 ])('%s is detected and explained', async (id, expected, never) => {
   const { kind, answer } = (await readAnyText(load(id))).analysis!;
   expect(kind).toBe('raft');

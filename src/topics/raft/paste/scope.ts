@@ -15,7 +15,6 @@ const LIMITS = [
     'hash',
     'Hashes cannot show differences after the hashed revision, or data that every member has lost.',
   ],
-  ['foreign', 'A list of peers cannot show whether a write commits now.'],
 ] as const;
 const LOG_LIMIT =
   'A member’s log cannot show the state of the other members, or what happened after its last line.';

@@ -1,5 +1,7 @@
 import { formatList } from '#core/format.ts';
+import { getAlarmError } from './client-errors.ts';
 import type { EventSummary, Evidence } from './evidence.ts';
+import { LOST_DATA_HELP } from './guides.ts';
 import { parseDurationMs } from './log.ts';
 import { oneOrList, type Report } from './report.ts';
 
@@ -109,7 +111,7 @@ const checkClusterIds: LogCheck = (events) => {
         ...{ id: 'two-clusters', tone: 'bad', verdict: 'Two clusters are mixed up.' },
         lines: linesOfEvents(events, 'cluster-mismatch'),
         message: `${remote.length > 0 ? `Another node (${formatList(remote)})` : 'Another node'} talks to this one as to a member, but the two belong to different clusters, as after a restore, or when one node was started alone.`,
-        help: 'They never join by themselves. Check the peer URLs first, because the other node may only use a wrong address. Only if it should be a member and none of its cluster’s data is needed, save a copy and add it with an empty data directory.',
+        help: 'They never join by themselves. Check the peer URLs first, because the other node may only use a wrong address. Keep its data directory, which may have writes that this cluster lacks.',
       },
     ],
     facts: { clusterIds: ids, ...(remote.length > 0 ? { remote: oneOrList(remote) } : {}) },
@@ -229,7 +231,7 @@ const SIMPLE_EVENT_TEXTS: Readonly<
   'log-lost': [
     'This member cannot start.',
     'A part of this member’s Raft log is missing or damaged, so it cannot start as it is.',
-    'Do not delete this member’s data directory yet. Only if its volume is mounted and the other members form a quorum without it, keep a copy, remove the member and add it again with an empty data directory.',
+    LOST_DATA_HELP,
     'Whether the others form a quorum: etcdctl --endpoints=A,B,C endpoint status -w table, with the addresses of the others.',
   ],
   'wal-not-opened': [
@@ -241,13 +243,13 @@ const SIMPLE_EVENT_TEXTS: Readonly<
   'disk-full': [
     'The disk is full.',
     'The disk under this member is full, so it cannot persist writes.',
-    'Free space on the disk outside of etcd’s data directory, and start it again.',
+    'Add space to the disk. Do not delete files in etcd’s data directory, including its WAL.',
     'What fills the disk: df and du.',
   ],
   removed: [
     'This member has to stop.',
     'This member was removed from the cluster, so it stops by itself.',
-    'If the removal was a mistake, add the member again with etcdctl member add, with an empty data directory, while the others form a quorum.',
+    'Find out who removed it. It cannot return under its old ID.',
     'Who the members are now: etcdctl member list -w table, at another member.',
   ],
   certificate: [
@@ -269,22 +271,15 @@ const checkSimpleEvents = (events: EventLookup): readonly Report[] =>
 const checkAlarms: LogCheck = (events) => {
   const raised = events('alarm');
   if (!raised) return null;
-  const isCorrupt = raised.values.alarm?.has('CORRUPT') ?? false;
+  const alarm = raised.values.alarm?.has('CORRUPT') ? 'CORRUPT' : 'NOSPACE';
+  const { id, verdict, help } = getAlarmError(alarm);
+  const message =
+    alarm === 'CORRUPT'
+      ? 'One member is reported to hold different data from the rest, so the cluster rejects every write.'
+      : 'Some member’s database has reached its quota, so the cluster rejects every put; reads and deletions work.';
   return {
-    findings: [
-      {
-        ...{ id: isCorrupt ? 'corrupt' : 'no-space', tone: 'bad' },
-        verdict: isCorrupt ? 'A member may hold wrong data.' : 'Nothing new can be written.',
-        lines: linesOfEvents(events, 'alarm'),
-        message: isCorrupt
-          ? 'One member is reported to hold different data from the rest, so the cluster rejects every write.'
-          : 'Some member’s database has reached its quota, so the cluster rejects every put; reads and deletions work.',
-        help: isCorrupt
-          ? 'Compare the members’ data before anything is replaced: etcdctl --endpoints=A,B,C endpoint hashkv.'
-          : 'Compact the history with etcdctl compact, up to a revision below which no client still reads, then run etcdctl defrag on every member, one at a time because it blocks that member, and only then etcdctl alarm disarm.',
-      },
-    ],
-    facts: { alarm: isCorrupt ? 'CORRUPT' : 'NOSPACE' },
+    findings: [{ id, tone: 'bad', verdict, message, help, lines: linesOfEvents(events, 'alarm') }],
+    facts: { alarm },
     missing: ['Which member it is, and whether the alarm is still active: etcdctl alarm list.'],
   };
 };

@@ -1,4 +1,6 @@
 import type { ErrorSignature } from '#paste/reading.ts';
+import { DIVERGENCE_HELP } from '../engine/status/consistency.ts';
+import { CORRUPTION_GUIDE, LOST_DATA_HELP, MEMBERSHIP_GUIDE } from './guides.ts';
 
 const ERRORS = 'etcd, api/v3rpc/rpctypes/error.go';
 const BOOTSTRAP = 'etcd, server/etcdserver/bootstrap.go';
@@ -10,11 +12,11 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     id: 'data-inconsistency',
     pattern:
       /found data inconsistency with peers|found different hash values|mismatched hashes \d+ and \d+ for revision/,
+    severity: 'data loss',
     verdict: 'Data inconsistency between members.',
     cause:
       'etcd’s corruption check found that two members hold different data at the same revision.',
-    remedy:
-      'Run etcdctl endpoint hashkv --cluster to find the member that differs. If it is the only one and the others form a quorum without it, take a snapshot of a good member and then replace the bad one.',
+    remedy: `Run etcdctl endpoint hashkv --cluster to find the member that differs. ${DIVERGENCE_HELP} ${CORRUPTION_GUIDE}`,
     source: 'etcd, server/etcdserver/corrupt.go',
   },
   {
@@ -31,11 +33,11 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     id: 'backend-lost',
     pattern:
       /failed to recover v3 backend from snapshot|failed to find database snapshot file|recovering backend from snapshot error|database file \(.{1,300}?\) (?:of the backend is missing|does not match with snapshot)/,
+    severity: 'data loss',
     verdict: 'The member’s database is incomplete.',
     cause:
       'The file member/snap/db is older than the member’s last Raft snapshot or is missing, so the member cannot start.',
-    remedy:
-      'Copy the data directory first. If the other members form a quorum without this one, replace it: remove it with etcdctl member remove, and add it as a new, empty member. Restore the cluster from a backup only if no quorum can be brought back, because that loses every later write.',
+    remedy: LOST_DATA_HELP,
     source: 'etcd, server/storage/backend.go',
   },
   {
@@ -90,11 +92,11 @@ export const SIGNATURES: readonly ErrorSignature[] = [
   {
     id: 'already-bootstrapped',
     pattern: /member [\da-f]+ has already been bootstrapped/,
+    severity: 'data loss',
     verdict: 'The member restarted without its data.',
     cause:
       'Its data directory is empty, but the cluster remembers that this member has run before.',
-    remedy:
-      'Check that --data-dir points to the old directory and that its volume is mounted. If the data is lost and the other members form a quorum without this one, replace the member and start it with --initial-cluster-state=existing.',
+    remedy: LOST_DATA_HELP,
     source: BOOTSTRAP,
   },
   {
@@ -102,8 +104,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     pattern: /member count is unequal/,
     verdict: '--initial-cluster differs from the member list.',
     cause: 'A joining member must list exactly the cluster’s current members, including itself.',
-    remedy:
-      'Run etcdctl member add first, and start the member with the ETCD_INITIAL_CLUSTER value that it prints.',
+    remedy: `Compare --initial-cluster with etcdctl member list. A new voter counts towards the quorum before it starts. ${MEMBERSHIP_GUIDE}`,
     source: 'etcd, server/etcdserver/api/membership/cluster.go',
     section: 'membership-changes',
   },
@@ -130,7 +131,8 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     verdict: 'Another process may hold the data directory.',
     cause:
       'etcd could not lock its files, usually because an earlier etcd process is still running.',
-    remedy: 'Find the process with lsof on the data directory, and stop one of the two.',
+    remedy:
+      'Find the process with lsof on the data directory, and check whether two services start etcd with the same --data-dir.',
     source: 'etcd, server/storage/backend.go',
   },
   {
@@ -187,7 +189,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     cause:
       'The member is behind that revision, the cluster was restored from an older snapshot, or the revision comes from a different cluster.',
     remedy:
-      'Compare the members’ revisions with etcdctl endpoint status -w json. After a restore, restart the clients that cache revisions.',
+      'Compare the members’ revisions with etcdctl endpoint status -w json. After a restore, clients must read the current state again instead of using a cached revision.',
     source: ERRORS,
     isMinor: true,
   },
@@ -236,8 +238,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     pattern: /etcdserver: (?:Peer URLs already exists|member ID already exist)/,
     verdict: 'That member is already registered.',
     cause: 'The member list has an entry with this peer URL or ID, often from an earlier attempt.',
-    remedy:
-      'Look at etcdctl member list. If the entry is unstarted, start that member instead of adding it again.',
+    remedy: `Look for the entry in etcdctl member list. If it is unstarted, it has been added already. ${MEMBERSHIP_GUIDE}`,
     source: ERRORS,
     section: 'membership-changes',
     isMinor: true,
@@ -256,7 +257,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     pattern: /etcdserver: too many learner members in cluster/,
     verdict: 'The limit on learners is reached.',
     cause: 'By default a cluster has at most one learner.',
-    remedy: 'Start the existing learner, and promote it once it has caught up.',
+    remedy: `Find the learner with etcdctl member list, and check whether it runs. One that a failed join has left behind may be unable to start. ${MEMBERSHIP_GUIDE}`,
     source: ERRORS,
     section: 'membership-changes',
     isMinor: true,

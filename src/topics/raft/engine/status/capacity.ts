@@ -1,4 +1,5 @@
 import { formatInteger } from '#core/format.ts';
+import { DIVERGENCE_HELP } from './consistency.ts';
 import { type Check, type Finding, formatEndpoints, getMemberIndexes } from './finding.ts';
 import { formatSize, type Member, parseAlarms, reportsAlarms } from './members.ts';
 
@@ -12,8 +13,9 @@ const isAbout = (size: number, quota: number) => size > 0.97 * quota && size < 1
 export const findUsualQuota = (size: number): number | null =>
   USUAL_QUOTAS.find((quota) => isAbout(size, quota)) ?? null;
 
-const DEFRAG =
-  'etcdctl defrag on one member at a time (each is blocked while it runs; the leader last)';
+const DEFRAG = 'Defragmenting releases free space, but blocks the member while it runs.';
+
+export const FREE_SPACE_HELP = `Compacting discards the history below a revision. ${DEFRAG} Follow etcd’s guide to maintenance, which ends with disarming any alarm.`;
 
 /** Whether the alarm outlived its cause: the files are small again. */
 function isFreed(full: readonly Member[], defragmented: boolean): boolean {
@@ -36,14 +38,14 @@ function describeNoSpace(alarmed: string, full: readonly Member[], defragmented:
   return {
     verdict: 'Nothing new can be written.',
     message: `The ${many ? 'databases' : 'database'} of ${alarmed} ${many ? 'have reached their' : 'has reached its'} quota, so the whole cluster rejects every put; reads and deletions work.`,
-    help: `Compact the history with etcdctl compact, up to a revision below which no client still reads, then run ${DEFRAG}, and only then etcdctl alarm disarm: sooner, the alarm comes back.`,
+    help: FREE_SPACE_HELP,
   };
 }
 
 const describeCorruption = (alarmed: string) => ({
   verdict: 'A member may hold wrong data.',
   message: `The CORRUPT alarm is active: ${alarmed} is reported to hold different data from the rest. Until the alarm is disarmed the whole cluster rejects every write; plain reads are still served, and may be wrong there.`,
-  help: `Compare the members’ data first, with etcdctl --endpoints=A,B,C endpoint hashkv. If one member alone differs and the others are a majority, replace it with an empty member, as etcd’s guide to data corruption says, and disarm the alarm at the end: disarming alone leaves the wrong data in place.`,
+  help: `Compare the members’ data first, with etcdctl --endpoints=A,B,C endpoint hashkv. ${DIVERGENCE_HELP} Disarming the alarm alone leaves the wrong data in place.`,
 });
 
 export const checkAlarms: Check = (cluster) => {
@@ -68,12 +70,12 @@ const shareInUse = ({ dbSize, dbSizeInUse }: Member): number | null =>
 const formatSizes = (members: readonly Member[]) =>
   [...new Set(members.map(({ dbSize }) => formatSize(dbSize!)))].join(', ');
 
-/** Advises defragmenting alone if over 30 % of the file is free, otherwise compaction first. */
+/** Names defragmenting alone if over 30 % of the file is free, otherwise compaction too. */
 function adviseFreeingSpace(members: readonly Member[]): string {
   const share = Math.max(...members.map((member) => shareInUse(member) ?? 1));
   return share < 0.7
-    ? `${Math.round(100 * (1 - share))} % of the file is free, so the history is compacted already: ${DEFRAG} releases that space.`
-    : `Compact the history with etcdctl compact, up to a revision below which no client still reads, and then run ${DEFRAG}.`;
+    ? `${Math.round(100 * (1 - share))} % of the file is free, so the history is compacted already. ${DEFRAG}`
+    : FREE_SPACE_HELP;
 }
 
 /** Databases at their quota, or near it, that no alarm names yet. */
@@ -141,7 +143,7 @@ function checkSuspectSizes(cluster: Parameters<Check>[0]): readonly Finding[] {
           ? 'The databases differ greatly in size.'
           : 'A database may soon be full.',
       message: `The database of ${formatEndpoints(affected)} has ${formatSizes(affected)}${uneven}${usual}${consequence}.`,
-      help: `${mayHideAlarm ? 'This version names no alarms in its status, so run etcdctl alarm list. ' : ''}${large.length > 0 ? `The same data takes ${formatSize(smallest)} elsewhere, so most of the file is free space: run etcdctl defrag at ${formatEndpoints(large)}, which is blocked while it runs.` : adviseFreeingSpace(affected)}${mayHideAlarm ? ' If an alarm was raised, etcdctl alarm disarm comes last.' : ''}`,
+      help: `${mayHideAlarm ? 'This version names no alarms in its status, so run etcdctl alarm list. ' : ''}${large.length > 0 ? `The same data takes ${formatSize(smallest)} elsewhere, so most of the file is probably free space. ${DEFRAG}` : adviseFreeingSpace(affected)}`,
     },
   ];
 }

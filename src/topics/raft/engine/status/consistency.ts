@@ -4,7 +4,7 @@ import type { Member } from './members.ts';
 
 /** Advice for a confirmed difference, after etcd’s guide “Data Corruption”. */
 export const DIVERGENCE_HELP =
-  'If one member alone differs and the others form a quorum without it, keep clients away from it, run etcdctl snapshot save on one of the others, and only then replace it with an empty member.';
+  'Keep every data directory, because the member that differs may be the one with the right data. Follow etcd’s guide to data corruption.';
 
 /** A status does not read revision and applied index atomically, so a small excess proves nothing. */
 const MAX_TRANSIENT_REVISIONS = 100;
@@ -71,7 +71,7 @@ export const checkReleases: Check = (cluster) => {
       memberIndexes: getMemberIndexes(cluster, affected),
       verdict: 'This etcd release can corrupt data.',
       message: `${formatEndpoints(affected)} ${affected.length === 1 ? 'runs' : 'run'} etcd ${versions}. In 3.5.0 to 3.5.2, a member that crashes under load can skip committed writes (etcd-io/etcd#13766).`,
-      help: 'Upgrade to the latest 3.5 release, one member at a time. An upgrade does not repair existing damage, so also compare the members with etcdctl endpoint hashkv --cluster.',
+      help: 'Later 3.5 releases have the fix. An upgrade does not repair existing damage, so also compare the members with etcdctl endpoint hashkv --cluster.',
     },
   ];
 };

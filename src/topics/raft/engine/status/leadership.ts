@@ -14,7 +14,7 @@ import type { Member } from './members.ts';
 const bothOrAll = (members: readonly unknown[]) => (members.length === 2 ? 'both' : 'all');
 
 const adviseRejoin = (affected: string) =>
-  `They never join by themselves, and each can take writes. Find out which one holds what you need; meanwhile keep clients from writing to ${affected}, and save a copy of its data. Only if none of that data is needed, let it join the other cluster with an empty data directory.`;
+  `They never join by themselves, and each can take writes. Find out whether clients wrote to ${affected}, and keep its data directory, because joining the other cluster would discard those writes.`;
 
 /** Members with more than one cluster ID, or that each started alone. */
 function checkSeparateClusters(cluster: NamedCluster): readonly Finding[] {
@@ -25,7 +25,7 @@ function checkSeparateClusters(cluster: NamedCluster): readonly Finding[] {
         ...{ id: 'two-clusters', tone: 'bad', memberIndexes: getMemberIndexes(cluster, members) },
         verdict: 'They do not form one cluster.',
         message: `These are ${members.length} clusters of one member each, if they run on different machines: each is its own leader, with its own term and log.`,
-        help: 'Their ID is the one that every etcd gets when it starts alone with default settings, so they were started without --initial-cluster. They never join by themselves. Each can hold writes that the others lack, so save a copy of each. Only if one holds all the data that you need, start the others anew as its members.',
+        help: 'Their ID is the one that every etcd gets when it starts alone with default settings, so they were started without --initial-cluster. They never join by themselves. Each can hold writes that the others lack, so keep every data directory.',
       },
     ];
   }
@@ -110,7 +110,7 @@ function reportDifferentTermLeaders(
       ...{ id: 'replaced', tone: 'bad', memberIndexes },
       verdict: 'Several members claim to be leader.',
       message: `${formatEndpoints(leaders)} ${bothOrAll(leaders)} report that they are the leader${terms}: either ${formatEndpoints(old)} ${old.length === 1 ? 'is' : 'are'} partitioned from the rest, or these are two clusters${follows ? ', which is likelier after a restore' : ''}.`,
-      help: `cluster_id in what -w json prints decides. If it is the same for all, look at the network between ${formatEndpoints(old)} and the others, and the older leader steps down when they get through to each other. If it differs, they never join and each can take writes: then keep clients from writing to one of them, and save its data before anything else.`,
+      help: `cluster_id in what -w json prints decides. If it is the same for all, look at the network between ${formatEndpoints(old)} and the others, and the older leader steps down when they get through to each other. If it differs, they never join and each can take writes: then keep the data of both, and find out which one the clients wrote to.`,
     },
   ];
 }

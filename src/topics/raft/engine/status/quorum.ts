@@ -79,7 +79,7 @@ function reportAbsentMembers(cluster: NamedCluster, count: VoterCount): readonly
       ...{ id: 'unstarted', tone, memberIndexes: getMemberIndexes(cluster, unstarted) },
       verdict,
       message: `${formatEndpoints(unstarted)} ${is} added, never started, and ${counts} towards the quorum nevertheless: of ${voters.length} voters ${quorumSize} are needed and ${quorumSize + faultTolerance} respond, so ${left}.`,
-      help: `Start etcd at ${formatEndpoints(unstarted)} with the settings that etcdctl member add printed, with ETCD_INITIAL_CLUSTER_STATE=existing. It needs an empty data directory, so if its old one has files, move that aside.`,
+      help: `Start etcd at ${formatEndpoints(unstarted)} with the settings that etcdctl member add printed, with ETCD_INITIAL_CLUSTER_STATE=existing. If it fails to start, its log says why.`,
     });
   }
   return findings;

@@ -168,7 +168,7 @@ export function addAdvisoryLock({ config, lines }: RewriteInput): Rewrite | null
     ? `SELECT pg_advisory_xact_lock(hashtext('${name}'))`
     : `SELECT GET_LOCK('${name}', 10)`;
   const lock: ProgramLine = { text, line: null, statements: [{ kind: 'lock', table: null, name }] };
-  const release = ` Release it after COMMIT: SELECT RELEASE_LOCK('${name}').`;
+  const release = ` Continue only if GET_LOCK returns 1, and release it after COMMIT or ROLLBACK: SELECT RELEASE_LOCK('${name}').`;
   return {
     title: 'Take a common lock first',
     tradeoff: `Transactions then run one at a time, provided that every writer takes this lock.${isPostgresql ? '' : release}`,
