@@ -4,9 +4,9 @@ import { explorationSchema } from '../engine/exploration/setup.ts';
 import { findSimilarOrder } from '../engine/interleavings.ts';
 import { canRun, type SimulatorState, type simulatorEngine } from '../engine/simulator/engine.ts';
 import {
-  addRefusals,
   analyzeSetup,
   describeSql,
+  type Setup,
   setupSchema,
   toTypedConfig,
 } from '../engine/simulator/setup.ts';
@@ -17,6 +17,14 @@ import { findSystem } from '../engine/systems/levels.ts';
 
 const countSent = ({ database }: SimulatorState, txn: number): number =>
   database.sendOrder.filter((each) => each === txn).length;
+
+/** Adds the refusals to a stored setup of typed SQL. Loads the SQL parser. */
+export async function addRefusals(setup: Setup): Promise<ReturnType<typeof toTypedConfig>> {
+  const own = setup.own!;
+  if (!own.script) return toTypedConfig(setup);
+  const { listRefusals } = await import('../paste/sql/typed/refusals.ts');
+  return toTypedConfig({ ...setup, own: { ...own, refusals: listRefusals(own) } });
+}
 
 /** `comparesLevels`: whether the preset's course goes on to other levels. */
 export const defineSettings = (

@@ -77,14 +77,6 @@ export function toTypedConfig(setup: Setup): Setup & { readonly computedFrom: un
   return { ...setup, computedFrom: { ...setup, own } };
 }
 
-/** Adds the refusals to a stored setup of typed SQL. Loads the SQL parser. */
-export async function addRefusals(setup: Setup): Promise<ReturnType<typeof toTypedConfig>> {
-  const own = setup.own!;
-  if (!own.script) return toTypedConfig(setup);
-  const { listRefusals } = await import('../../paste/sql/typed/refusals.ts');
-  return toTypedConfig({ ...setup, own: { ...own, refusals: listRefusals(own) } });
-}
-
 /** Names the SQL of a setup, for the tab of its branch. */
 export function describeSql(setup: Setup): string {
   if (setup.own) return 'Edited SQL';
