@@ -48,7 +48,10 @@ export const MODULES = {
   /** Exceptions to `figures`, which are loaded on demand or by few figures. */
   optional: [
     'core/challenge.ts',
+    'core/command.ts',
+    'core/decode-text.ts',
     'core/event-queue.ts',
+    'core/gunzip.ts',
     'core/link',
     'core/packed-text.ts',
     'core/run-file.ts',

@@ -5,6 +5,7 @@
  */
 export const BROWSER_IMPORTS: readonly string[] = [
   '@aws-crypto/crc32c',
+  '@exodus/bytes/encoding-lite.js',
   '@jitl/quickjs-singlefile-mjs-release-sync',
   '@noble/hashes/hmac.js',
   '@noble/hashes/legacy.js',

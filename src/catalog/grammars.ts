@@ -3,7 +3,12 @@ import type { SlicedTask, TaskOptions } from '#core/slices.ts';
 import { applyRules, findAllErrors } from '#paste/analyze.ts';
 import { type ErrorLine, findErrorLine } from '#paste/error-line.ts';
 import { type ErrorMatch, findErrors } from '#paste/find-errors.ts';
-import { answerInSlices, cleanInSlices, type TextAnalysis } from '#paste/read-text.ts';
+import {
+  answerInSlices,
+  assertDecoded,
+  cleanInSlices,
+  type TextAnalysis,
+} from '#paste/read-text.ts';
 import { type Answer, assertSize, type Grammar } from '#paste/reading.ts';
 import { recogniseKind } from '#paste/recognise.ts';
 import { answerFromErrors, hasConclusion } from '#paste/signatures.ts';
@@ -116,8 +121,8 @@ function findUnknownError({ lines }: CleanText, answer?: Answer): ErrorLine | nu
 }
 
 /**
- * Reads a text of any kind, or of the kind `as`. Rejects with `Unreadable` where it is too large,
- * and with `Cancelled`.
+ * Reads a text of any kind, or of the kind `as`. Rejects with `Unreadable` where it is too large
+ * or was not decoded, and with `Cancelled`.
  */
 export async function readAnyText(
   text: string,
@@ -139,6 +144,7 @@ export async function readAnyText(
   const [error] = analysis?.answer.errors ?? [];
   if (grammar && (as || !error || grammar.signatures?.includes(error)))
     assertSize(text.length, grammar);
+  if (grammar && analysis) assertDecoded(analysis, grammar);
   const systems = findNamedSystems(clean.lines);
   return {
     kinds,

@@ -1,4 +1,5 @@
 import { BadInput, type CliCommand, type CommandContext } from '#core/command.ts';
+import { decodeText } from '#core/decode-text.ts';
 import { createLinkParameters } from '#core/link.ts';
 import { findLinkObstacle } from '#core/link-check.ts';
 import {
@@ -58,7 +59,7 @@ async function replayRunFile(text: string): Promise<ReplayedRun> {
 
 /** Reads and replays an exported run. Throws `BadInput`. */
 export async function readRun(path: string, context: CommandContext): Promise<ReplayedRun> {
-  const text = new TextDecoder().decode(await context.readFile(path, MAX_RUN_FILE_BYTES));
+  const text = decodeText(await context.readFile(path, MAX_RUN_FILE_BYTES), path);
   try {
     return await replayRunFile(text);
   } catch (error) {

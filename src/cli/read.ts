@@ -6,10 +6,10 @@ import {
 } from '#catalog/grammars.ts';
 import { TEXT_KINDS } from '#catalog/text-kinds.ts';
 import { BadInput, type CliCommand, parseChoiceOption } from '#core/command.ts';
+import { decodeLog } from '#core/decode-text.ts';
 import { withConfirmation, withCorrections } from '#paste/corrections.ts';
 import type { ErrorLine } from '#paste/error-line.ts';
 import { type LineAnnotation, Unreadable } from '#paste/reading.ts';
-import { decodeText } from '#paste/text.ts';
 import { assertCorrectionsFit, readModelFile, toOutputModel } from './model-file.ts';
 
 const KIND_IDS: readonly string[] = TEXT_KINDS.map(({ id }) => id);
@@ -90,7 +90,7 @@ export const readCommand: CliCommand = {
   ],
   async run(input, context) {
     const path = input.arguments.file ?? '';
-    const text = decodeText(await context.readFile(path, await getMaxTextBytes()));
+    const text = decodeLog(await context.readFile(path, await getMaxTextBytes()));
     const kind = parseChoiceOption(input, 'as', KIND_IDS) ?? null;
     const modelPath = input.options.model;
     if (modelPath === '-' && path === '-')

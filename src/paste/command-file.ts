@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { BadInput, type CommandContext } from '#core/command.ts';
+import { decodeText } from '#core/decode-text.ts';
 import { describeExcess } from '#core/size-limit.ts';
-import { decodeText } from './text.ts';
 
-/** Reads a command's file as text, in any usual encoding. Throws `BadInput` past `maxBytes`. */
+/** Reads a command's file as text. Throws `BadInput` past `maxBytes`, or for invalid bytes. */
 export async function readTextFile(
   context: CommandContext,
   path: string,
@@ -12,7 +12,7 @@ export async function readTextFile(
   const bytes = await context.readFile(path, maxBytes);
   // A context of the package's user may ignore the limit.
   if (bytes.length > maxBytes) throw new BadInput(describeExcess(path, bytes.length, maxBytes));
-  return decodeText(bytes);
+  return decodeText(bytes, path);
 }
 
 /** Parses and validates JSON. Throws `BadInput` that names the file and the first wrong value. */

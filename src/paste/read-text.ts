@@ -1,6 +1,7 @@
+import { describeBadEncoding } from '#core/decode-text.ts';
 import { runInSlices, type SlicedTask, type TaskOptions } from '#core/slices.ts';
 import { analyzeText } from './analyze.ts';
-import { type Answer, assertSize, type Grammar } from './reading.ts';
+import { type Answer, assertSize, type Grammar, Unreadable } from './reading.ts';
 import { type CleanText, cleanTextSliced } from './text.ts';
 
 /** Cleaned text with its answer. */
@@ -35,8 +36,17 @@ export const answerInSlices = <Result>(
 ): Promise<Result> => runPart(task, options, [CLEANING_FRACTION, 1]);
 
 /**
+ * A file is decoded like a log before its kind is known. Throws `Unreadable` if that has lost
+ * characters of another kind of text, in which different names may then have become equal.
+ */
+export function assertDecoded({ text, answer }: TextAnalysis, { isLog }: Grammar): void {
+  const line = !isLog && !answer.errors && text.lines.find((each) => each.text.includes('\ufffd'));
+  if (line) throw new Unreadable(describeBadEncoding(`The text, from line ${line.number} on,`));
+}
+
+/**
  * Cleans and analyses a text with a topic's grammar, in slices. Rejects with `Unreadable` if it is
- * too large, or with `Cancelled`.
+ * too large or was not decoded, or with `Cancelled`.
  */
 export async function readText(
   text: string,
@@ -45,5 +55,7 @@ export async function readText(
 ): Promise<TextAnalysis> {
   assertSize(text.length, grammar);
   const clean = await cleanInSlices(text, options);
-  return { text: clean, answer: await answerInSlices(analyzeText(clean, grammar), options) };
+  const answer = await answerInSlices(analyzeText(clean, grammar), options);
+  assertDecoded({ text: clean, answer }, grammar);
+  return { text: clean, answer };
 }

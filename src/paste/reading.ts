@@ -130,6 +130,8 @@ export interface Grammar {
   readonly samples: readonly SampleText[];
   /** Size of the largest accepted text. */
   readonly maxBytes: number;
+  /** Whether a text may have undecodable bytes, as the binary keys in a log are. */
+  readonly isLog?: true;
   /** Whether a text is a program whose runs are searched. No other text can get an all-clear. */
   readonly searchesRuns?: true;
   /**

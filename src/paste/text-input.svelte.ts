@@ -1,10 +1,10 @@
 import { onDestroy, onMount } from 'svelte';
+import { decodeLog } from '#core/decode-text.ts';
 import { Cancelled, type TaskOptions } from '#core/slices.ts';
 import { Job } from '#player/job.svelte.ts';
 import { hasSameBody } from './corrections.ts';
 import { Draft } from './draft.svelte.ts';
 import { assertSize } from './reading.ts';
-import { decodeText } from './text.ts';
 
 /** Pause in typing after which the text is analysed. */
 const DEBOUNCE_MS = 400;
@@ -126,7 +126,7 @@ export class TextInput<Result> {
       // The analysis fails for the same reason, and reports it.
     }
     if (file.size > limit) this.#refuse(file, limit);
-    else this.setText(decodeText(new Uint8Array(await file.arrayBuffer())), file.name);
+    else this.setText(decodeLog(new Uint8Array(await file.arrayBuffer())), file.name);
   }
 
   /** Reports an oversized file without loading it. */

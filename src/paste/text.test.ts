@@ -1,21 +1,13 @@
 import { expect, test } from 'vitest';
-import { cleanText, decodeText } from './text.ts';
+import { cleanText } from './text.ts';
 
 const cleanLines = (text: string) => cleanText(text).lines.map((line) => line.text);
 
-test('a text reads the same however it was saved', () => {
-  const text = 'Stalling writes\nrate 16384';
-  const utf16 = new Uint8Array(new Uint16Array([...text].map((c) => c.charCodeAt(0))).buffer);
-  const swapped = utf16.map((_, i) => utf16[i ^ 1]!);
-  const forms = [
-    new TextEncoder().encode(text),
-    new TextEncoder().encode(`\ufeff${text.replace('\n', '\r\n')}`),
-    new Uint8Array([0xff, 0xfe, ...utf16]),
-    new Uint8Array([0xfe, 0xff, ...swapped]),
-    utf16,
-    swapped,
-  ];
-  for (const bytes of forms) expect(cleanLines(decodeText(bytes))).toEqual(text.split('\n'));
+test('a byte order mark and CRLF are taken away', () => {
+  expect(cleanLines('\ufeffStalling writes\r\nrate 16384')).toEqual([
+    'Stalling writes',
+    'rate 16384',
+  ]);
 });
 
 test('what mails, chats and editors add is taken away, and named', () => {

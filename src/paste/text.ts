@@ -17,22 +17,6 @@ export interface CleanText {
   readonly corrections?: Corrections;
 }
 
-/** Decodes UTF-8 or UTF-16. Without a byte order mark UTF-16 is detected by its zero bytes. */
-export function decodeText(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  const sample = bytes.subarray(0, 1_000);
-  const countZeros = (from: number) =>
-    sample.filter((byte, i) => i % 2 === from && byte === 0).length;
-  const isUtf16 = (odd: number) => countZeros(odd) > sample.length / 5 && countZeros(1 - odd) === 0;
-  const encoding =
-    (first === 0xff && second === 0xfe) || isUtf16(1)
-      ? 'utf-16le'
-      : (first === 0xfe && second === 0xff) || isUtf16(0)
-        ? 'utf-16be'
-        : 'utf-8';
-  return new TextDecoder(encoding).decode(bytes);
-}
-
 /** Replacements that change no meaning, each with its name for the reader. */
 const REPLACEMENTS: readonly (readonly [name: string, found: RegExp, by: string])[] = [
   ['invisible characters', /[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]/g, ''],

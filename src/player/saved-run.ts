@@ -1,3 +1,4 @@
+import { decodeLog, decodeText } from '#core/decode-text.ts';
 import type { AnyScenario } from '#core/engine.ts';
 import type { OpenedLink } from '#core/link.ts';
 import {
@@ -13,7 +14,7 @@ import type { Player } from './player.svelte.ts';
 
 /** Whether a file begins like an exported run. */
 export const isSavedRun = async (file: File): Promise<boolean> =>
-  hasRunFileHeader(await file.slice(0, 100).text());
+  hasRunFileHeader(decodeLog(new Uint8Array(await file.slice(0, 200).arrayBuffer())));
 
 /** Opens an exported run in a player, or sets the player's notice to the reason why it cannot. */
 export async function openSavedRun(
@@ -24,7 +25,7 @@ export async function openSavedRun(
 ): Promise<void> {
   try {
     assertRunFileSize(file.size);
-    const saved = parseRunFile(await file.text());
+    const saved = parseRunFile(decodeText(new Uint8Array(await file.arrayBuffer())));
     const opened = await replayRunFile(saved, scenarios);
     player.open({ scenario: opened.timeline.scenario, opened });
     await showView(saved.show);

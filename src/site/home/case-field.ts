@@ -42,7 +42,7 @@ root.addEventListener('drop', async (event) => {
   event.preventDefault();
   tooLong.hidden = file.size <= MAX_FILE_BYTES;
   if (!tooLong.hidden) return;
-  const { decodeText } = await import('#paste/text.ts');
-  open(decodeText(new Uint8Array(await file.arrayBuffer())));
+  const { decodeLog } = await import('#core/decode-text.ts');
+  open(decodeLog(new Uint8Array(await file.arrayBuffer())));
 });
 replayEarlyInput(root);

@@ -29,7 +29,7 @@ test.each<[string, string | Buffer]>([
   ['as downloaded', html],
   ['with CRLF and a byte order mark', `\ufeff${html.replaceAll('\n', '\r\n')}`],
   ['in UTF-16', Buffer.from(`\ufeff${html}`, 'utf16le')],
-  ['in big-endian UTF-16 without a mark', Buffer.from(html, 'utf16le').swap16()],
+  ['in big-endian UTF-16', Buffer.from(`\ufeff${html}`, 'utf16le').swap16()],
   [
     'with its attributes rewritten',
     html.replace(/type="application\/json" id="talk-data"/, "\nID='talk-data'\n type=x"),

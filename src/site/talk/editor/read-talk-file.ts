@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { decodeText } from '#paste/text.ts';
+import { decodeLog, decodeText } from '#core/decode-text.ts';
 import { parseMyTalk, toTalk, type UnreadableTalk } from '#player/talk/my-talk.ts';
 import { FILE_VERSION, TALK_ID, type Talk } from '#player/talk/talk.ts';
 import {
@@ -91,27 +91,19 @@ function parseStored(json: string): Talk {
   }
 }
 
-function isUtf8(bytes: Uint8Array): boolean {
-  try {
-    new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
 /** Reads a talk from a file. Rejects with an `Error` whose message says what is wrong with “it”. */
 export async function readTalkFile(file: Blob): Promise<Talk> {
   if (file.size > MAX_FILE_MB * 1e6)
     throw new Error(`It has ${Math.ceil(file.size / 1e6)} MB, and the limit is ${MAX_FILE_MB} MB.`);
   const bytes = new Uint8Array(await file.arrayBuffer());
-  const text = decodeText(bytes);
-  if (/^\s*\{\s*"version"/.test(text) && text.length <= MAX_DATA_LENGTH) return parseStored(text);
+  // A PDF has to be recognized, and a talk may end within a character after its data.
+  const text = decodeLog(bytes);
+  if (/^\s*\{\s*"version"/.test(text) && text.length <= MAX_DATA_LENGTH)
+    return parseStored(decodeText(bytes, 'It'));
   const [, json, end] = DATA_ELEMENT.exec(text) ?? [];
   if (json === undefined) throw new Error(explainMissingData(text));
   if (!end) throw new Error(INCOMPLETE);
-  if (json.includes('\ufffd') && !isUtf8(bytes))
-    throw new Error('It was saved in an encoding other than Unicode. Save it again as UTF-8.');
+  if (json.includes('\ufffd')) decodeText(bytes, 'It');
   return parseData(json);
 }
 

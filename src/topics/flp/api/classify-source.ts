@@ -1,4 +1,5 @@
 import { BadInput } from '#core/command.ts';
+import { decodeText } from '#core/decode-text.ts';
 import { assertKnownOptions, type FileContent, readInteger, toBytes } from '#core/options.ts';
 import { runToEnd } from '#core/slices.ts';
 import { classifyProtocol } from '../engine/classify.ts';
@@ -57,7 +58,7 @@ export async function classifySource(
   assertKnownOptions(options, ['positions']);
   const range = { min: 1_000, max: Math.max(...SEARCH_LIMITS) };
   const limit = readInteger(options, 'positions', SEARCH_LIMITS[0], range);
-  const text = new TextDecoder().decode(toBytes(source, name, MAX_FILE_BYTES));
+  const text = decodeText(toBytes(source, name, MAX_FILE_BYTES), name);
   const startTime = performance.now();
   try {
     const program = await Program.compile(text);

@@ -5,9 +5,9 @@ import {
   type CommandContext,
   type CommandInput,
 } from '#core/command.ts';
+import { decodeText } from '#core/decode-text.ts';
 import { formatInteger, formatList } from '#core/format.ts';
 import { runToEnd } from '#core/slices.ts';
-import { decodeText } from '#paste/text.ts';
 import { CASES, type Case } from '../engine/cases.ts';
 import { evaluateFix, listFailingLevels, listFixes } from '../engine/fixes.ts';
 import {
@@ -50,7 +50,7 @@ async function loadCase(
       `There is no case ${name}; there are ${formatList(CASES.map(({ id }) => id))}.`,
     );
   }
-  const text = new TextDecoder().decode(await context.readFile(name));
+  const text = decodeText(await context.readFile(name), name);
   try {
     const { rule, ...workload } = v.parse(caseFileSchema, JSON.parse(text));
     if (rule) parseRule(rule);

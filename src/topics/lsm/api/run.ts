@@ -1,4 +1,5 @@
 import { BadInput } from '#core/command.ts';
+import { decodeText } from '#core/decode-text.ts';
 import type { AnyScenario } from '#core/engine.ts';
 import {
   assertKnownOptions,
@@ -11,7 +12,7 @@ import { runToEnd } from '#core/slices.ts';
 import { computeFrames, createMainRun } from '#core/timeline.ts';
 import { getScenario } from '#core/topic.ts';
 import { assertSize, Unreadable } from '#paste/reading.ts';
-import { cleanText, decodeText } from '#paste/text.ts';
+import { cleanText } from '#paste/text.ts';
 import {
   createListConfig,
   SEQUENTIAL_LOAD,
@@ -116,7 +117,7 @@ function readOperations(file: string, bytes: Uint8Array): CsvWorkload {
   } catch (error) {
     throw error instanceof Unreadable ? new BadInput(`${file}: ${error.message}`) : error;
   }
-  const { workload, errors } = runToEnd(parseCsv(cleanText(decodeText(bytes)).lines));
+  const { workload, errors } = runToEnd(parseCsv(cleanText(decodeText(bytes, file)).lines));
   const [error] = errors;
   if (error) throw new BadInput(`${file}, line ${error.line}: ${error.message}.`);
   if (workload.keys === 0) throw new BadInput(`${file} has no operation in it.`);

@@ -1,3 +1,4 @@
+import { decodeLog } from '#core/decode-text.ts';
 import { decodeLatin1 } from '../engine/real/coding.ts';
 import { buildCompactionHistory } from '../engine/real/compaction-history.ts';
 import { type FileSizeEstimate, inferMaxFileBytes } from '../engine/real/infer.ts';
@@ -287,6 +288,6 @@ function manifestNumber(file: NamedFile): number {
 function concatenateLogs(files: readonly NamedFile[]): string {
   return ['LOG.old', 'LOG']
     .map((name) => files.find((file) => file.name === name))
-    .map((file) => (file === undefined ? '' : new TextDecoder().decode(file.bytes)))
+    .map((file) => (file === undefined ? '' : decodeLog(file.bytes)))
     .join('\n');
 }

@@ -53,7 +53,7 @@ async function parseFile(file: File, options: TaskOptions<number>): Promise<Answ
     import('../paste/operations/reading.ts'),
     import('#paste/reading.ts'),
     import('#paste/read-text.ts'),
-    import('#paste/text.ts'),
+    import('#core/decode-text.ts'),
   ]);
   assertSize(file.size, operationsGrammar);
   const text = decodeText(new Uint8Array(await file.arrayBuffer()));

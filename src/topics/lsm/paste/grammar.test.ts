@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
+import { decodeText } from '#core/decode-text.ts';
 import { runToEnd } from '#core/slices.ts';
 import { analyzeText } from '#paste/analyze.ts';
 import type { Answer } from '#paste/reading.ts';
 import { loadPastedCases } from '#paste/testing/cases.ts';
-import { cleanText, decodeText } from '#paste/text.ts';
+import { cleanText } from '#paste/text.ts';
 import type { StallTimeline } from '../engine/stalls/timeline.ts';
 import { reading } from './grammar.ts';
 

@@ -7,6 +7,7 @@ import { parseOptionLine } from './options.ts';
 import { isLsmRelated } from './other-programs.ts';
 import { OWN_PHRASES } from './own-phrases.ts';
 import { SIGNATURES } from './signatures.ts';
+import { splitStamp } from './source.ts';
 
 const LINES_PER_SLICE = 50;
 /** Keywords that make an unrecognised line worth reporting. */
@@ -30,11 +31,12 @@ export const reading: Grammar = {
     },
   ],
   maxBytes: 60e6,
+  isLog: true,
   topicErrors,
   signatures: SIGNATURES,
   ownPhrases: OWN_PHRASES,
   recognises({ text }) {
-    const item = parseLine(text)?.content ?? parseOptionLine(text);
+    const item = parseLine(text)?.content ?? parseOptionLine(splitStamp(text).body);
     return item ? isLsmRelated(item) : hasStoreFileError(text);
   },
   *read(text) {

@@ -1,4 +1,5 @@
 import { BadInput, type CliCommand, type CommandContext } from '#core/command.ts';
+import { decodeText } from '#core/decode-text.ts';
 import { defineCommand } from '#core/options.ts';
 import { type BirthdayOptions, birthday } from '../api/simulations.ts';
 import { type DecodeStunOptions, decodeStun, encodeStun } from '../api/stun.ts';
@@ -7,7 +8,7 @@ import type { MessageJson } from '../engine/stun/to-json.ts';
 /** Parses inline JSON, or reads it from the file of that name. */
 async function loadJson(text: string, context: CommandContext): Promise<MessageJson> {
   const inline = text.trimStart().startsWith('{');
-  const source = inline ? text : new TextDecoder().decode(await context.readFile(text));
+  const source = inline ? text : decodeText(await context.readFile(text), text);
   try {
     return JSON.parse(source);
   } catch (error) {
@@ -32,6 +33,8 @@ const stunCommand = defineCommand<DecodeStunOptions>({
     },
   ],
   async run(options, { verb, input = '' }, context) {
+    if (verb === 'encode' && options.password !== undefined)
+      throw new BadInput('--password applies only to decode.');
     if (verb === 'encode')
       return { output: encodeStun(await loadJson(input, context)), passed: true };
     if (verb !== 'decode')

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { decodeText } from '#core/decode-text.ts';
 import { withCustomConfig } from '#core/engine.ts';
 import { roundTripRun } from '#core/testing/round-trip.ts';
 import { createMainRun } from '#core/timeline.ts';
@@ -6,7 +7,6 @@ import { readText } from '#paste/read-text.ts';
 import type { Answer } from '#paste/reading.ts';
 import { loadPastedCases } from '#paste/testing/cases.ts';
 import { expectHeading, getCauseLines } from '#paste/testing/heading.ts';
-import { decodeText } from '#paste/text.ts';
 import { simulateConnection } from '../engine/connect.ts';
 import { withDevice } from '../engine/custom-network/device-chain.ts';
 import { HOST_LOCATIONS, TYPICAL_PAIR } from '../engine/custom-network/locations.ts';

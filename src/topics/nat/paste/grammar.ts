@@ -197,6 +197,7 @@ export const reading: Grammar = {
     { name: 'a game console', text: 'NAT Type: Strict' },
   ],
   maxBytes: 5e6,
+  isLog: true,
   signatures: SIGNATURES,
   topicErrors,
   ownPhrases: OWN_PHRASES,

@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { decodeText } from '#core/decode-text.ts';
 import { runToEnd } from '#core/slices.ts';
 import { loadRecording, locateExternalData } from '#core/testing/recorded.ts';
 import type { Answer } from '#paste/reading.ts';
 import { loadPastedCases } from '#paste/testing/cases.ts';
 import { expectHeading } from '#paste/testing/heading.ts';
-import { cleanText, decodeText } from '#paste/text.ts';
+import { cleanText } from '#paste/text.ts';
 import { edgeCommand } from '../cli/edge-command.ts';
 import { reading } from './grammar.ts';
 import { removeNumbers } from './numbers.ts';

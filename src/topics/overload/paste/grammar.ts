@@ -215,6 +215,7 @@ export const reading: Grammar = {
     },
   ],
   maxBytes: 200_000,
+  isLog: true,
   topicErrors,
   signatures: SIGNATURES,
   ownPhrases: OWN_PHRASES,

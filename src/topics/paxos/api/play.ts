@@ -1,7 +1,7 @@
+import { decodeText } from '#core/decode-text.ts';
 import { assertKnownOptions, type FileContent, toBytes } from '#core/options.ts';
 import { playText } from '#paste/games/command.ts';
 import { MAX_GAME_BYTES } from '#paste/games/game.ts';
-import { decodeText } from '#paste/text.ts';
 import { reportMoves } from '../games/notation/report.ts';
 import { notation } from '../games/text-game.ts';
 

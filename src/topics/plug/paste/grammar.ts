@@ -170,6 +170,7 @@ export const reading: Grammar = {
   ],
   searchesRuns: true,
   maxBytes: 5_000_000,
+  isLog: true,
   topicErrors,
   signatures: SIGNATURES,
   ownPhrases: OWN_PHRASES,

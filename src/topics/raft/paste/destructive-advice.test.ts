@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { decodeText } from '#core/decode-text.ts';
 import { readText } from '#paste/read-text.ts';
 import { loadPastedCases } from '#paste/testing/cases.ts';
-import { decodeText } from '#paste/text.ts';
 import { reading } from './grammar.ts';
 import { SIGNATURES } from './signatures.ts';
 

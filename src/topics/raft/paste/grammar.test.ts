@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { decodeText } from '#core/decode-text.ts';
 import { readText } from '#paste/read-text.ts';
 import type { Answer } from '#paste/reading.ts';
 import { loadPastedCases } from '#paste/testing/cases.ts';
 import { expectHeading, getCauseLines } from '#paste/testing/heading.ts';
-import { cleanText, decodeText } from '#paste/text.ts';
+import { cleanText } from '#paste/text.ts';
 import { reading } from './grammar.ts';
 
 const read = async (text: string): Promise<Answer> => (await readText(text, reading)).answer;

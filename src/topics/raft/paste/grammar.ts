@@ -88,6 +88,7 @@ export const reading: Grammar = {
     },
   ],
   maxBytes: 20e6,
+  isLog: true,
   topicErrors,
   recognises: isRaftLine,
   signatures: SIGNATURES,

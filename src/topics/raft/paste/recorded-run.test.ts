@@ -99,7 +99,7 @@ describe('a message', () => {
 test.each([
   [encode('\n\n'), 'There is no command in it, and no event.'],
   [encode('campaign 1'), 'Line 1 has no ---- after it'],
-  [gzipSync(encode('x')).fill(7, 10, 14), 'It begins as gzip does, and is none'],
+  [gzipSync(encode('x')).fill(7, 10, 14), 'not valid gzip'],
 ])('a file that is no recording is rejected with a message', (bytes, message) => {
   expect(() => replay(bytes)).toThrow(message);
 });

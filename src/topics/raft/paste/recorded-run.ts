@@ -1,8 +1,9 @@
-import { gunzipSync } from 'fflate';
+import { decodeLog } from '#core/decode-text.ts';
+import { gunzipFile } from '#core/gunzip.ts';
 import { describeExcess } from '#core/size-limit.ts';
 import type { SlicedTask } from '#core/slices.ts';
 import { Unreadable } from '#paste/reading.ts';
-import { cleanTextSliced, decodeText } from '#paste/text.ts';
+import { cleanTextSliced } from '#paste/text.ts';
 import { compareScript, type ReplayResult } from '../engine/etcd/run-steps.ts';
 import { InvalidRecording } from '../engine/etcd/script.ts';
 import { compareTrace } from '../engine/etcd/trace-validator.ts';
@@ -23,7 +24,7 @@ export function assertLength(bytes: number): void {
 
 /**
  * Replays and compares an etcd script or trace, gzipped or not. Yields the number of steps
- * compared. Throws `InvalidRecording`, with the line if known, or `Unreadable`.
+ * compared. Throws `InvalidRecording`, with the line if known, `Unreadable`, or `BadInput` for its compression.
  */
 export function* replayRecording(
   bytes: Uint8Array,
@@ -40,9 +41,9 @@ export function* replayRecording(
 
 /** The text of a file without what editors and loggers have added; each line keeps its number. */
 function* decodeRecording(bytes: Uint8Array): SlicedTask<number, string> {
-  const plain = bytes[0] === 0x1f && bytes[1] === 0x8b ? inflate(bytes) : bytes;
-  assertLength(plain.length);
-  const work = cleanTextSliced(decodeText(plain));
+  assertLength(bytes.length);
+  const plain = gunzipFile(bytes, 'The recording', MAX_BYTES);
+  const work = cleanTextSliced(decodeLog(plain));
   let step = work.next();
   for (; !step.done; step = work.next()) yield 0;
   const lines: string[] = [];
@@ -51,18 +52,4 @@ function* decodeRecording(bytes: Uint8Array): SlicedTask<number, string> {
     lines.push(text);
   }
   return lines.join('\n');
-}
-
-/** A gzip file ends with the length of what is in it. */
-function inflate(bytes: Uint8Array): Uint8Array {
-  const size =
-    bytes.length < 18
-      ? 0
-      : new DataView(bytes.buffer, bytes.byteOffset).getUint32(bytes.length - 4, true);
-  assertLength(size);
-  try {
-    return gunzipSync(bytes, { out: new Uint8Array(size) });
-  } catch (error) {
-    throw new InvalidRecording(`It begins as gzip does, and is none: ${(error as Error).message}.`);
-  }
 }

@@ -64,7 +64,8 @@ export class ByteReader {
   /** Reads an unsigned integer, and throws if it exceeds `max`. */
   readUintAtMost(max: number): number {
     const value = this.readUint();
-    if (value > max) throw new Error(`There is a ${value} in these bytes where ${max} is most.`);
+    if (value > max)
+      throw new Error(`There is a ${value} in these bytes, and the limit is ${max}.`);
     return value;
   }
 

@@ -1,11 +1,12 @@
 import { sum } from 'd3-array';
 import * as v from 'valibot';
+import { decodeText } from '#core/decode-text.ts';
 import type { Script, ScriptStep } from '../script.ts';
 
 const MAX_REPLICAS = 16;
 const MAX_STEPS = 10_000;
 /** Limit on inserted plus deleted characters. Plain algorithms scan the whole document for each. */
-const MAX_CHARACTERS = 2_000;
+export const MAX_CHARACTERS = 2_000;
 
 /** Error for an invalid script. The message numbers steps from 1. */
 export class BadScript extends Error {
@@ -63,14 +64,14 @@ const ScriptOutline = v.strictObject({
   ),
 });
 
-/** Parses and validates a script's JSON file. Throws `BadScript`. */
+/** Parses and validates a script's JSON file. Throws `BadScript`, or `BadInput` for its encoding. */
 export function parseScript(bytes: Uint8Array): Script {
+  const text = decodeText(bytes, 'The script');
   let value: unknown;
   try {
-    value = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes));
+    value = JSON.parse(text);
   } catch (error) {
-    const what = error instanceof SyntaxError ? error.message : 'it is not UTF-8';
-    throw new BadScript(`The script is not JSON: ${what}.`);
+    throw new BadScript(`The script is not JSON: ${(error as Error).message}.`);
   }
   const { replicas, steps } = parseWithSchema(ScriptOutline, value, 'The script');
   const script: Script = { replicas, steps: steps.map((step, i) => parseStep(step, i + 1)) };

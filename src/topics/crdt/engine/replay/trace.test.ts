@@ -89,15 +89,9 @@ describe('a bad trace is refused, with the number of the transaction and what is
 
   test('bytes that are no JSON, no UTF-8, or no gzip though they begin like it', () => {
     expect(() => parseTrace(strToU8('{"txns":'))).toThrow('The trace is not JSON: Unexpected end');
-    expect(() => parseTrace(Uint8Array.of(0xff, 0xfe))).toThrow('it is not UTF-8');
+    expect(() => parseTrace(Uint8Array.of(0x22, 0xe9, 0x22))).toThrow('UTF-8');
     expect(() => parseTrace(Uint8Array.of(0x1f, 0x8b, 8))).toThrow('not valid gzip');
     const cut = gzipSync(toBytes(SEQUENTIAL)).slice(0, 40);
-    expect(() => parseTrace(cut)).toThrow(/gzip|bytes|JSON/);
-  });
-
-  test('gzip data that would inflate beyond the size limit', () => {
-    const bomb = gzipSync(strToU8('{}'));
-    new DataView(bomb.buffer).setUint32(bomb.length - 4, 2 ** 31, true);
-    expect(() => parseTrace(bomb)).toThrow('The trace has 2,147,483,648 bytes');
+    expect(() => parseTrace(cut)).toThrow('cut short');
   });
 });
