@@ -1,9 +1,10 @@
 import { sum } from 'd3-array';
 import { type Algorithm, getText, toKey } from '../algorithm.ts';
-import { countAvoidableBrokenPairs } from '../broken-pairs.ts';
 import { listConcurrentElements, measureInterleaving } from '../interleaving.ts';
 import type { Network, Replica } from '../replica.ts';
 import { runScript, type Script } from '../script.ts';
+import { createPairCounter, liesBetweenOrigins } from './pair-counter.ts';
+import { MAX_CHARACTERS } from './script-file.ts';
 import { formatTree } from './tree-text.ts';
 
 /** Output of `lab crdt merge`. */
@@ -29,11 +30,13 @@ export interface MergeReport {
  */
 export function mergeScript(algorithm: Algorithm, script: Script): MergeReport {
   let broken = 0;
+  const countBrokenPairs = createPairCounter(script.replicas.length, MAX_CHARACTERS);
   const instrumented: Algorithm = {
     ...algorithm,
     integrate(doc, insert) {
       const integrated = algorithm.integrate(doc, insert);
-      broken = Math.max(broken, countAvoidableBrokenPairs(integrated.doc));
+      if (!liesBetweenOrigins(integrated.doc, insert))
+        broken = Math.max(broken, countBrokenPairs(integrated.doc));
       return integrated;
     },
   };
