@@ -36,6 +36,14 @@ describe('explore', () => {
     expect(result.stopped).toContain(message);
   });
 
+  test('counts the queued states towards its memory, however short their keys are', () => {
+    // Every state is new, so most of them are queued. One takes about a kilobyte.
+    let count = 0;
+    const options = { stateKey: () => String(count++), maxBytes: 1e6 };
+    const { distinct } = exploreAll(withoutInvariants, { forbidden: null }, 1, options);
+    expect(distinct).toBeLessThan(1_500);
+  });
+
   test('reports between slices, so that a caller can stop it', () => {
     const search = explore(withoutInvariants, { forbidden: null }, 1, { sliceSize: 4 });
     const first = search.next();

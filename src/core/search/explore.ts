@@ -5,7 +5,7 @@ export interface ExploreOptions<State> {
   readonly maxStates?: number;
   /** Maximum number of actions from the initial state. */
   readonly maxDepth?: number;
-  /** Maximum estimated size of the set of visited states, in bytes. */
+  /** Maximum estimated size of the visited and the queued states, in bytes. */
   readonly maxBytes?: number;
   /** Key by which states are deduplicated. A canonical form gives symmetry reduction. */
   readonly stateKey?: (state: State) => string;
@@ -44,9 +44,15 @@ interface Node<Action> {
 }
 
 const DEFAULT_MAX_STATES = 2_000_000;
-const DEFAULT_MAX_BYTES = 512 * 2 ** 20;
-/** JavaScript strings of Latin-1 text take a byte a character, and a set entry about 40 more. */
-const ENTRY_OVERHEAD_BYTES = 40;
+/** Memory of a search that, together with Node and the error of an estimate, stays below 512 MB. */
+export const SEARCH_BYTES = 240 * 2 ** 20;
+/** Set entry, node and action of a visited state, as measured for a tiny LSM store. */
+const VISITED_BYTES = 320;
+/** Least memory of a queued state, which shares most of its parts with its parent. */
+const QUEUED_BYTES = 900;
+
+/** A string takes one byte a character if it is Latin-1, and otherwise two. */
+const getStringBytes = (text: string): number => text.length * (/[^\0-ÿ]/.test(text) ? 2 : 1);
 
 /**
  * Breadth-first search of every state that the engine can reach, as a generator
@@ -61,14 +67,16 @@ export function* explore<C, S, A, E extends LabEvent>(
 ): Generator<ExploreProgress, ExploreResult<A>, void> {
   const stateKey = options.stateKey ?? ((state: S) => JSON.stringify(state));
   const maxStates = options.maxStates ?? DEFAULT_MAX_STATES;
-  const maxBytes = options.maxBytes ?? DEFAULT_MAX_BYTES;
+  const maxBytes = options.maxBytes ?? SEARCH_BYTES;
   const sliceSize = options.sliceSize ?? 2_000;
   const nodes: Node<A>[] = [];
   // States by node index; each is released once expanded, which shortens garbage collection.
   const states: (S | undefined)[] = [];
   const visited = new Set<string>();
   const levels: number[] = [0];
-  let bytes = 0;
+  let keyBytes = 0;
+  /** Index of the next node to expand. */
+  let next = 0;
   let generated = 0;
   let stopped: string | null = null;
   /** Whether a violation has ended the search. */
@@ -80,8 +88,10 @@ export function* explore<C, S, A, E extends LabEvent>(
     const identity = stateKey(state);
     if (visited.has(identity)) return;
     visited.add(identity);
-    bytes += identity.length + ENTRY_OVERHEAD_BYTES;
+    keyBytes += getStringBytes(identity);
     nodes.push({ parent, action });
+    const queuedBytes = Math.max(QUEUED_BYTES, keyBytes / nodes.length);
+    const bytes = keyBytes + nodes.length * VISITED_BYTES + (nodes.length - next) * queuedBytes;
     states.push(state);
     levels[depth] = (levels[depth] ?? 0) + 1;
     const newViolation = violation ? null : findViolation(engine, state);
@@ -96,7 +106,6 @@ export function* explore<C, S, A, E extends LabEvent>(
   visit(engine.init(config, seed), -1, null, 0);
   let depth = 0;
   let levelEnd = nodes.length;
-  let next = 0;
   while (next < nodes.length && !hasFailed && !stopped) {
     if (next === levelEnd) {
       depth += 1;

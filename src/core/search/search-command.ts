@@ -1,5 +1,6 @@
 import { BadInput, type CommandOption } from '../command.ts';
 import { readInteger } from '../options.ts';
+import { SEARCH_BYTES } from './explore.ts';
 import type { SearchLimits, SearchStats, Violation } from './packed/breadth-first.ts';
 
 /** Command-line options that limit an exhaustive search. */
@@ -12,7 +13,7 @@ export const LIMIT_OPTIONS: readonly CommandOption[] = [
   {
     flag: '--max-mib',
     value: 'n',
-    summary: 'stop at this memory use in MiB, and report the partial result',
+    summary: `stop at this memory use in MiB, and report the partial result (default: refuse a search that needs over ${SEARCH_BYTES / 2 ** 20})`,
   },
 ];
 
@@ -43,7 +44,9 @@ export function assertComplete(
 
 /** Creates the error for a search that is too large, with a hint at the limit options. */
 export function createLimitError(reason: string): BadInput {
-  return new BadInput(`${reason} With \`maxStates\` or \`maxMib\` it searches as far as that.`);
+  return new BadInput(
+    `${reason} With \`maxStates\` or \`maxMib\` it searches as far as that.`,
+  );
 }
 
 /** Builds the result of a search command. The keys of its output are a released format. */

@@ -17,6 +17,7 @@ import { forecastCompaction } from '../engine/real/forecast.ts';
 import { simulateFullCompaction } from '../engine/real/full-compaction.ts';
 import { BYTEWISE_COMPARATOR, getKeyOrder } from '../engine/real/key-order.ts';
 import type { ReadError } from '../engine/real/log-format.ts';
+import type { Manifest } from '../engine/real/manifest.ts';
 import { type ReplayState, replayStates } from '../engine/real/replay.ts';
 import { StoreScanner } from '../engine/real/store-scanner.ts';
 import { parseTableNumber } from '../engine/real/table-name.ts';
@@ -78,10 +79,25 @@ export async function explain(files: StoreFiles, options: ExplainOptions = {}, n
   const fullCompaction = scanner && simulateFullCompaction(last, scanner, order);
   const words = [formatHeadline(forecast, contents), describeNextCompaction(forecast)];
   if (contents) words.splice(1, 0, explainSize(forecast, contents));
+  const { problems } = store;
+  if (problems.length > 0) words.unshift(describeProblems(problems, store.manifest!));
   const changes = contents && listRemedies(forecast, contents, fullCompaction);
   // Per-table counts are used only by the figure.
   const { tables: _, ...counts } = contents ?? { tables: null };
-  return { ...forecast, ...(contents && { contents: counts, changes }), words };
+  return {
+    ...forecast,
+    ...(contents && { contents: counts, changes }),
+    ...(problems.length > 0 && { problems }),
+    words,
+  };
+}
+
+const formatProblems = (problems: readonly ReadError[]): string =>
+  problems.map(({ file, offset, reason }) => `${file} at byte ${offset}: ${reason}`).join('; ');
+
+function describeProblems(problems: readonly ReadError[], { file, problem }: Manifest): string {
+  const basis = problem ? `ends at that place in ${file}` : `rests on ${file}`;
+  return `Not everything could be read: ${formatProblems(problems)}. This description ${basis}, so the store may differ from it.`;
 }
 
 /** Refuses a folder without a MANIFEST that can be read, with the cause. */
@@ -93,8 +109,7 @@ function assertManifest(
   }: { readonly manifest: unknown; readonly problems?: readonly ReadError[] },
 ): void {
   if (manifest !== null) return;
-  const reasons = problems.map((p) => `${p.file} at byte ${p.offset}: ${p.reason}`);
-  throw new BadInput(`No readable MANIFEST in ${name}: ${reasons.join('; ')}.`);
+  throw new BadInput(`No readable MANIFEST in ${name}: ${formatProblems(problems)}.`);
 }
 
 async function scanTables(files: StoreFiles, { version }: ReplayState) {

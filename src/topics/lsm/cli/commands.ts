@@ -1,5 +1,6 @@
-import type { CliCommand, CommandContext } from '#core/command.ts';
+import { BadInput, type CliCommand, type CommandContext } from '#core/command.ts';
 import { defineCommand } from '#core/options.ts';
+import { LIMIT_OPTIONS } from '#core/search/search-command.ts';
 import { type ExploreOptions, explore } from '../api/explore.ts';
 import { LOADS, type RunOptions, run, runCsv } from '../api/run.ts';
 import {
@@ -89,6 +90,10 @@ const runCommand = defineCommand<RunOptions & { readonly csv?: string }>({
   ],
   async run({ csv, ...options }, _, context) {
     if (csv === undefined) return { output: run(options), passed: true };
+    const unused = (['scenario', 'seed', 'operations'] as const).find(
+      (name) => options[name] !== undefined,
+    );
+    if (unused) throw new BadInput(`--${unused} does not apply to the workload of --csv.`);
     const bytes = await context.readFile(csv, operationsGrammar.maxBytes);
     return { output: runCsv(bytes, { strategy: options.strategy }, csv), passed: true };
   },
@@ -104,14 +109,15 @@ const exploreCommand = defineCommand<ExploreOptions>({
       value: 'rule',
       summary: `introduce one bug: ${BREAKABLE_RULES.join(', ')}`,
     },
-    { flag: '--keys', value: 'n', summary: 'number of keys (default: 1)' },
-    { flag: '--writes', value: 'n', summary: 'maximum number of writes (default: 3)' },
+    { flag: '--keys', value: 'n', summary: 'number of keys, 1 to 4 (default: 1)' },
+    { flag: '--writes', value: 'n', summary: 'maximum number of writes, 1 to 12 (default: 3)' },
     {
       flag: '--snapshots',
       value: 'n',
       summary: 'maximum number of snapshots held at once (default: 1)',
     },
     { flag: '--without-crashes', value: null, summary: 'do not explore crashes' },
+    ...LIMIT_OPTIONS,
   ],
   run(options) {
     const output = explore(options);

@@ -76,8 +76,7 @@ function explainIncompleteScan(
   { tables, problems, stopped }: StoreContents,
 ): string {
   if (stopped) return 'It has more keys than this page can remember, so they were not all counted.';
-  const [problem] = problems;
-  if (problem) return `A table could not be counted. ${problem}.`;
+  if (problems.length > 0) return `A file could not be counted to its end. ${problems.join('. ')}.`;
   return `Only ${Object.keys(tables).length} of its ${files} tables are among these files. Open the whole folder to have all of them counted.`;
 }
 

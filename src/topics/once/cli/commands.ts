@@ -43,11 +43,12 @@ Each run in the output is a list of three values, such as ["1x", "repeats", "1/2
     {
       flag: '--all',
       value: null,
-      summary: 'test every possible handler that charges a card, instead of reading a file',
+      summary: 'test every possible handler that charges a card, with or without a file',
     },
   ],
   async run({ arguments: { file }, options }, context) {
     if (!file && !options.all) throw new BadInput('Name a file with a program, or use --all.');
+    if (!file && options.two) throw new BadInput('--two applies only to the program of a file.');
     const search = options.all ? { search: searchAll() } : {};
     if (!file) return { output: search, passed: true };
     const text = await readTextFile(context, file, MAX_FILE_BYTES);

@@ -1,6 +1,6 @@
 import { BadInput } from '#core/command.ts';
 import { assertKnownOptions, readChoice, readInteger, readSwitch } from '#core/options.ts';
-import { exploreAll } from '#core/search/explore.ts';
+import { exploreAll, SEARCH_BYTES } from '#core/search/explore.ts';
 import type { CheckResult } from '#core/search/packed/breadth-first.ts';
 import {
   assertComplete,
@@ -102,7 +102,9 @@ function searchPaxos(board: ModelConfig, options: ExploreOptions): SearchResult 
   if (symmetry && plain) throw new BadInput('`symmetry` cannot be combined with `plain`.');
   const limits = readLimits(options);
   try {
-    const result = runToEnd(checkModel(board, { symmetry, plain, ...limits }));
+    const result = runToEnd(
+      checkModel(board, { symmetry, plain, defaultMaxBytes: SEARCH_BYTES, ...limits }),
+    );
     assertComplete(result, limits);
     return { ...result, invariants: plain ? Object.keys(getInvariants(board)) : ['agreement'] };
   } catch (error) {

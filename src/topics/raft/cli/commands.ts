@@ -1,5 +1,6 @@
 import { BadInput, type CliCommand, parseChoiceOption } from '#core/command.ts';
 import { defineCommand, readChoice, readInteger } from '#core/options.ts';
+import { SEARCH_BYTES } from '#core/search/explore.ts';
 import {
   assertComplete,
   createSearchReport,
@@ -79,6 +80,7 @@ const exploreCommand = defineCommand<ExploreOptions>({
       pruneMessages,
       commitMessages,
       invariants,
+      maxBytes: SEARCH_BYTES,
       ...limits,
     });
     assertComplete(result, limits);

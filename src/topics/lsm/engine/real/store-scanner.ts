@@ -28,7 +28,7 @@ export interface StoreContents {
   readonly diskBytes: number;
   /** Estimated disk bytes of the live data, assuming uniform compression. */
   readonly aliveOnDisk: number;
-  /** One message per unreadable table. */
+  /** One message per damaged table or write-ahead log. */
   readonly problems: readonly string[];
   /** Whether tables were omitted, since the scan had reached the limit on distinct keys. */
   readonly stopped: boolean;
@@ -121,8 +121,13 @@ export class StoreScanner {
   /** Scans a write-ahead log, whose entries shadow those of the tables. */
   addLog(name: string, log: Uint8Array): void {
     this.#logBytes += log.length;
-    for (const { payload } of readRecords(name, log))
-      for (const entry of readWriteBatch(payload)) this.#addEntry(entry, WAL_TABLE_NUMBER);
+    const records = readRecords(name, log);
+    let next = records.next();
+    for (; !next.done; next = records.next())
+      for (const entry of readWriteBatch(next.value.payload))
+        this.#addEntry(entry, WAL_TABLE_NUMBER);
+    if (next.value)
+      this.#problems.push(`${name} at byte ${next.value.offset}: ${next.value.reason}`);
   }
 
   #addEntry({ key, seq, isTombstone, bytes }: TableEntry, table: number): void {

@@ -183,7 +183,9 @@ function readSize(
     return `the ${what}, "${size}", can be ${digits} or a fraction: write ${digits} if it is that`;
   }
   const least = op === 'put' ? 0 : 1;
-  return value >= least && value <= MAX_VALUE_BYTES
+  if (value > MAX_VALUE_BYTES)
+    return `the ${what}, "${size}", exceeds the limit of ${MAX_VALUE_BYTES}${op === 'put' ? ' (1 GiB)' : ''}`;
+  return value >= least
     ? value
     : `the ${what} must be a whole number of at least ${least}, not "${size}"`;
 }

@@ -27,11 +27,13 @@ export interface ModelCheckOptions extends CheckOptions {
    * slower.
    */
   readonly plain?: boolean;
+  /** Memory limit that applies without `maxBytes`. Default: `DEFAULT_MAX_BYTES`. */
+  readonly defaultMaxBytes?: number;
 }
 
 /**
  * Searches all states of a model, packed if possible. Without a caller's limit, throws `TooLarge`
- * if a sound model would exceed `DEFAULT_MAX_BYTES`; an unsound one is searched anyway, since its
+ * if a sound model would exceed `defaultMaxBytes`; an unsound one is searched anyway, since its
  * violation comes long before the last state. Throws a `RangeError` for an invalid model, and for
  * symmetry in an unpacked search.
  */
@@ -44,18 +46,22 @@ export function checkModel(
   const isPackable = !board.alsoBroken && createPackedEncoding(board) !== null;
   const plain = options.plain === true || !isPackable;
   if (plain && options.symmetry) throw new RangeError('The plain search tells all names apart.');
+  const { defaultMaxBytes = DEFAULT_MAX_BYTES, maxBytes = defaultMaxBytes } = options;
   if (options.maxStates === undefined && options.maxBytes === undefined && isSound(board)) {
     const { states, bytes } = estimateSize(board, options);
-    assertFits({ states, bytes: plain ? states * PLAIN_STATE_BYTES : bytes });
+    assertFits({ states, bytes: plain ? states * PLAIN_STATE_BYTES : bytes }, maxBytes);
   }
-  return plain ? searchPlain(board, options) : searchPacked(board, options);
+  return (plain ? searchPlain : searchPacked)(board, { ...options, maxBytes });
 }
 
-function assertFits({ states, bytes }: SizeEstimate): void {
-  if (bytes <= DEFAULT_MAX_BYTES) return;
-  const gib = (count: number) => `${formatEstimate(count / 2 ** 30)} GiB`;
+function assertFits({ states, bytes }: SizeEstimate, maxBytes: number): void {
+  if (bytes <= maxBytes) return;
+  const format = (count: number) =>
+    count < 2 ** 30
+      ? `${formatEstimate(count / 2 ** 20)} MiB`
+      : `${formatEstimate(count / 2 ** 30)} GiB`;
   throw new TooLarge(
-    `That model has about ${formatEstimate(states)} states, which would take ${gib(bytes)}. The limit is ${gib(DEFAULT_MAX_BYTES)}.`,
+    `That model has about ${formatEstimate(states)} states, which would take ${format(bytes)}. The limit is ${format(maxBytes)}.`,
   );
 }
 
