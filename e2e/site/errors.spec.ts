@@ -35,7 +35,10 @@ for (const [path, locateField] of Object.entries(FIELDS)) {
       await expect(page.getByRole('heading', { name: analysis!.answer.verdict! })).toBeVisible(
         TIMEOUT,
       );
-      await expect(page.locator('main')).toContainText(analysis!.answer.advice[0]!.split('\n')[0]!);
+      const advice = analysis!.answer.advice[0]!.split('\n')[0]!;
+      await expect(page.locator('main')).toContainText(advice.replace(/<(https:\S+)>/, '$1'));
+      for (const [, url] of advice.matchAll(/<(https:\S+)>/g))
+        await expect(page.getByRole('link', { name: url! })).toHaveAttribute('href', url!);
       const link = page.getByRole('navigation', { name: 'Background' }).getByRole('link').first();
       await expect(link).toHaveAttribute('href', new URL(pages[0]!, page.url()).href);
       await expect(link).not.toHaveText(/^\//);

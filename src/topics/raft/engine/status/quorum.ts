@@ -208,7 +208,7 @@ export const checkVersions: Check = (cluster) => {
       },
       verdict: 'The members run different versions.',
       message: `An upgrade is half done: ${formatList(groups.map((group, i) => `${formatEndpoints(group)} ${group.length === 1 ? 'runs' : 'run'} ${minors[i]}`))}.`,
-      help: `This is supported: the cluster behaves as ${minors[0]} until the last member is upgraded. Continue the upgrade, one member at a time.`,
+      help: `This is supported: the cluster behaves as ${minors[0]} until the last member is upgraded. etcd’s guide to upgrading has the remaining steps.`,
     },
   ];
 };
