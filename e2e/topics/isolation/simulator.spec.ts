@@ -87,6 +87,19 @@ test('edited SQL is run, fixed from the menu, and kept in the link', async ({ pa
   await figure.root.getByLabel('Apply a fix').selectOption('SELECT … FOR UPDATE');
   await expect(locate(figure, 'session-0')).toContainText('FOR UPDATE');
   await expect(figure.picture.locator('.wrong')).toHaveCount(0);
+  await test.step('SQL of another database is refused, or stops the run', async () => {
+    const upsert =
+      'BEGIN;\nINSERT INTO stock (id, n) VALUES (1, 5) ON CONFLICT DO NOTHING;\nCOMMIT;';
+    await figure.press('Edit the SQL');
+    await editor(1).fill(upsert.replace('ON CONFLICT DO NOTHING', 'ON DUPLICATE KEY UPDATE n = 5'));
+    await figure.press('Use this SQL');
+    await expect(figure.root.getByRole('alert')).toContainText(/PostgreSQL.*ON DUPLICATE KEY/);
+    await editor(1).fill(upsert);
+    await figure.press('Use this SQL');
+    await expect(locate(figure, 'session-0')).toContainText('INSERT');
+    await figure.root.getByLabel('Database').selectOption('mysql-9');
+    await expect(locate(figure, 'verdict')).toContainText(/MySQL.*ON CONFLICT/);
+  });
 });
 
 describeFurtherOutcomes(() => {

@@ -104,7 +104,7 @@ export function describeTile(
   }
   const abort = trace.find(isAbortToken);
   return abort
-    ? `${subject}: no anomaly, because the database aborts ${getTxnName(Number(abort[0]) - 1)}.`
+    ? `${subject}: no anomaly, because ${getTxnName(Number(abort[0]) - 1)} is aborted.`
     : `${subject}: no anomaly.`;
 }
 

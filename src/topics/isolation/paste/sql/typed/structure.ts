@@ -57,7 +57,9 @@ function* checkExpressions(parts: readonly Expr[]): Generator<Difference> {
 }
 
 /** Checks expressions that are evaluated on single rows. */
-function* checkRowExpressions(...roots: Parameters<typeof listParts>): Generator<Difference> {
+function* checkRowExpressions(
+  ...roots: readonly (Expr | null | undefined)[]
+): Generator<Difference> {
   const parts = listParts(...roots);
   if (parts.some(isAggregate))
     yield { name: 'an aggregate outside a select list', rejectedBy: ALL };
@@ -70,7 +72,7 @@ function* checkSelect(select: Extract<Statement, { type: 'select' }>): Generator
     yield {
       name: 'a row lock in a query with an aggregate',
       rejectedBy: [POSTGRESQL],
-      advice: 'Select the rows, and test “found”.',
+      advice: 'Leave out the aggregate; “found” counts the rows.',
     };
   if (parts.some(isAggregate) && select.orderBy)
     yield { name: 'ORDER BY a column with an aggregate', rejectedBy: [POSTGRESQL, DUCKDB] };
