@@ -6,6 +6,7 @@ import { copyText } from '#player/clipboard.ts';
 import { retryLoad } from '#player/retry-load.ts';
 import AnnotatedLines from './AnnotatedLines.svelte';
 import { ALL_CLEAR_LEAD, isAllClear } from './all-clear.ts';
+import LinkedText from './LinkedText.svelte';
 import type { TextAnalysis } from './read-text.ts';
 import { withSetting } from './reading.ts';
 
@@ -35,7 +36,6 @@ const heading = $derived(
 );
 /** Label at the start of an advice, which is set in bold. */
 const LEAD = /^(?:Now|For good|Fix|Long-term fix)\b[^:.]{0,32}[:.]/;
-const LINK = /<(https:\/\/[^\s>]+)>/;
 /** Code whose button was pressed last, and that button's label. */
 let copied = $state.raw<{ readonly text: string; readonly label: string }>();
 
@@ -79,9 +79,7 @@ async function copy(text: string): Promise<void> {
         {const [prose, ...code] = $derived(advice.split('\n'))}
         {const [lead = ''] = $derived(LEAD.exec(prose!) ?? [])}
         <li>
-          {#if lead}<b>{lead}</b>{/if}{#each prose!.slice(lead.length).split(LINK) as part, i}
-            {#if i % 2}<a href={part} target="_blank" rel="noreferrer">{part}</a>{:else}{part}{/if}
-          {/each}
+          {#if lead}<b>{lead}</b>{/if}<LinkedText text={prose!.slice(lead.length)} />
           {#if code.length > 0}
             {const text = $derived(code.join('\n'))}
             <code>

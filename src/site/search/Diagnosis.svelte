@@ -1,5 +1,6 @@
 <script lang="ts">
 import { withBase } from '#core/base-path.ts';
+import LinkedText from '#paste/LinkedText.svelte';
 import type { Answer } from '#paste/reading.ts';
 import { storeHandover } from '../yours/handover.ts';
 import PageLinks from './PageLinks.svelte';
@@ -17,7 +18,7 @@ const { text, answer, paths }: Props = $props();
   <h2>{answer.verdict}</h2>
   <p>{answer.summary}</p>
   <ul>
-    {#each answer.advice as advice (advice)}<li>{advice}</li>{/each}
+    {#each answer.advice as advice (advice)}<li><LinkedText text={advice} /></li>{/each}
   </ul>
   {#if answer.cannotShow?.length}<p>{answer.cannotShow.join(' ')}</p>{/if}
   <PageLinks {paths} />

@@ -122,7 +122,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   ],
   'mixed-versions': [
     /\.181 is the leader/,
-    /\.182 runs 3\.5.*Continue/,
+    /\.182 runs 3\.5.*guide to upgrading/,
     LIST,
     /two clusters|roll back/,
   ],
