@@ -3,10 +3,11 @@ import { computeFrames, type Deviation, getBranch, type Run, type Timeline } fro
 
 /** Changes of the actions that a branch already has. */
 
-/** Returns the last deviation of branch `from` if it precedes frame `at`; else `null`. */
+/** Returns the reader's last deviation on branch `from` if it precedes frame `at`; else `null`. */
 export function getLastDeviation(timeline: Timeline, from: number, at: number): Deviation | null {
-  const last = getBranch(timeline, from).run.deviations.at(-1);
-  return last && last.at < at ? last : null;
+  const { run, isGiven } = getBranch(timeline, from);
+  const last = run.deviations.at(-1);
+  return last && !isGiven && last.at < at ? last : null;
 }
 
 /**

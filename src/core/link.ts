@@ -157,7 +157,7 @@ export async function openLink(
 interface OpenOptions {
   readonly limits?: RunLimits;
   /** Timeline with the scenario's main line, if it is already computed. */
-  readonly base?: Timeline;
+  readonly base?: Timeline | undefined;
 }
 
 /**

@@ -20,8 +20,8 @@ function continues({ run }: Branch, { run: earlier, presses = {} }: Branch): boo
 }
 
 /** Tests whether a branch has an action, a setting or a text of the reader's. */
-export const isWork = ({ id, run, presses }: Branch): boolean =>
-  id !== 0 || run.config !== undefined || presses !== undefined;
+export const isWork = ({ id, run, presses, isGiven }: Branch): boolean =>
+  id !== 0 || (run.config !== undefined && !isGiven) || presses !== undefined;
 
 /** Lists the reader's runs of one timeline that another neither has nor continues. */
 export const listLostRuns = (from: Timeline, to: Timeline): readonly Branch[] =>

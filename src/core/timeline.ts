@@ -49,6 +49,8 @@ export interface Branch {
   readonly run: Run;
   readonly frames: readonly AnyFrame[];
   readonly presses?: Presses;
+  /** Whether it is a main line whose actions and settings are an author's (`given-run.ts`). */
+  readonly isGiven?: true;
   /** ID of the branch that the reader saw when they chose this one's settings. */
   readonly origin?: number;
   /** ID of the branch that this one repeats under other settings, until the reader acts on it. */
@@ -239,7 +241,7 @@ export function takeAction(
     (b) => b.parent === from && b.forkAt === at && takesAction(b),
   );
   if (existing) return { timeline, branch: existing.id };
-  if (branch.run.deviations.length === 0 || at < branch.frames.length - 1) {
+  if (branch.isGiven || branch.run.deviations.length === 0 || at < branch.frames.length - 1) {
     return { timeline: forkBranch(timeline, from, at, action), branch: timeline.nextId };
   }
   return { timeline: runToEnd(extendBranchSliced(timeline, branch, action)), branch: from };

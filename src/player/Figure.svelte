@@ -179,7 +179,12 @@ $effect(() => {
       <ComparedBranch {figure} {branch} stage={spec.stage} pane={Pane} />
     {/await}
   {/if}
-  <StageSide parts={outlet.parts} settings={settingsForm} isTeaching={figure.isTeaching} />
+  <StageSide
+    parts={outlet.parts}
+    settings={settingsForm}
+    isTeaching={figure.isTeaching}
+    isGiven={player.timeline.branches[0]!.isGiven}
+  />
   <Caption
     {player}
     prompt={props.invitation?.prompt}

@@ -18,8 +18,8 @@ export function closeCurrentBranch(player: Player): void {
 
 /** Takes back the reader's actions from a frame index on, and returns there. Default: the branch. */
 export function undoActions(player: Player, from?: number): void {
-  const { id, parent, forkAt, run } = player.branch;
-  if (from === undefined || (parent !== null && from <= forkAt)) {
+  const { id, parent, forkAt, run, isGiven } = player.branch;
+  if (from === undefined || isGiven || (parent !== null && from <= forkAt)) {
     const frame = from ?? (parent === null ? player.index : forkAt);
     player.show({ ...findPositionAfterClosing(player), frame });
     return;

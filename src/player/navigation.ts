@@ -6,7 +6,6 @@ import {
   openRunSliced,
   openTimelineSliced,
 } from '#core/timeline.ts';
-import { isOfflinePage } from './page-url.ts';
 import type { Player } from './player.svelte.ts';
 import { retryLoad } from './retry-load.ts';
 
@@ -55,9 +54,8 @@ export class Navigation {
     const { player } = this.#options;
     const base = scenario === player.timeline.scenario ? player.timeline : undefined;
     // Fetched only where there is a link to follow.
-    const { FILE_LIMITS, LINK_LIMITS, openLink } = await retryLoad(() => import('#core/link.ts'));
-    const limits = isOfflinePage() ? FILE_LIMITS : LINK_LIMITS;
-    player.open({ scenario, opened: await openLink(scenario, link, { limits, base }) });
+    const { openPageLink } = await retryLoad(() => import('./open-link.ts'));
+    player.open({ scenario, opened: await openPageLink(scenario, link, base) });
     player.display.readLink(link);
   }
 

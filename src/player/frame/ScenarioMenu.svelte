@@ -25,7 +25,8 @@ const CUSTOM_OPTION = '';
 const hasOwnSettings = $derived(
   getBranch(player.timeline, player.branchId).run.config !== undefined,
 );
-const isCustom = $derived(player.scenario.hasCustomConfig || hasOwnSettings);
+const { isGiven } = $derived(player.branch);
+const isCustom = $derived(isGiven || player.scenario.hasCustomConfig || hasOwnSettings);
 const value = $derived(isCustom ? CUSTOM_OPTION : player.scenario.id);
 
 function onchange(event: Event & { currentTarget: HTMLSelectElement }) {
@@ -37,7 +38,7 @@ function onchange(event: Event & { currentTarget: HTMLSelectElement }) {
 {#if scenarios.length > 1 || (scenarios.length > 0 && player.scenario.hasCustomConfig)}
   <select class="small-controls" aria-label="Preset" {value} {onchange}>
     {#if isCustom}<option value={CUSTOM_OPTION}>
-        {isTyped ? 'Your run' : 'Your settings'}
+        {isGiven ? 'This run' : isTyped ? 'Your run' : 'Your settings'}
       </option>{:else if !isListed}<option value={player.scenario.id}>
         {player.scenario.title}
       </option>{/if}

@@ -8,7 +8,9 @@ import type { FigureState } from './figure-state.svelte.ts';
 const { figure }: { figure: FigureState } = $props();
 const { player, topic, views } = $derived(figure);
 
-const isMainRun = $derived(player.branchId === 0 && !player.scenario.hasCustomConfig);
+const isMainRun = $derived(
+  player.branchId === 0 && !player.branch.isGiven && !player.scenario.hasCustomConfig,
+);
 /** Parameters of the reader's own run. The encoder is fetched once there is such a run. */
 let ownRun = $state<string>();
 $effect(() => {

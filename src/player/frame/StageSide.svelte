@@ -16,8 +16,11 @@ interface Props {
   settings: 'hidden' | 'folded' | 'unfolded' | 'column' | 'requested';
   /** Whether the state is below the picture, and scrolls if the figure is too high. */
   isTeaching?: boolean;
+  /** Whether the run is an author's, whose readers need the panel's controls only on request. */
+  isGiven?: boolean | undefined;
 }
-const { parts, settings, isTeaching = false }: Props = $props();
+const { parts, settings, isTeaching = false, isGiven }: Props = $props();
+let isUnfolded = $state(false);
 const isInColumn = $derived(settings === 'column' || settings === 'requested');
 const hasColumn = $derived(parts.panel || parts.field || (parts.settings && isInColumn));
 const toPixels = (length: number | undefined): string | undefined =>
@@ -30,6 +33,11 @@ const toPixels = (length: number | undefined): string | undefined =>
 >
   {#if parts.field}<div class="field by-hand"><Panel>{@render parts.field()}</Panel></div>{/if}
   {#if parts.panel}
+    {#if isGiven && !isUnfolded}
+      <button type="button" class="unfold by-hand" onclick={() => (isUnfolded = true)}>
+        Show the state and controls
+      </button>
+    {/if}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex: a keyboard has to be able to scroll it -->
     <div
       class={['state', { brief: parts.isPanelBrief }]}
@@ -62,15 +70,39 @@ const toPixels = (length: number | undefined): string | undefined =>
 .settings[open] {
   padding-bottom: 12px;
 }
-summary {
+summary,
+.unfold {
   font-size: 14px;
   font-weight: 650;
   line-height: 36px;
   color: var(--soft);
   cursor: pointer;
 }
+/* Beside the picture a panel takes no height, and a slide arranges it by itself. */
+.unfold {
+  display: none;
+  order: 2;
+  margin-top: 0;
+  padding: 0;
+  border: 0;
+  background: none;
+  text-align: left;
+  text-decoration: underline;
+}
+@container (--not-wide) {
+  :global(html:not([data-view='slide'], [data-hall], [data-controls='none']))
+    .unfold:has(+ .state :global(.by-hand)) {
+    display: block;
+
+    & + .state,
+    & ~ .settings {
+      display: none;
+    }
+  }
+}
 @media (pointer: coarse) {
-  summary {
+  summary,
+  .unfold {
     line-height: 44px;
   }
 }

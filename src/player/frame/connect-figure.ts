@@ -27,7 +27,7 @@ export function connectFigure(figure: FigureState, page: PageConnection): () => 
   const initialized = initialize(figure, page);
   const stopRequests = onFigureRequest(id, (request) => figure.handleRequest(request, initialized));
   const resumes = figure.options.text === 'article';
-  const isUnlinked = resumes && !page.link && !hasSavedRun(figure);
+  const isUnlinked = resumes && !page.link && !player.branch.isGiven && !hasSavedRun(figure);
   const starts = initialized.then(
     () => isUnlinked && isLive(player.scenario) && player.isUntouched && !isMotionOff(),
     () => false,

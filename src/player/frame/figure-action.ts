@@ -19,7 +19,9 @@ export interface FigureAction {
 /** Returns the button that shows the main line where the reader left it. Their branch stays. */
 export function getReturnAction(player: Player): FigureAction {
   const run = () => {
-    const frame = player.branch.run.deviations[0]?.at ?? player.index;
+    const given = player.timeline.branches[0]!.run.deviations;
+    const own = player.branch.run.deviations.find((each) => !given.includes(each));
+    const frame = own?.at ?? player.index;
     player.show({ timeline: player.timeline, branch: 0, frame });
   };
   return { label: RETURN_LABEL, isMain: false, run };
@@ -58,8 +60,9 @@ export function getFigureAction(
 
 /** Tests whether the reader's own run goes on only if they act. */
 export function isReadersTurn({ branch, frame, scenario, continuation }: Player): boolean {
-  const { run, frames } = branch;
-  if (run.deviations.length === 0 || frame !== frames.at(-1) || continuation !== null) return false;
+  const { run, frames, isGiven } = branch;
+  if (isGiven || run.deviations.length === 0 || frame !== frames.at(-1) || continuation !== null)
+    return false;
   return (
     frames.length < scenario.maxFrames &&
     !scenario.engine.isOver?.(frame.state) &&

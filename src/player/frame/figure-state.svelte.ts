@@ -1,6 +1,6 @@
 import { flushSync, untrack } from 'svelte';
 import type { AnyScenario } from '#core/engine.ts';
-import { type Branch, resolveFrame } from '#core/timeline.ts';
+import { type Branch, isSameValue, type Run, resolveFrame } from '#core/timeline.ts';
 import { PanelOutlet } from '#drawing/panel-outlet.svelte.ts';
 import type { FrameRequest } from '../figure-events.ts';
 import { createInvitation, type Invitation } from '../invitation.ts';
@@ -54,7 +54,8 @@ const OPEN_TOOLS = ':scope > :is(header, footer, .extra-controls) [aria-expanded
 /** State of a figure apart from playback: open panels, the compared branch, and full screen. */
 export class FigureState {
   readonly options: FigureOptions;
-  readonly #initialScenarioId: string;
+  /** Main line with which the page has opened the figure. */
+  readonly #initialRun: Run;
   readonly player: Player;
   readonly spec: FigureSpec;
   readonly topic: string;
@@ -91,7 +92,7 @@ export class FigureState {
     this.spec = options.spec;
     this.topic = options.topic;
     this.id = options.id;
-    this.#initialScenarioId = options.player.scenario.id;
+    this.#initialRun = options.player.timeline.branches[0]!.run;
     this.views = new ViewState(this.spec, this.player);
     this.navigation = new Navigation({
       player: this.player,
@@ -185,11 +186,15 @@ export class FigureState {
     const { invitation } = this.options;
     const { scenario, timeline } = this.player;
     if (!invitation) return undefined;
-    if (scenario.id === this.#initialScenarioId && !scenario.hasCustomConfig) return invitation;
-    const { frames } = scenario === timeline.scenario ? timeline.branches[0]! : this.player.branch;
+    const { run, frames, isGiven } =
+      scenario === timeline.scenario ? timeline.branches[0]! : this.player.branch;
+    const isInitial = isGiven
+      ? isSameValue(run, this.#initialRun)
+      : scenario.id === this.#initialRun.scenario && !scenario.hasCustomConfig;
+    if (isInitial) return invitation;
     const last = frames.length - 1;
     // The labels and the question of a scenario need not fit a reader's own configuration.
-    if (scenario.hasCustomConfig || !this.scenarios.some(({ id }) => id === scenario.id))
+    if (isGiven || scenario.hasCustomConfig || !this.scenarios.some(({ id }) => id === scenario.id))
       return { prompt: scenario.summary, buttonLabel: 'Play to the end', from: 0, to: last };
     return createInvitation(scenario, last, (frame) => resolveFrame(timeline, 0, String(frame)));
   });
