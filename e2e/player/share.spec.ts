@@ -1,4 +1,3 @@
-import { copyFileSync, writeFileSync } from 'node:fs';
 import {
   chooseDestination,
   readEmbedCode,
@@ -31,21 +30,47 @@ for (const form of ['iframe', 'element']) {
   });
 }
 
-test('a Page and its iframe show the frame on another site, without this one', async ({ page }) => {
-  const figure = await FigureView.open(page, '/embed/nat/two-cones/?f=3&share=1');
+test('a Page shows its author’s run on another site, where phrases move it', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/nat/two-cones/?f=3');
+  await figure.takeFirstChoice();
+  await figure.slider.fill('4');
+  await figure.press('Embed');
   await chooseDestination(figure, 'A web page');
   // The tests' site is on localhost.
   await expect(figure.root.getByLabel('Form')).toHaveValue('page');
-  const { name, path } = await saveDownload(figure, 'Download the file');
-  await figure.press('Step');
-  const frame = await figure.getFrame();
-  const blog = test.info().outputPath('blog.html');
-  writeFileSync(blog, createBlogPage(await readEmbedCode(figure, 'page')));
-  copyFileSync(path, test.info().outputPath(name));
-  await page.route(/^http/, (route) => route.abort());
-  await page.goto(`file://${blog}`);
+  const saved = await saveDownload(figure, 'Download the file');
+  const [script] = await Promise.all([
+    page.waitForEvent('download'),
+    figure.root.getByRole('link', { name: 'lockstep-figure.js' }).click(),
+  ]);
+  const code = (await readEmbedCode(figure, 'page')).replace('<lockstep-figure', '$& id="run"');
+  const phrases = [4, 5].map((f) => `<a href="#run" data-frame="${f}">frame ${f}</a>`).join(' ');
+  const files = { [saved.name]: saved.path, [script.suggestedFilename()]: await script.path() };
+  const host = await serveHostPage(createBlogPage(`${code}<p style="margin-top:200vh">${phrases}`));
+  await page.route(/^http/, (route) => {
+    const { origin, pathname } = new URL(route.request().url());
+    const path = files[pathname.slice(1)];
+    if (`${origin}/` !== host) return route.abort();
+    const contentType = pathname.endsWith('.js') ? 'text/javascript' : 'text/html';
+    return path ? route.fulfill({ path, contentType }) : route.continue();
+  });
+  await page.goto(`${host}guides/a-note/`);
   const framed = page.frameLocator('iframe').locator('section.figure[data-ready]');
-  await expect(framed).toHaveAttribute('data-frame', String(frame));
+  const current = page.locator('a[aria-current]');
+  await expect(framed).toHaveAttribute('data-frame', '4');
+  await expect(current).toHaveText('frame 4');
+  await expect(framed.locator('.branches, .turn')).toHaveCount(0);
+
+  await test.step('a phrase returns from the reader’s run, and brings the figure into view', async () => {
+    await framed.getByRole('button', { name: 'What if…' }).click();
+    await framed.locator('.what-if .choices button').last().click();
+    await expect(current).toHaveCount(0);
+    await page.getByRole('link', { name: 'frame 5' }).press('Enter');
+    await expect(current).toHaveText('frame 5');
+    await expect(framed).toHaveAttribute('data-frame', '5');
+    await expect(framed.locator('.branches [role=tab]')).toHaveCount(2);
+    await expect(page.locator('iframe')).toBeInViewport({ ratio: 0.9 });
+  });
 });
 
 test('the Embed panel leaves the picture in view, and shows each stop by its caption', async ({

@@ -1,9 +1,10 @@
 /**
  * `<lockstep-figure topic="lsm" scenario="crash" frame="rotated">`: custom element for third-party
  * pages. Wraps an iframe that follows the figure's height, with methods and events instead of
- * messages. Served as /embed/host.js, at most 3 kB gzipped; docs/embedding.md is the contract.
+ * messages. Served as /embed/host.js, at most 4 kB gzipped; docs/embedding.md is the contract.
  */
 
+import { followPhrase, markPhrases, stylePhrases } from './phrases.ts';
 import { locateSite } from './site.ts';
 
 /** URL parameter of the iframe, by attribute name. */
@@ -42,7 +43,7 @@ const selectIframe = (scope: string): string => `${scope} iframe, ${scope} ::slo
  * `i` mirrors the page's colours, and its transition reports any change of them.
  */
 const STYLE = `
-  :host { display: block }
+  :host { display: block; scroll-margin-block: 72px 8px }
   :host([hidden]), :not(.waiting) > .fallback { display: none }
   div { display: contents }
   ${selectIframe('')} { display: block }
@@ -112,6 +113,8 @@ export class LockstepFigure extends HTMLElement {
 
   connectedCallback(): void {
     addEventListener('message', this.#onMessage);
+    // A page's router must not see the click first.
+    addEventListener('click', this.#onClick, true);
     this.#queue = [];
     if (this.#iframe) {
       this.#placeIframe(this.#iframe);
@@ -133,6 +136,7 @@ export class LockstepFigure extends HTMLElement {
 
   disconnectedCallback(): void {
     removeEventListener('message', this.#onMessage);
+    removeEventListener('click', this.#onClick, true);
   }
 
   attributeChangedCallback(name: string, before: string | null, value: string | null): void {
@@ -251,6 +255,11 @@ export class LockstepFigure extends HTMLElement {
     else this.#iframe!.contentWindow?.postMessage({ lockstep: 1, ...command }, '*');
   }
 
+  #onClick = (event: MouseEvent): void => {
+    const f = followPhrase(this, event);
+    if (f) this.#send({ type: 'goto', f, original: true });
+  };
+
   #onMessage = ({ source, data }: MessageEvent): void => {
     // The check uses `source`, since the origin of a sandboxed frame is "null".
     if (data?.lockstep !== 1 || !source || source !== this.#iframe?.contentWindow) return;
@@ -267,6 +276,7 @@ export class LockstepFigure extends HTMLElement {
       for (const command of queued) this.#send(command);
       this.#syncFallback();
     }
+    if (type === 'frame') markPhrases(this, detail.original ? [detail.f, ...detail.labels] : []);
     if (type === 'key') {
       const { key, code, keyCode, shiftKey } = detail;
       this.#pressKey({ key, code, keyCode, shiftKey });
@@ -281,5 +291,6 @@ export class LockstepFigure extends HTMLElement {
 
 // Two figures on a page may each bring the script.
 if (!customElements.get('lockstep-figure')) {
+  stylePhrases();
   customElements.define('lockstep-figure', LockstepFigure);
 }

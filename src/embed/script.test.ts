@@ -5,7 +5,7 @@ import { GET as reveal } from '../pages/embed/reveal.js.ts';
 
 // Third-party sites load these scripts on every page.
 test.each([
-  ['host.js', host, 3072],
+  ['host.js', host, 4096],
   ['reveal.js', reveal, 1750],
 ] as const)('%s is one module of its own, and small', async (_, get, maxBytes) => {
   const code = await (await get()).text();

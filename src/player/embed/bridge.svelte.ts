@@ -1,5 +1,5 @@
 import { mount, tick } from 'svelte';
-import { resolveFrame } from '#core/timeline.ts';
+import { resolveFrame, type Timeline } from '#core/timeline.ts';
 import { isMotionOff } from '../motion/preference.ts';
 import { isOfflinePage } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
@@ -12,6 +12,9 @@ import { createHeightReporter } from './height.ts';
 import { keepBarInView } from './low-frame.ts';
 import { type HostCommand, parseCommand, type RevealEvent } from './messages.ts';
 
+/** A connected figure, with the timeline whose main line is the embedded run. */
+type Connection = EmbedContext & { readonly original: Timeline };
+
 /** Lazy layouts for iframes of fixed height, by the value of the URL parameter `view`. */
 const LAYOUTS: Readonly<Record<string, () => Promise<(context: EmbedContext) => void>>> = {
   slide: async () => (await retryLoad(() => import('../slide/slide-view.svelte.ts'))).fillFrame,
@@ -19,7 +22,8 @@ const LAYOUTS: Readonly<Record<string, () => Promise<(context: EmbedContext) => 
 };
 
 /** Connects a figure to its host page. Call after its link has been opened. */
-export function connectHost(context: EmbedContext): void {
+export function connectHost(embedded: EmbedContext): void {
+  const context = { ...embedded, original: embedded.player.timeline };
   listenToHost(context);
   startReporting(context);
   bindKeys(context);
@@ -63,10 +67,10 @@ function applyClip(context: EmbedContext): void {
 }
 
 /** Sends `ready`, and from then on each change of frame and height. */
-function startReporting(context: EmbedContext): void {
+function startReporting(context: Connection): void {
   reportReady(context);
   $effect.root(() => {
-    $effect(() => reportFrame(context.player));
+    $effect(() => reportFrame(context));
   });
   const view = context.searchParams.get('view') ?? '';
   const layout = LAYOUTS[view]?.().then((layOut) => layOut(context));
@@ -96,11 +100,13 @@ function reportReady(context: EmbedContext): void {
   });
 }
 
-function reportFrame(player: Player): void {
+function reportFrame({ player, original }: Connection): void {
   postToHost({
     type: 'frame',
     f: player.index,
     label: player.currentLabels[0] ?? null,
+    labels: player.currentLabels,
+    original: player.branch.run === original.branches[0]!.run,
     caption: player.caption,
     atStart: player.index === player.first,
     atEnd: player.index === player.last,
@@ -108,7 +114,7 @@ function reportFrame(player: Player): void {
 }
 
 /** Executes commands of the parent window, and ignores all other sources. */
-function listenToHost(context: EmbedContext): void {
+function listenToHost(context: Connection): void {
   window.addEventListener('message', ({ source, data }) => {
     if (!isFramed() || source !== window.parent) return;
     const command = parseCommand(data);
@@ -116,19 +122,19 @@ function listenToHost(context: EmbedContext): void {
   });
 }
 
-function executeCommand(context: EmbedContext, command: HostCommand | RevealEvent): void {
+function executeCommand(context: Connection, command: HostCommand | RevealEvent): void {
   const { player, searchParams } = context;
   if (command === 'slide:start') {
     if (mayAutoplay(searchParams)) player.send({ type: 'PLAY' });
   } else if (command === 'slide:stop') player.send({ type: 'PAUSE' });
-  else if (command.type === 'goto') goto(player, command.f);
+  else if (command.type === 'goto') goto(context, command);
   else if (command.type === 'step') step(player, command.by);
   else if (command.type === 'play') player.send({ type: 'PLAY' });
   else if (command.type === 'pause') player.send({ type: 'PAUSE' });
   else if (command.type === 'set') applySettings(context, command);
   else {
     reportReady(context);
-    reportFrame(player);
+    reportFrame(context);
   }
 }
 
@@ -150,9 +156,18 @@ function applySettings(
   }
 }
 
-function goto(player: Player, indexOrLabel: number | string): void {
+/** Returns to the embedded run. A run that the reader has made stays open, or can be restored. */
+function showOriginal({ player, original }: Connection): void {
+  const { run } = original.branches[0]!;
+  const timeline = player.timeline.branches[0]!.run === run ? player.timeline : original;
+  if (player.branch.run !== run) player.show({ timeline, branch: 0, frame: 0 });
+}
+
+function goto(context: Connection, { f, original }: Extract<HostCommand, { type: 'goto' }>): void {
+  const { player } = context;
   try {
-    const frame = resolveFrame(player.timeline, player.branchId, String(indexOrLabel));
+    if (original) showOriginal(context);
+    const frame = resolveFrame(player.timeline, player.branchId, String(f));
     player.send({ type: 'GOTO', frame });
   } catch (error) {
     postToHost({ type: 'error', code: 'frame', message: (error as Error).message });

@@ -20,6 +20,10 @@ export type FigureMessage =
       readonly type: 'frame';
       readonly f: number;
       readonly label: string | null;
+      /** All labels of the frame, of which `label` is the first. */
+      readonly labels: readonly string[];
+      /** Whether the run is the embedded one, and not one that the reader has made. */
+      readonly original: boolean;
       readonly caption: string;
       readonly atStart: boolean;
       readonly atEnd: boolean;
@@ -47,7 +51,12 @@ const frame = v.union([
 ]);
 
 const commandSchema = v.variant('type', [
-  v.object({ lockstep: v.literal(1), type: v.literal('goto'), f: frame }),
+  v.object({
+    lockstep: v.literal(1),
+    type: v.literal('goto'),
+    f: frame,
+    original: v.optional(v.boolean()),
+  }),
   v.object({
     lockstep: v.literal(1),
     type: v.literal('step'),

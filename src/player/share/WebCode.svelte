@@ -1,10 +1,10 @@
 <script lang="ts">
-import { getPageUrl } from '../page-url.ts';
+import { getPageUrl, getSiteUrl } from '../page-url.ts';
 import { isLoopback } from '../room.ts';
 import { createBarePicture, createPage } from './files.ts';
 import Steps from './Steps.svelte';
 import type { SharedRun } from './shared-run.svelte.ts';
-import { FORMS, type FormId, formatPageIframe } from './snippets.ts';
+import { ELEMENT_SCRIPT, FORMS, type FormId, formatPageElement } from './snippets.ts';
 import { describeFigure, fetchMeasured, hasLabelPages, namePage } from './web-figure.ts';
 
 interface Props {
@@ -29,14 +29,14 @@ const code = $derived.by(() => {
   // Released stills are light.
   const still = run.fixedTheme === 'light' ? fetched.still : undefined;
   const state = { ...figure, height: fetched.height, still };
-  return form === 'page' ? formatPageIframe(namePage(run), state) : FORMS[form].format(state);
+  return form === 'page' ? formatPageElement(namePage(run), state) : FORMS[form].format(state);
 });
 
 const file = $derived.by(() => {
   if (form === 'page')
     return {
       name: namePage(run),
-      hint: 'Upload it with your page.',
+      hint: 'Put it at the root of your site: public/ in Starlight, static/ in Docusaurus.',
       create: () => createPage(run),
     };
   if (form !== 'quarto') return undefined;
@@ -63,7 +63,15 @@ const labelledFrames = $derived(
   </p>
 {:else}
   <Steps {run} {file} subject={form === 'url' ? 'URL' : 'code'} text={code} {onstatus}>
-    <p class="hint">{FORMS[form === 'page' ? 'iframe' : form].hint}</p>
+    <p class="hint">
+      {#if form === 'page'}
+        Paste it into your page, and save
+        <a href={getSiteUrl('/embed/host.js').href} download={ELEMENT_SCRIPT}>{ELEMENT_SCRIPT}</a>
+        beside the file.
+      {:else}
+        {FORMS[form].hint}
+      {/if}
+    </p>
   </Steps>
   {#if form !== 'page' && isLoopback(getPageUrl())}
     <p>

@@ -9,7 +9,7 @@ import { FORMS } from './snippets.ts';
 import ThemeMenu from './ThemeMenu.svelte';
 import WebCode from './WebCode.svelte';
 
-/** “A web page”: a code that names this site, a Page with its iframe, or a link. */
+/** “A web page”: a code that names this site, a Page with its element, or a link. */
 interface Props {
   run: SharedRun;
   /** Element ID of the figure. */

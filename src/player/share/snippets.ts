@@ -86,10 +86,16 @@ function formatIframe(figure: FigureState): string {
   return `${iframe}\n<noscript>${HIDE_EMPTY_IFRAMES}${formatFallback(figure)}</noscript>`;
 }
 
-/** Formats the iframe of a Page that lies beside the host page. The Page has all state but the frame. */
-export function formatPageIframe(file: string, { parameters, title, height }: FigureState): string {
-  const src = `${file}?f=${parameters.get('f')}&view=fit`;
-  return `<iframe${formatAttributes({ src, title })} width="100%" height="${height}" frameborder="0"></iframe>`;
+/** Name under which a site has its own copy of `/embed/host.js`. */
+export const ELEMENT_SCRIPT = 'lockstep-figure.js';
+
+/**
+ * Formats the element for a Page, which has all state but the frame. Its paths start at the site's
+ * root, because a site generator puts each page into a directory of its own.
+ */
+export function formatPageElement(file: string, { parameters, title }: ElementState): string {
+  const attributes = formatAttributes({ src: `/${file}`, frame: parameters.get('f')!, title });
+  return `<script type="module" async src="/${ELEMENT_SCRIPT}"></script>\n<lockstep-figure${attributes} isolated></lockstep-figure>`;
 }
 
 /**
