@@ -1,6 +1,9 @@
 import type { Page } from '@playwright/test';
+import { createLinkParameters } from '#core/link.ts';
+import { forkBranch, openTimeline } from '#core/timeline.ts';
+import { scenarios } from '#topics/nat/scenarios/index.ts';
 import { look, openArticle, read } from '../support/reading-probe.ts';
-import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
+import { expect, FigureView, simulateReader, sharedPageTest as test } from '../support/site.ts';
 import { LAPTOP, PHONE } from '../support/windows.ts';
 
 /** The form of a figure in an article, in each kind of window. */
@@ -254,4 +257,33 @@ test.describe('without JavaScript', () => {
     await getPassage(page).getByRole('link').click();
     await expect(page).toHaveURL('/embed/nat/two-cones/dies/');
   });
+});
+
+test('an author’s run is the figure’s own, and follows a pointer to a frame number', async ({
+  page,
+}) => {
+  const scenario = scenarios.find(({ id }) => id === 'two-cones')!;
+  const timeline = openTimeline(scenario);
+  const action = scenario.engine.enabled(timeline.branches[0]!.frames[3]!.state).at(-1);
+  const branch = forkBranch(timeline, 0, 3, action).branches[1]!;
+  await page.goto(ARTICLE);
+  // No article has such a figure, so this one gets the attributes of `<Figure run>` before it starts.
+  await getPassage(page).evaluate(
+    (passage: HTMLElement, run) => {
+      const mount = document.querySelector<HTMLElement>('[data-mount]:has(> #punch)')!;
+      mount.dataset.mount = JSON.stringify({ ...JSON.parse(mount.dataset.mount!), run });
+      const pointer = passage.querySelector<HTMLElement>('[data-points]')!;
+      for (const { dataset } of [passage, pointer]) dataset.frame = '4';
+      delete pointer.dataset.at;
+    },
+    `${createLinkParameters(branch, 0, scenario.seed)}`,
+  );
+  await simulateReader(page);
+  const pointer = page.locator('[data-points=punch][data-frame="4"]');
+  await pointer.click();
+  const figure = new FigureView(page, 'punch');
+  const { state, events } = branch.frames[4]!;
+  await expect(figure.caption).toHaveText(scenario.engine.caption(state, events));
+  await expect(pointer).toHaveAttribute('aria-current');
+  await expect(figure.root).not.toHaveClass(/own-run/);
 });

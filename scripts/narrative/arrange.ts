@@ -48,7 +48,7 @@ function findStart(blocks: readonly TreeNode[], { figure }: Scene, previous: Sce
 }
 
 function createBadges(figure: TreeNode): TreeNode[] {
-  const names = ['topic', 'figure', 'scenario', 'place'];
+  const names = ['topic', 'figure', 'scenario', 'run', 'place'];
   const attributes = figure.attributes!.filter(({ name }) => names.includes(name!));
   const hasBadge = getBoolean(figure, 'hasProofBadge') ?? true;
   return hasBadge ? [createComponent('FigureProof', attributes)] : [];

@@ -32,7 +32,7 @@ const SHARED: Components = {
 };
 
 export const ARTICLE_COMPONENTS: Components = {
-  Figure: ['topic', 'scenario', 'figure', 'id', ...STORY, ...LAYOUT],
+  Figure: ['topic', 'scenario', 'run', 'figure', 'id', ...STORY, ...LAYOUT],
   ...SHARED,
   Predict: ['question', 'figureName', ...MARKS, ...TARGET],
   Fold: [],
@@ -48,17 +48,42 @@ export const PIECE_COMPONENTS: Components = {
 };
 
 /** Attributes that are read before any JavaScript of the text runs. */
-const LITERALS = ['id', 'figure', 'look', ...TARGET];
+const LITERALS = ['id', 'figure', 'run', 'look', ...LOOKS, ...TARGET];
+
+const BOOLEANS = ['still', 'hidesSolution', 'hasProofBadge', 'keepsControls', 'isFolded'];
+const FRAMES = ['frame', 'from'];
+/** An example of each attribute that takes an object. All others take a text. */
+const OBJECTS: Readonly<Record<string, string>> = {
+  heights: '{{ wide: 563 }}',
+  formerScenarios: "{{ opening: 'store' }}",
+};
+/** Start of an expression that is certainly no text. */
+const NO_TEXT = /^(?:[-\d[{]|(?:true|false|null|undefined)$)/;
+
+/** Returns an example of an attribute's value, if the given value has the wrong type. */
+function findTypeError(name: string, value: unknown): string | undefined {
+  if (BOOLEANS.includes(name)) return undefined;
+  const isQuoted = typeof value === 'string';
+  // An attribute without a value is true.
+  const source: string = Object(value).value?.trim() ?? 'true';
+  if (name in OBJECTS)
+    return isQuoted || (/^[^{]/.test(source) && NO_TEXT.test(source)) ? OBJECTS[name] : undefined;
+  if (isQuoted || (FRAMES.includes(name) && /^[-\d]/.test(source))) return undefined;
+  return LITERALS.includes(name) || NO_TEXT.test(source) ? '"name"' : undefined;
+}
 
 function checkAttributes(node: TreeNode, valid: readonly string[]): void {
   for (const { name = '{...}', value } of node.attributes ?? []) {
     checkName(getPlace(node), `attribute of <${node.name}>`, name, valid);
-    if (LITERALS.includes(name) && typeof value !== 'string')
-      throw new SourceError(getPlace(node), `Write the value in quotes, as in ${name}="name".`);
+    const example = findTypeError(name, value);
+    if (!example) continue;
+    const form = name in OBJECTS ? 'as an object' : 'in quotes';
+    throw new SourceError(getPlace(node), `Write the value ${form}, as in ${name}=${example}.`);
   }
 }
 
-const BOOLEANS = ['still', 'hidesSolution', 'hasProofBadge', 'keepsControls', 'isFolded'];
+/** Components that enclose a text. */
+const ENCLOSING = ['Point', 'Term', 'Predict', 'Word'];
 
 /** Turns `"false"` into `{false}`, because a component would take the string for true. */
 function unquoteBooleans(node: TreeNode): void {
@@ -67,6 +92,19 @@ function unquoteBooleans(node: TreeNode): void {
     if (!BOOLEANS.includes(name) || typeof value !== 'string') return attribute;
     const source = String(getBoolean(node, name));
     return { ...attribute, value: { type: 'mdxJsxAttributeValueExpression', value: source } };
+  });
+}
+
+/** Turns a pointer's `frame={16}` into `frame="16"`, because its passage needs the value at once. */
+function quoteFrame(node: TreeNode): void {
+  node.attributes = node.attributes!.map((attribute) => {
+    if (attribute.name !== 'frame' || typeof attribute.value === 'string') return attribute;
+    const source = Object(attribute.value).value?.trim() ?? '';
+    if (/^-?[\d.]+$/.test(source)) return { ...attribute, value: source };
+    throw new SourceError(
+      getPlace(node),
+      'Write a label as frame="name", or a number as frame={3}.',
+    );
   });
 }
 
@@ -81,7 +119,10 @@ export function placeComponents(root: TreeNode, file: string, components: Compon
     if (imported.includes(name) && !(name in components)) continue;
     checkName(node.place, 'component', name, Object.keys(components));
     checkAttributes(node, components[name]!);
+    if (ENCLOSING.includes(name) && !node.children?.length)
+      throw new SourceError(node.place, `Put a text between <${name}> and </${name}>.`);
     unquoteBooleans(node);
+    if (name === 'Point') quoteFrame(node);
     setDefaults(node, { place: node.place });
   }
 }

@@ -212,3 +212,33 @@ test('a figure opens before its first pointer, unless the author chooses a frame
   expect(await open('from="crashed"', 'logged')).toEqual({});
   expect(await open('', 'recovered')).toEqual({});
 });
+
+test('a pointer’s number and its figure’s run reach the pointer and its passage', async () => {
+  const nodes = await compile('<Figure run="./a.json" />\n\nA <Point frame={16}>flush</Point>.');
+  const attributes = nodes.find(({ name }) => name === 'Point')!.attributes!;
+  expect(Object.fromEntries(attributes.map(({ name, value }) => [name, value]))).toMatchObject({
+    frame: '16',
+    run: './a.json',
+  });
+  expect(nodes.filter(({ properties }) => properties?.['data-frame'] === '16')).toHaveLength(1);
+});
+
+test.each([
+  'A <Point frame>flush</Point>.',
+  'A <Point frame={1 + 1}>flush</Point>.',
+  'A <Point frame="flushed" at={3}>flush</Point>.',
+  'A <Point frame="flushed" at>flush</Point>.',
+  'A <Point frame="flushed" show={null}>flush</Point>.',
+  'A <Term definition="Memory." />.',
+  '<Predict question={1}>Why.</Predict>',
+  '<Predict question="one" />',
+  '<Figure topic="lsm" scenario="store" keeps />',
+  '<Figure topic="lsm" scenario="store" keeps={["presets"]} />',
+  '<Figure topic="lsm" scenario="store" heights={null} />',
+  '<Figure topic="lsm" scenario="store" heights="563" />',
+  '<Figure topic="lsm" scenario="store" frame={null} />',
+  '<Figure run />',
+  '<Looks a={1} />',
+])('%s is refused with its line', (text) =>
+  expect(compile(`${STORE}${text}`)).rejects.toThrow('content/notes.mdx:3: '),
+);

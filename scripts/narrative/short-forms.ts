@@ -51,6 +51,7 @@ function connectPointer(pointer: TreeNode, figure: TreeNode | undefined): void {
     scenario,
     figure: getAttribute(figure, 'figure'),
     figureScenario: scenario,
+    run: getAttribute(figure, 'run'),
     figurePlace: getPlace(figure),
   });
   for (const [name, value] of Object.entries(shared))

@@ -14,9 +14,10 @@ const HIDDEN = { wide: 'g.narrow', narrow: '.is-wide-only' } as const;
 /** Lists the names of the parts that a figure draws at a frame, for each layout. */
 async function listParts(named: NamedFigure, frame: string): Promise<readonly string[][]> {
   const { topic, figure } = named;
-  const { spec, scenario, scenarios } = await findFigure(topic, figure, named.scenario.id);
-  const timeline = await loadMainTimeline(scenario);
+  const { spec, scenarios } = await findFigure(topic, figure, named.scenario.id);
+  const timeline = await loadMainTimeline(named.scenario);
   const player = new Player({ scenario: timeline.scenario, frame, timeline });
+  player.display.readLink(new URLSearchParams(named.run));
   const props = { player, spec, scenarios, topic, id: 'parts', text: 'article' } as const;
   const parts = parse((await render(Figure, { props })).body).querySelectorAll('[data-part]');
   return Object.values(HIDDEN).map((hidden) =>
@@ -40,7 +41,7 @@ export async function checkParts(
   const layouts = await listParts(named, frame);
   const inAny = [...new Set(layouts.flat())];
   const inBoth = inAny.filter((name) => layouts.every((names) => names.includes(name)));
-  const kind = `part of “${named.scenario.id}” at the frame “${frame}”`;
+  const kind = `part of ${named.run ? 'this run' : `“${named.scenario.id}”`} at the frame “${frame}”`;
   if (at.trim() === '?') {
     const names = inBoth.toSorted().join(', ') || 'none';
     throw new SourceError(place, `Replace “?” with a ${kind}. Its parts are: ${names}.`);

@@ -6,6 +6,7 @@ import { resolveFrame, type Timeline } from '#core/timeline.ts';
 import { getScenario, getTopicPath } from '#core/topic.ts';
 import { createInvitation, type InvitationOptions } from '#player/invitation.ts';
 import { listViews } from '#player/views/view.ts';
+import type { AuthorRun } from '../content/author-run.ts';
 import { loadMainTimeline } from './main-timeline.ts';
 import type { MountData } from './start-figure.ts';
 
@@ -20,6 +21,8 @@ export interface FigureAttributes
   readonly still?: boolean;
   readonly controls?: MountData['controls'];
   readonly formerScenarios?: MountData['formerScenarios'];
+  /** An author's run, which replaces the scenario's own. */
+  readonly authorRun?: AuthorRun | undefined;
   /** Whether the figure is its topic's simulator. */
   readonly isSimulator?: boolean;
 }
@@ -35,7 +38,7 @@ export async function describeFigure(attributes: FigureAttributes): Promise<Desc
   const { topic, figure, id, number, title, text, keeps, show, isSimulator = false } = attributes;
   const { frame = 0, controls = 'full', still = controls !== 'full' } = attributes;
   const resolved = await findFigure(topic, figure, attributes.scenario);
-  const { scenario } = resolved;
+  const { scenario } = attributes.authorRun ?? resolved;
   if (show && !listViews(resolved.spec).includes(show))
     throw new Error(`The figure “${id}” has no view called “${show}”.`);
   const timeline = await loadMainTimeline(scenario);
@@ -59,6 +62,7 @@ export async function describeFigure(attributes: FigureAttributes): Promise<Desc
     subject: piece?.name ?? topicEntry.title,
     figure,
     scenario: scenario.id,
+    run: attributes.authorRun?.query,
     frame: invitation?.from ?? resolve(keyFrame),
     id,
     number,

@@ -23,6 +23,8 @@ export interface MountData
   /** Name of the kind of figure. */
   readonly figure: string;
   readonly scenario: string;
+  /** Query of a link to an author's run, which replaces the scenario's own. */
+  readonly run?: string | undefined;
   readonly frame?: number | string;
   /** Element ID of the figure. */
   readonly id: string;
@@ -59,9 +61,14 @@ export async function startFigure(
     link && !run.notice ? { link, linkedScenario: run.scenario ?? loadedScenario } : {};
   // Yielding between the steps keeps a slow device responsive. The first follows the modules' code.
   await yieldToEventLoop();
-  const timeline = await runInSlices(prepareTimeline(loadedScenario));
+  const timeline = mount.run
+    ? await retryLoad(() => import('#player/open-link.ts')).then(({ openGivenRun }) =>
+        openGivenRun(loadedScenario, mount.run!),
+      )
+    : await runInSlices(prepareTimeline(loadedScenario));
   await yieldToEventLoop();
   const player = new Player({ scenario: loadedScenario, frame: mount.frame, timeline });
+  player.display.readLink(new URLSearchParams(mount.run));
   await yieldToEventLoop();
   const needsBridge =
     isEmbedPage() && (window.parent !== window || hasEmbedParameters(searchParams));

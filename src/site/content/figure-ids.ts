@@ -11,7 +11,7 @@ export function assignFigureIds(figures: readonly Named[]): readonly string[] {
   const taken = new Set(figures.map(({ id }) => id));
   return figures.map(({ id, scenario }, index) => {
     if (id) return id;
-    const stem = index === 0 ? 'opening' : `figure-${scenario}`;
+    const stem = index === 0 ? 'opening' : `figure-${scenario ?? 'run'}`;
     let candidate = stem;
     for (let count = 2; taken.has(candidate); count++) candidate = `${stem}-${count}`;
     taken.add(candidate);

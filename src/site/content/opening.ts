@@ -9,7 +9,7 @@ import { loadMainTimeline } from '../article/main-timeline.ts';
 
 /** Attributes that `scripts/narrative/` gives to a figure whose first pointer is into its scenario. */
 export interface FirstPointer {
-  /** Frame label, if that pointer is a `<Point>`. */
+  /** Frame label or index, if that pointer is a `<Point>`. */
   readonly firstLabel?: string;
   /** Key of the question, if it is a `<Predict>`. */
   readonly firstQuestion?: string;
@@ -25,9 +25,11 @@ export async function openBeforePointer(
   const { scenario } = timeline;
   const { frames } = timeline.branches[0]!;
   const label = options.firstLabel ?? scenario.questions?.[options.firstQuestion ?? '']?.at;
-  const pointer = labelFrames(scenario, frames)[label ?? ''];
+  const pointer = /^\d+$/.test(label ?? '')
+    ? Number(label)
+    : labelFrames(scenario, frames)[label ?? ''];
   // The pointer itself reports a wrong label.
-  if (pointer === undefined) return {};
+  if (pointer === undefined || pointer >= frames.length) return {};
   const resolve = (name: number | string): number =>
     resolveFrame(timeline, 0, String(name === 'poster' ? scenario.poster : name));
   const from = Math.max(0, pointer - 1);

@@ -5,6 +5,8 @@ interface FigureTag {
   readonly id: string;
   readonly topic: string | undefined;
   readonly scenario: string | undefined;
+  /** Whether it shows an author's run, which has no preview picture. */
+  readonly hasRun: boolean;
   /** Line in the source, from 1. */
   readonly line: number;
 }
@@ -43,8 +45,9 @@ export function estimateMinutes(body: string, figureCount: number): number {
 function listFigures(text: string): readonly FigureTag[] {
   const tags = [...text.matchAll(FIGURE)].map(({ 0: tag, index }) => {
     const pairs = [...tag.matchAll(ATTRIBUTE)].map(([, name, , value]) => [name!, value] as const);
-    const { id, topic, scenario } = Object.fromEntries(pairs);
-    return { id, topic, scenario, line: text.slice(0, index).split('\n').length };
+    const { id, topic, scenario, run } = Object.fromEntries(pairs);
+    const line = text.slice(0, index).split('\n').length;
+    return { id, topic, scenario, hasRun: run !== undefined, line };
   });
   return assignFigureIds(tags).map((id, i) => ({ ...tags[i]!, id }));
 }

@@ -16,7 +16,7 @@ export interface Article extends Fields {
   /** MDX source without the front matter. */
   readonly body: string;
   readonly outline: Outline;
-  /** Figure that stands for the article on other sites; `undefined` if it has no figure. */
+  /** Figure that stands for the article on other sites; `undefined` if none shows a scenario's own run. */
   readonly poster: FigureNames | undefined;
   /** Path of the preview picture below `/cards/`, without extension. */
   readonly card: string;
@@ -74,7 +74,7 @@ function parseArticle(slug: string, files: ContentFiles): Article {
   const mainOf = topicListings.find(({ article }) => article === slug);
   const body = source.slice(head.length);
   const outline = parseOutline(body);
-  const [first] = outline.figures;
+  const first = outline.figures.find(({ hasRun }) => !hasRun);
   const topic = mainOf?.id ?? data.topic ?? first?.topic;
   const poster = data.poster
     ? { ...data.poster, topic, place: locate('poster') }

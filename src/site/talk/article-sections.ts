@@ -111,14 +111,24 @@ function omitAnnouncements(block: HTMLElement): string {
 
 function readFigure(pointer: HTMLElement, findFigure: FindFigure): SlideFigure {
   const { pathname, searchParams } = new URL(pointer.getAttribute('href')!, 'file:///');
-  const [scenario, frame] = pathname.split('/').slice(-3) as [string, string];
+  const [, scenario, label] = /\/([^/]+)\/(?:([^/]+)\/)?$/.exec(
+    pathname.replace(/.*\/embed\/[^/]+/, ''),
+  )!;
+  const frame = label ?? searchParams.get('f')!;
+  searchParams.delete('f');
   const {
     'data-at': at,
     'data-keep': keep,
     'data-note': note = getText(pointer),
   } = pointer.attributes;
   const marks = at && { marks: { at, keep, note } };
-  return { ...findFigure(scenario), scenario, query: `${searchParams}`, stops: [frame], ...marks };
+  return {
+    ...findFigure(scenario!),
+    scenario: scenario!,
+    query: `${searchParams}`,
+    stops: [frame],
+    ...marks,
+  };
 }
 
 function readParagraph(block: HTMLElement, html: string, findFigure: FindFigure): Paragraph {
