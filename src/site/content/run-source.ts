@@ -1,6 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { pieceListings, topicListings } from '#catalog/listings.ts';
+import { decodeText } from '#core/decode-text.ts';
 import { LINK_VERSION } from '#core/link.ts';
 import { repairAddress } from '#core/link-repair.ts';
 import { assertRunFileSize, parseRunFile } from '#core/run-file.ts';
@@ -43,9 +44,7 @@ function readFile(place: Place, name: string): RunSource {
     );
   try {
     assertRunFileSize(stats.size);
-    const { scenario, text, frame, show } = parseRunFile(
-      new TextDecoder().decode(readFileSync(path)),
-    );
+    const { scenario, text, frame, show } = parseRunFile(decodeText(readFileSync(path)));
     const parameters = { v: `${LINK_VERSION}`, f: `${frame}`, a: text, ...(show && { show }) };
     return { scenario, parameters: new URLSearchParams(parameters) };
   } catch (error) {
