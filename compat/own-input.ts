@@ -85,6 +85,7 @@ export const CUSTOM_RUNS: Readonly<Record<string, OwnInput>> = {
   ),
   'a race of stores': inEmbed('lsm/race', async (figure) => {
     await figure.openSettings();
-    await figure.press('Try Incremental and Unified');
+    await figure.root.getByRole('checkbox', { name: 'Incremental' }).check();
+    await figure.press('Run your workload');
   }),
 };

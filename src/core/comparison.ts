@@ -15,6 +15,8 @@ export interface Comparison {
   readonly total: number;
   /** All cases or the first ones: the input, the reference system's result, and the engine's. */
   readonly answers: readonly (readonly [asked: string, theirs: string, ours: string])[];
+  /** Indices of the answers that disagree, if close results agree. Default: all that are unequal. */
+  readonly differing?: readonly number[];
 }
 
 /** Step in making a recording of an independent system. */

@@ -14,6 +14,8 @@ export interface Simulator {
   readonly formerPreset?: string;
   /** One sentence on what the reader can do. */
   readonly description: string;
+  /** Page for a question that the simulator is too small to answer. */
+  readonly related?: { readonly path: string; readonly title: string };
 }
 
 /** A topic's page of programming exercises, which has its own file in `src/pages`. */

@@ -83,7 +83,7 @@ test('the reader’s operations are typed, or opened as a file', async ({ page }
 test('the race takes a prediction, and the reader’s operations', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/lsm/race/');
 
-  await test.step('a prediction starts the race, and a load of one’s own is given to all eight stores', async () => {
+  await test.step('a prediction starts the race, and a load of one’s own is given to the chosen stores', async () => {
     await figure.root.getByRole('button', { name: 'Predict that universal' }).click();
     await expect(figure.root.getByText('your choice')).toBeVisible();
     await expect(figure.caption).toContainText(/Peak.* 182 MB/, { timeout: 15_000 });
@@ -98,7 +98,9 @@ test('the race takes a prediction, and the reader’s operations', async ({ page
     });
     await expect(figure.root.getByText(/"upsert".*operation/)).toBeVisible();
     await expect(figure.root.getByText('Your 3,000 operations')).toBeVisible();
-    await figure.press('Let all eight run');
+    for (const name of ['B-tree', 'Bitcask'])
+      await figure.root.getByRole('checkbox', { name }).check();
+    await figure.press('Run your workload');
     // The operations write 2.7 MB, all of which a log keeps.
     await expect(async () => {
       await figure.root.press('End');
@@ -122,10 +124,14 @@ test('the race takes a prediction, and the reader’s operations', async ({ page
     await figure.press('Close the panel');
   });
 
-  await test.step('the same load is given to the incremental and unified strategies', async () => {
-    await figure.press('Try Incremental and Unified');
+  await test.step('the same load runs on other strategies, and the picture states the trigger', async () => {
+    await figure.root.getByRole('checkbox', { name: 'Unified L10' }).check();
+    await figure.root.getByRole('checkbox', { name: 'B-tree' }).uncheck();
+    await figure.root.getByLabel('Universal’s trigger').selectOption('12 sorted runs');
+    await figure.press('Run your workload');
     await expect(figure.picture.getByText('Unified L10')).toBeVisible();
-    await expect(figure.picture.getByText('FIFO')).toBeHidden();
+    await expect(figure.picture.getByText('B-tree')).toBeHidden();
+    await expect(figure.root.getByText(/trigger of 12/)).toBeVisible();
   });
 });
 

@@ -20,4 +20,8 @@ export const simulator: Simulator = {
   formerPreset: 'empty',
   description:
     'Put, get, delete and scan your own keys in an LSM tree, crash it, and follow every entry through the WAL, the memtable, flushes and compactions.',
+  related: {
+    path: '/embed/lsm/race-yours/',
+    title: 'Compare leveled and universal compaction for your workload',
+  },
 };

@@ -19,6 +19,7 @@ import {
   UNIFORM_LOAD,
   ZIPF_LIKE_LOAD,
 } from '../engine/fast/loads.ts';
+import { MAX_UNIVERSAL_TRIGGER } from '../engine/fast/strategies.ts';
 import type { FastResult } from '../engine/fast/types.ts';
 import { runStore, STORE_NAMES, type StoreName } from '../engine/others/stores.ts';
 import {
@@ -45,6 +46,11 @@ export const LOADS = {
 export interface RunCsvOptions {
   /** Compaction strategy, or a store that is no LSM tree. Default: `leveled`. */
   readonly strategy?: StoreName;
+  /**
+   * Number of sorted runs at which `universal` starts to merge, from 2 to 19. It is RocksDB's
+   * `level0_file_num_compaction_trigger`. Default: 4.
+   */
+  readonly trigger?: number;
 }
 
 export interface RunOptions<ScenarioId extends string = string> extends RunCsvOptions {
@@ -59,14 +65,15 @@ export interface RunOptions<ScenarioId extends string = string> extends RunCsvOp
 export interface RunReport extends ReturnType<typeof createRunReport> {
   readonly scenario: string;
   readonly strategy?: StoreName;
+  readonly trigger?: number;
   readonly seed: number;
   readonly engine: 'plain' | 'fast';
 }
 
 /** Runs a scenario to its end, and returns counters, amplifications and levels. */
 export function run(options: RunOptions): RunReport {
-  assertKnownOptions(options, ['scenario', 'strategy', 'seed', 'operations']);
-  const strategy = readStrategy(options);
+  assertKnownOptions(options, ['scenario', 'strategy', 'trigger', 'seed', 'operations']);
+  const store = readStore(options);
   const id = options.scenario ?? (options.strategy && 'leveldb-uniform');
   if (typeof id !== 'string') throw new BadInput('`scenario` is missing.');
   const load = Object.hasOwn(LOADS, id) ? LOADS[id as keyof typeof LOADS] : null;
@@ -80,8 +87,8 @@ export function run(options: RunOptions): RunReport {
     const end = computeFinalState({ ...scenario, config }, seed);
     return { scenario: id, seed, engine: 'plain', ...createRunReport(end) };
   }
-  const end = createRunReport(runStore(strategy, config, seed));
-  return { scenario: id, strategy, seed, engine: 'fast', ...end };
+  const end = reportStoreRun(store, config, seed);
+  return { scenario: id, ...store, seed, engine: 'fast', ...end };
 }
 
 /**
@@ -89,23 +96,37 @@ export function run(options: RunOptions): RunReport {
  * in errors and in the result.
  */
 export function runCsv(csv: FileContent, options: RunCsvOptions = {}, name = 'The CSV') {
-  assertKnownOptions(options, ['strategy']);
-  const strategy = readStrategy(options);
+  assertKnownOptions(options, ['strategy', 'trigger']);
+  const store = readStore(options);
   const { operations, keys, keyBytes } = readOperations(name, toBytes(csv, name));
-  const end = createRunReport(
-    runStore(strategy, createListConfig(unpackOperations(operations), keys, keyBytes), 1),
-  );
+  const config = createListConfig(unpackOperations(operations), keys, keyBytes);
   return {
     csv: name,
     operations: operations.ops.length,
-    strategy,
+    ...store,
     engine: 'fast' as const,
-    ...end,
+    ...reportStoreRun(store, config, 1),
   };
 }
 
-const readStrategy = (options: RunCsvOptions): StoreName =>
-  readChoice(options, 'strategy', STORE_NAMES) ?? 'leveled';
+interface StoreChoice {
+  readonly strategy: StoreName;
+  readonly trigger?: number;
+}
+
+function readStore(options: RunCsvOptions): StoreChoice {
+  const strategy = readChoice(options, 'strategy', STORE_NAMES) ?? 'leveled';
+  if (options.trigger === undefined) return { strategy };
+  if (strategy !== 'universal')
+    throw new BadInput('`trigger` applies only if `strategy` is universal.');
+  const trigger = readInteger(options, 'trigger', 0, { min: 2, max: MAX_UNIVERSAL_TRIGGER });
+  return { strategy, trigger };
+}
+
+function reportStoreRun({ strategy, trigger }: StoreChoice, config: SimConfig, seed: number) {
+  const options = { ...config.options, universalTrigger: trigger };
+  return createRunReport(runStore(strategy, { ...config, options }, seed));
+}
 
 /**
  * Parses a CSV file of operations. A separate function, so that the text can be freed before the

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { BadInput, type CommandContext } from '#core/command.ts';
 import { explore } from '../api/explore.ts';
-import { runCsv } from '../api/run.ts';
+import { run, runCsv } from '../api/run.ts';
 import { explain } from '../api/store.ts';
 import { commands } from './commands.ts';
 
@@ -29,8 +29,18 @@ test('explain reports a damaged record of the write-ahead log that it counts', a
 test.each(['scenario', 'seed', 'operations'])('run --csv refuses --%s', async (option) => {
   const context = { readFile: async () => Buffer.from('put,a,1') } as unknown as CommandContext;
   const input = { arguments: {}, options: { csv: 'a.csv', [option]: '2' } };
-  const run = commands.find(({ name }) => name === 'run')!;
-  await expect(async () => run.run(input, context)).rejects.toThrow(`--${option}`);
+  const command = commands.find(({ name }) => name === 'run')!;
+  await expect(async () => command.run(input, context)).rejects.toThrow(`--${option}`);
+});
+
+test('universal compaction merges nothing below its trigger, which no other strategy takes', () => {
+  // Each value fills a memtable of 4 MiB, so seven are flushed.
+  const csv = Array.from({ length: 8 }, (_, i) => `put,${i},${4 << 20}`).join('\n');
+  const countTables = (trigger) => runCsv(csv, { strategy: 'universal', trigger }).levels[0]!.files;
+  expect(countTables(8)).toBe(7);
+  expect(countTables(7)).toBe(1);
+  expect(() => countTables(20)).toThrow(/trigger.*2.*19/);
+  expect(() => run({ scenario: 'uniform', trigger: 8 })).toThrow(/trigger.*universal/);
 });
 
 test('a CSV in a code page is refused, and a value past the limit is told that limit', () => {

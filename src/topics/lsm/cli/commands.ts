@@ -10,6 +10,7 @@ import {
   replay,
   type StoreFiles,
 } from '../api/store.ts';
+import { MAX_UNIVERSAL_TRIGGER } from '../engine/fast/strategies.ts';
 import { STORE_NAMES } from '../engine/others/stores.ts';
 import { BREAKABLE_RULES } from '../engine/sim/breakable.ts';
 import { operationsGrammar } from '../paste/operations/reading.ts';
@@ -81,6 +82,11 @@ const runCommand = defineCommand<RunOptions & { readonly csv?: string }>({
       value: 'name',
       summary: `compaction strategy or storage engine: ${STORE_NAMES.join(', ')} (default: leveled)`,
     },
+    {
+      flag: '--trigger',
+      value: 'n',
+      summary: `number of sorted runs at which the universal strategy starts to merge, from 2 to ${MAX_UNIVERSAL_TRIGGER} (default: 4)`,
+    },
     { flag: '--seed', value: 'n', summary: 'random seed (default: the scenario’s)' },
     {
       flag: '--operations',
@@ -95,7 +101,8 @@ const runCommand = defineCommand<RunOptions & { readonly csv?: string }>({
     );
     if (unused) throw new BadInput(`--${unused} does not apply to the workload of --csv.`);
     const bytes = await context.readFile(csv, operationsGrammar.maxBytes);
-    return { output: runCsv(bytes, { strategy: options.strategy }, csv), passed: true };
+    const { strategy, trigger } = options;
+    return { output: runCsv(bytes, { strategy, trigger }, csv), passed: true };
   },
 });
 

@@ -12,30 +12,25 @@ import type { CsvWorkload } from '../paste/operations/csv.ts';
 import { createCustomRaceScenario } from '../scenarios/race.ts';
 import {
   createRaceSpec,
+  DEFAULT_INPUTS,
   type RaceInputs,
   SETTING_OPTIONS,
   type SettingName,
+  STORE_COUNT,
 } from '../scenarios/race-load.ts';
 import { connectRace } from '../workers/race-client.ts';
 import type { RaceService } from '../workers/race-service.ts';
 
 interface Props {
-  controller: StageController<typeof raceEngine>;
+  /** Absent until the figure has started. */
+  controller: StageController<typeof raceEngine> | null | undefined;
   /** Race that the figure shows. */
   race: Race;
 }
 const { controller, race: shown }: Props = $props();
 const shownInputs = $derived(shown.computedFrom as RaceInputs | undefined);
 
-let selection = $state.raw<RaceInputs>({
-  record: 300,
-  order: 'uniform',
-  deletes: 0,
-  disk: 1,
-  memory: 12,
-  ratio: 10,
-  stores: 'classic',
-});
+let selection = $state.raw<RaceInputs>(DEFAULT_INPUTS);
 // A link, a reload or Undo brings its own choices.
 $effect(() => {
   if (shownInputs) selection = shownInputs;
@@ -73,14 +68,24 @@ function onfile(event: Event & { currentTarget: HTMLInputElement }) {
   );
 }
 
-function start(stores: RaceInputs['stores']): void {
-  const inputs: RaceInputs = { ...selection, stores };
+const STORES = Object.keys(STORE_TITLES) as StoreName[];
+const canRun = $derived(
+  selection.stores.length >= STORE_COUNT.min && selection.stores.length <= STORE_COUNT.max,
+);
+
+function toggleStore(toggled: StoreName): void {
+  const stores = STORES.filter((each) => selection.stores.includes(each) !== (each === toggled));
+  selection = { ...selection, stores };
+}
+
+function start(): void {
+  const inputs = selection;
   const file = csv;
   job.start(
     (api, report) => api.race(createRaceSpec(inputs, file), file?.operations ?? null, report),
     async (race) => {
-      await controller.open(createCustomRaceScenario(race, file ? null : inputs));
-      controller.playToEnd('through');
+      await controller?.open(createCustomRaceScenario(race, file ? null : inputs));
+      controller?.playToEnd('through');
     },
   );
 }
@@ -117,14 +122,28 @@ function start(stores: RaceInputs['stores']): void {
   <span>with memory for</span>{@render choice('memory', 'Memory')}
   <span>of the data, and each level</span>{@render choice('ratio', 'Level ratio')}
   <span>the one above.</span>
+  <fieldset aria-label="Strategies">
+    {#each STORES as store (store)}
+      <label>
+        <input
+          type="checkbox"
+          checked={selection.stores.includes(store)}
+          onchange={() => toggleStore(store)}
+        />
+        {STORE_TITLES[store]}
+      </label>
+    {/each}
+  </fieldset>
+  {#if selection.stores.includes('universal')}
+    <p>Universal’s trigger: {@render choice('trigger', 'Universal’s trigger')}</p>
+  {/if}
   {#if job.busy}
     <span role="status">
       {job.progress ? `${STORE_TITLES[job.progress]} is done …` : 'They run …'}
     </span>
     <Button onclick={() => job.cancel()}>Cancel</Button>
   {:else}
-    <Button onclick={() => start('classic')}>Let all eight run</Button>
-    <Button onclick={() => start('today')}>Try Incremental and Unified</Button>
+    <Button disabled={!canRun || !controller} onclick={start}>Run your workload</Button>
     <label class="button">
       <input
         type="file"
@@ -139,6 +158,9 @@ function start(stores: RaceInputs['stores']): void {
     <span role="status">Reading… {Math.round((parseJob.progress ?? 0) * 100)} %</span>
     <Button onclick={() => parseJob.cancel()}>Cancel</Button>
   {/if}
+  {#if !canRun}
+    <span role="status">Choose from {STORE_COUNT.min} to {STORE_COUNT.max} strategies.</span>
+  {/if}
   {#if problem}<span role="alert">{problem}</span>{/if}
   {#if parseJob.error}<span role="alert">{parseJob.error.message}</span>{/if}
   {#if job.error}<span role="alert">{job.error.message}</span>{/if}
@@ -151,8 +173,31 @@ div {
   gap: 6px 8px;
   align-items: center;
 }
-strong {
+strong,
+p,
+fieldset {
   flex-basis: 100%;
+  margin: 0;
+}
+fieldset {
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(112px, 1fr));
+  min-width: 0;
+  padding: 0;
+  border: 0;
+}
+fieldset label {
+  gap: 5px;
+  min-height: 24px;
+  white-space: nowrap;
+
+  @media (pointer: coarse) {
+    min-height: 44px;
+  }
+}
+input {
+  margin: 0;
+  accent-color: var(--accent);
 }
 label {
   display: inline-flex;

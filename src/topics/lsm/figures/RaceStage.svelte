@@ -19,6 +19,7 @@ import {
 import type { LaneSnapshot } from '../engine/race/lane-snapshot.ts';
 import CustomRaceForm from './CustomRaceForm.svelte';
 import { describeRace, formatCosts } from './describe-race.ts';
+import RaceAssumptions from './RaceAssumptions.svelte';
 import RaceLevels from './RaceLevels.svelte';
 import RaceTable from './RaceTable.svelte';
 import { layOutFiles, STORE_DESCRIPTIONS } from './race-view.ts';
@@ -34,6 +35,8 @@ const captionMeasures = $derived(listCaptionMeasures(raceState));
 /** A race with its own stops draws the tables in large, below the lanes, instead of in them. */
 const hasLevels = $derived(raceState.race.stops !== undefined);
 let bet = $state<number | null>(null);
+/** Fixed when the figure starts, because a form that moved would lose the reader's file. */
+const isFormOpen = stage.frame.state.race.assumptions !== undefined;
 
 /** Lane geometry, in CSS pixels. */
 const TOP = 38;
@@ -81,7 +84,14 @@ function betOn(lane: number): void {
 describePicture(() => describeRace(raceState, lanes));
 </script>
 
-<Stage height={TOP + LANES_HEIGHT} hasLaneNames panelWidth={360} settings={controller && workload}>
+<Stage
+  height={TOP + LANES_HEIGHT}
+  hasLaneNames
+  panelWidth={360}
+  panelPlace={isFormOpen ? 'below' : 'beside'}
+  field={isFormOpen ? workload : undefined}
+  settings={isFormOpen ? undefined : controller && workload}
+>
   {#snippet picture()}
     {#if started}
       {#if !hasLevels}<text class="small wide" y="26">SSTables</text>{/if}
@@ -252,6 +262,7 @@ describePicture(() => describeRace(raceState, lanes));
         </LegendItem>{/if}
       <li>amp.: mean so far</li>
     </Legend>
+    {#if raceState.race.assumptions}<RaceAssumptions race={raceState.race} />{/if}
   {/snippet}
   {#snippet panel()}
     <RaceTable
@@ -262,10 +273,7 @@ describePicture(() => describeRace(raceState, lanes));
   {/snippet}
 </Stage>
 
-{#snippet workload()}<CustomRaceForm
-    race={stage.frame.state.race}
-    controller={controller!}
-  />{/snippet}
+{#snippet workload()}<CustomRaceForm race={raceState.race} {controller} />{/snippet}
 
 <style>
 symbol {

@@ -3,12 +3,13 @@ import { loadConfig } from '#core/engine.ts';
 import { encodeRun, type OpenedLink, openLink } from '#core/link.ts';
 import { findLinkObstacle } from '#core/link-check.ts';
 import { createMainRun } from '#core/timeline.ts';
-import type { Race } from '../engine/race/engine.ts';
+import { type Race, selectCaptionLanes } from '../engine/race/engine.ts';
 import { createCustomRaceScenario, raceScenarios } from './race.ts';
-import type { RaceInputs } from './race-load.ts';
+import { DEFAULT_INPUTS } from './race-load.ts';
 
 const preset = await loadConfig(raceScenarios[0]!);
-const INPUTS: RaceInputs = {
+/** As the links of the releases have them: a group of stores, and no trigger. */
+const INPUTS = {
   record: 100,
   order: 'sequential',
   deletes: 0,
@@ -18,7 +19,7 @@ const INPUTS: RaceInputs = {
   stores: 'today',
 };
 
-function reopen(inputs: RaceInputs): Promise<OpenedLink> {
+function reopen(inputs): Promise<OpenedLink> {
   const run = createMainRun(createCustomRaceScenario(preset.config, inputs));
   return openLink(preset, new URLSearchParams({ f: 'end', a: encodeRun(run) }));
 }
@@ -34,7 +35,27 @@ test('a link computes the race from the choices, and can be shared again', async
 });
 
 test('a link cannot ask for a workload that the form does not offer', async () => {
-  expect((await reopen({ ...INPUTS, record: 1e9 })).notice).not.toBeNull();
+  const stores = [['leveled'], ['leveled', 'leveled'], ['leveled', 'lsm']];
+  for (const change of [
+    { record: 1e9 },
+    { trigger: 40 },
+    ...stores.map((each) => ({ stores: each })),
+  ])
+    expect((await reopen({ ...INPUTS, ...change })).notice).not.toBeNull();
+});
+
+test('a link keeps the chosen stores and the trigger, and each caption names a store that has written', async () => {
+  const { timeline } = await reopen({
+    ...DEFAULT_INPUTS,
+    trigger: 12,
+    stores: ['universal', 'fifo'],
+  });
+  const race: Race = timeline.scenario.config;
+  expect(race.lanes.map(({ store }) => store)).toEqual(['universal', 'fifo']);
+  // Universal compaction starts when the twelfth table has been flushed.
+  expect(race.lanes[0]!.edits.findIndex(({ removed }) => removed.length > 0)).toBe(12);
+  for (const { state } of timeline.branches[0]!.frames.slice(1))
+    expect(selectCaptionLanes(state)).not.toEqual([]);
 });
 
 test('a race over a file has no link', () => {

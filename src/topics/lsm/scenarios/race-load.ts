@@ -2,6 +2,7 @@ import { sum } from 'd3-array';
 import * as v from 'valibot';
 import { formatInteger } from '#core/format.ts';
 import type { StoreName } from '../engine/others/stores.ts';
+import { STORE_TITLES } from '../engine/race/engine.ts';
 import type { RaceSpec } from '../engine/race/record.ts';
 import type { CsvWorkload } from '../paste/operations/csv.ts';
 import { OPERATION_NAMES } from '../paste/operations/packed.ts';
@@ -40,9 +41,13 @@ export const SETTING_OPTIONS = {
     { value: 50, label: 'a fiftieth' },
   ],
   ratio: [4, 10, 20].map((value) => ({ value, label: `${value} times as large as` })),
+  trigger: [4, 8, 12, 16].map((value) => ({ value, label: `${value} sorted runs` })),
 } as const;
 
-/** Stores that race together; a picture has room for eight lanes. */
+/** A picture has room for eight lanes. */
+export const STORE_COUNT = { min: 2, max: 8 } as const;
+
+/** Groups of stores that stored links name. */
 const STORE_GROUPS = {
   classic: ['leveled', 'lazy', 'universal', 'size-tiered', 'fifo', 'b-tree', 'bitcask', 'jungle'],
   today: ['leveled', 'size-tiered', 'incremental', 'unified-t4', 'unified-l10'],
@@ -61,29 +66,66 @@ export const raceInputsSchema = v.strictObject({
   disk: pickOption(SETTING_OPTIONS.disk),
   memory: pickOption(SETTING_OPTIONS.memory),
   ratio: pickOption(SETTING_OPTIONS.ratio),
-  stores: v.picklist(['classic', 'today']),
+  trigger: v.optional(pickOption(SETTING_OPTIONS.trigger), 4),
+  stores: v.union([
+    v.pipe(
+      v.array(v.picklist(Object.keys(STORE_TITLES) as StoreName[])),
+      v.minLength(STORE_COUNT.min),
+      v.maxLength(STORE_COUNT.max),
+      v.check((stores) => new Set(stores).size === stores.length),
+    ),
+    v.pipe(
+      v.picklist(['classic', 'today']),
+      v.transform((group): StoreName[] => [...STORE_GROUPS[group]]),
+    ),
+  ]),
 });
 /** Choices of the custom race form. */
 export type RaceInputs = v.InferOutput<typeof raceInputsSchema>;
+
+/** The form's first choices: the two strategies between which a user of RocksDB decides. */
+export const DEFAULT_INPUTS: RaceInputs = {
+  record: 1000,
+  order: 'zipf-like',
+  deletes: 0.1,
+  disk: 1,
+  memory: 50,
+  ratio: 10,
+  trigger: 4,
+  stores: ['leveled', 'universal'],
+};
 
 /** The race that a reader asked for, over the operations of a file if there is one. */
 export function createRaceSpec(inputs: RaceInputs, csv: CsvWorkload | null): RaceSpec {
   const raceWorkload = csv
     ? createCsvWorkload(csv)
     : createGeneratedWorkload(inputs.record, inputs.order, inputs.deletes);
-  const { aliveBytes, ...load } = raceWorkload;
-  return {
-    ...load,
+  const { aliveBytes, description, ...load } = raceWorkload;
+  const settings = {
     memoryBytes: Math.max(1, Math.round(aliveBytes / inputs.memory)),
     diskSlowdown: inputs.disk,
     levelMultiplier: inputs.ratio,
-    stores: STORE_GROUPS[inputs.stores],
+    universalTrigger: inputs.trigger,
+  };
+  return {
+    ...load,
+    ...settings,
+    assumptions: { workload: description, ...settings },
+    stores: inputs.stores,
     by: 'written',
   };
 }
 
 type RaceWorkload = Pick<RaceSpec, 'load' | 'keys' | 'keyBytes' | 'workload'> & {
   aliveBytes: number;
+  /** Exact description, for the picture's assumptions. */
+  description: string;
+};
+
+const KEY_CHOICES: Readonly<Record<RaceInputs['order'], string>> = {
+  uniform: 'chosen uniformly',
+  'zipf-like': 'half of them to the lowest sixteenth',
+  sequential: 'in increasing order',
 };
 
 function createGeneratedWorkload(
@@ -92,9 +134,11 @@ function createGeneratedWorkload(
   deletes: number,
 ): RaceWorkload {
   const order = SETTING_OPTIONS.order.find(({ value }) => value === distribution)!.label;
+  const keys = distribution === 'sequential' ? OPERATION_COUNT : OPERATION_COUNT / WRITES_PER_KEY;
   return {
     load: `records of ${formatInteger(recordBytes)} bytes, written ${order}${deletes > 0 ? ', with deletes' : ''}`,
-    keys: distribution === 'sequential' ? OPERATION_COUNT : OPERATION_COUNT / WRITES_PER_KEY,
+    description: `${formatInteger(OPERATION_COUNT)} writes of ${formatInteger(recordBytes)} bytes to ${formatInteger(keys)} keys, ${KEY_CHOICES[distribution]}, ${deletes > 0 ? `${Math.round(100 * deletes)}%` : 'no'} deletes`,
+    keys,
     keyBytes: KEY_BYTES,
     workload: {
       kind: 'writes',
@@ -114,6 +158,7 @@ function createCsvWorkload({ operations, keys, keyBytes }: CsvWorkload): RaceWor
     if (operations.ops[i] === PUT) sizes[key] = keyBytes + operations.bytes[i]!;
   return {
     load: 'your own operations',
+    description: `a file of ${formatInteger(operations.ops.length)} operations on ${formatInteger(keys)} keys`,
     keys,
     keyBytes,
     workload: { kind: 'list', operations: [] },

@@ -1,9 +1,10 @@
+import * as v from 'valibot';
 import { getConfiguredScenario } from '#core/configure.ts';
 import { type AnyScenario, defineScenario } from '#core/engine.ts';
 import { runInSlices } from '#core/slices.ts';
 import { focusOnAppends } from '../engine/race/appends.ts';
 import { getLaneSnapshots, type Race, raceCourse, raceEngine } from '../engine/race/engine.ts';
-import { createRaceSpec, type RaceInputs, raceInputsSchema } from './race-load.ts';
+import { createRaceSpec, DEFAULT_INPUTS, type RaceInputs, raceInputsSchema } from './race-load.ts';
 
 type RecordingName = 'overwrites' | 'in-order' | 'small' | 'large' | 'today';
 
@@ -22,7 +23,8 @@ async function loadRecording(name: RecordingName): Promise<Race> {
   return { ...(races[name] as Race), ...COMPARISONS[name] };
 }
 
-async function computeRace(inputs: RaceInputs): Promise<Race & { computedFrom: RaceInputs }> {
+async function computeRace(stored: unknown): Promise<Race & { computedFrom: RaceInputs }> {
+  const inputs = v.parse(raceInputsSchema, stored);
   const { runRace } = await import('../engine/race/record.ts');
   return { ...(await runInSlices(runRace(createRaceSpec(inputs, null)))), computedFrom: inputs };
 }
@@ -134,6 +136,18 @@ export const raceScenarios: readonly AnyScenario[] = [
       prompt:
         'Both stores receive 60 MB. Leveled compaction rewrites its tables, and Jungle appends to them. Which writes more?',
       buttonLabel: 'Run the workload',
+    },
+  }),
+  createRaceScenario({
+    id: 'race-yours',
+    title: 'Leveled or universal, for your workload',
+    summary:
+      'Choose a workload, the strategies and the trigger of universal compaction, and compare their costs.',
+    load: () => computeRace(DEFAULT_INPUTS),
+    opening: {
+      from: 'end',
+      prompt: 'Change the workload or the trigger of universal compaction, and run it again.',
+      buttonLabel: 'Replay',
     },
   }),
 ];

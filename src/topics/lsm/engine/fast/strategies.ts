@@ -20,6 +20,9 @@ const NO_STALLS: StallTriggers = {
 };
 const { level0Slowdown, level0Stop } = DEFAULT_OPTIONS.RocksDB;
 
+/** With a higher trigger, universal compaction would slow down the writes before it merges. */
+export const MAX_UNIVERSAL_TRIGGER = level0Slowdown - 1;
+
 interface StrategyDefinition {
   readonly stallTriggers: StallTriggers;
   createStrategy(options: TreeOptions): CompactionStrategy;
@@ -40,8 +43,8 @@ export const STRATEGIES = {
   },
   universal: {
     stallTriggers: { level0Slowdown, level0Stop },
-    createStrategy: () =>
-      createSortedRunStrategy((levels) => pickUniversal(levels, UNIVERSAL_OPTIONS)),
+    createStrategy: ({ universalTrigger: trigger = UNIVERSAL_OPTIONS.trigger }) =>
+      createSortedRunStrategy((levels) => pickUniversal(levels, { ...UNIVERSAL_OPTIONS, trigger })),
   },
   'size-tiered': {
     stallTriggers: NO_STALLS,

@@ -1,4 +1,4 @@
-import { minIndex } from 'd3-array';
+import { greatest, least, minIndex } from 'd3-array';
 import * as v from 'valibot';
 import { type ActionOf, actionSchema } from '#core/action.ts';
 import { defineEngine } from '#core/engine.ts';
@@ -51,6 +51,15 @@ export interface Lane {
   };
 }
 
+export interface RaceAssumptions {
+  /** Description of the operations, such as “200,000 writes of 100 bytes”. */
+  readonly workload: string;
+  readonly memoryBytes: number;
+  readonly diskSlowdown: number;
+  readonly levelMultiplier: number;
+  readonly universalTrigger: number;
+}
+
 /** Results of one workload on several stores, recorded by `record.ts`. */
 export interface Race {
   /** Description of the workload, such as “random overwrites”. */
@@ -70,6 +79,8 @@ export interface Race {
   /** Client bytes at each frame after the first, in place of equal steps; see `focusOnAppends`. */
   readonly stops?: readonly number[];
   readonly lanes: readonly Lane[];
+  /** What a reader's own race rests on, which the picture prints so that it can be checked. */
+  readonly assumptions?: RaceAssumptions;
   /** The reader's choices, which a link stores in place of the race. */
   readonly computedFrom?: object;
 }
@@ -120,13 +131,15 @@ export function selectCaptionLanes(
 ): readonly LaneSnapshot[] {
   const large = all.find((each) => isInMajorCompaction(each, state.race));
   if (large) return [large];
-  const merging = all.filter(({ store }) => store !== 'fifo');
+  if (all.every(({ written }) => written === 0)) return [];
   const { by, captionStores } = state.race;
-  if (captionStores && all.some(({ written }) => written > 0))
+  if (captionStores)
     return captionStores.flatMap((name) => all.filter(({ store }) => store === name));
-  const highest = merging.reduce((a, b) => (b[by] > a[by] ? b : a));
-  const lowest = merging.reduce((a, b) => (b[by] < a[by] ? b : a));
-  return highest === lowest ? [] : [highest, lowest];
+  // FIFO writes little because it loses data, so it is compared only if no other store is left.
+  const compared = all.length > 2 ? all.filter(({ store }) => store !== 'fifo') : all;
+  const highest = greatest(compared, (lane) => lane[by])!;
+  const others = compared.filter((lane) => lane !== highest);
+  return [highest, least(others, (lane) => lane[by])!];
 }
 
 /** Lists the measures that the caption compares. A race for disk space ends with its price in writes. */

@@ -25,21 +25,30 @@ export interface RaceSpec {
   readonly diskSlowdown?: number;
   /** Size ratio of adjacent levels in a leveled store; 10 by default. */
   readonly levelMultiplier?: number;
+  /** Sorted runs that start a universal compaction; 4 by default. */
+  readonly universalTrigger?: number;
+  readonly assumptions?: Race['assumptions'];
 }
 
-/** Runs the workload on each store in turn, yielding each store's name when it finishes. */
-export function* runRace(load: RaceSpec): Generator<StoreName, Race, void> {
-  const { keys, keyBytes, workload, memoryBytes, diskSlowdown = 1 } = load;
+/** Creates the configuration that each store of a race runs with. */
+export function createRaceConfig(load: RaceSpec): SimConfig {
+  const { keys, keyBytes, workload, memoryBytes, diskSlowdown = 1, universalTrigger } = load;
   const defaults = createListConfig([], keys, keyBytes);
   const options = scaleOptions(defaults.options, memoryBytes / defaults.options.writeBufferBytes);
   const { levelMultiplier = options.levelMultiplier } = load;
   const { backgroundBytesPerMicro } = defaults.timing;
-  const config: SimConfig = {
+  return {
     ...defaults,
-    options: { ...options, levelMultiplier },
+    options: { ...options, levelMultiplier, universalTrigger },
     timing: { ...defaults.timing, backgroundBytesPerMicro: backgroundBytesPerMicro / diskSlowdown },
     workload,
   };
+}
+
+/** Runs the workload on each store in turn, yielding each store's name when it finishes. */
+export function* runRace(load: RaceSpec): Generator<StoreName, Race, void> {
+  const { keys, assumptions } = load;
+  const config = createRaceConfig(load);
   const lanes: Lane[] = [];
   let [bytes, alive] = [0, 0];
   for (const store of load.stores) {
@@ -56,6 +65,7 @@ export function* runRace(load: RaceSpec): Generator<StoreName, Race, void> {
     alive,
     step: Math.ceil(bytes / FRAME_COUNT),
     lanes,
+    ...(assumptions && { assumptions }),
   };
 }
 

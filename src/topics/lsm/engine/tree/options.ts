@@ -24,6 +24,8 @@ export interface TreeOptions {
   readonly expansionFactor: number;
   /** Grandparent overlap limit in file sizes (`MaxGrandParentOverlapBytes`). */
   readonly grandparentFactor: number;
+  /** Sorted runs that start a universal compaction (RocksDB's trigger). Other strategies ignore it. */
+  readonly universalTrigger?: number | undefined;
 }
 
 export const LEVELDB_OPTIONS: TreeOptions = {
