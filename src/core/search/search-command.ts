@@ -44,9 +44,7 @@ export function assertComplete(
 
 /** Creates the error for a search that is too large, with a hint at the limit options. */
 export function createLimitError(reason: string): BadInput {
-  return new BadInput(
-    `${reason} With \`maxStates\` or \`maxMib\` it searches as far as that.`,
-  );
+  return new BadInput(`${reason} With \`maxStates\` or \`maxMib\` it searches as far as that.`);
 }
 
 /** Builds the result of a search command. The keys of its output are a released format. */
