@@ -142,11 +142,11 @@ export default [
   {
     id: 'replica-stopped',
     pattern: REPLICA_ERROR,
-    verdict: 'A replica stopped applying changes.',
+    verdict: 'A replica met an error or a conflict.',
     cause:
       'The error comes from replication, and not from an application. A duplicate or missing row means that the replica’s data differs from its source’s.',
     remedy:
-      'Read the error in the replica’s log, and compare that table on both servers. Skipping the change leaves the data different. Meanwhile the replica falls behind, and a PostgreSQL publisher’s WAL keeps growing.',
+      'Read the error in the replica’s log, and compare that table on both servers. Skipping the change leaves the data different. If the replica has stopped, a PostgreSQL publisher’s WAL keeps growing.',
     source: 'MySQL, SHOW REPLICA STATUS; PostgreSQL manual, Logical Replication',
     section: 'split-brain-timelines-and-fencing',
     examples: ['ERROR:  conflict detected on relation "public.t": conflict=insert_exists'],

@@ -34,9 +34,9 @@ export default [
     pattern: /assessed Error due to consecutiveErrors/,
     verdict: 'The canary’s metric could not be evaluated.',
     cause:
-      'The query failed or returned no usable value, for example because the canary had no traffic. This says nothing about the release.',
+      'The query failed or returned no usable value, for example because the canary had no traffic. The release may still be faulty.',
     remedy:
-      'Run the query yourself. Handle an empty result in the condition, and send test traffic to the canary.',
+      'Run the query, and send the canary test traffic. If an empty result passes, a broken release can too.',
     source: 'Argo Rollouts, analysis/analysis.go',
     examples: ['assessed Error due to consecutiveErrors'],
   },

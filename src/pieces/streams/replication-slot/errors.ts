@@ -22,7 +22,7 @@ export default [
     cause:
       'The server gave up the data that the slot needs, usually because it exceeded max_slot_wal_keep_size. The DETAIL line gives the reason.',
     remedy:
-      'Check slot_type in pg_replication_slots: a physical standby can still catch up from a WAL archive. A new logical slot skips the missed changes. Monitor safe_wal_size in future. See <https://www.postgresql.org/docs/15/warm-standby.html#STREAMING-REPLICATION-SLOTS>.',
+      'Check slot_type in pg_replication_slots: a physical standby can catch up from a WAL archive, but from PostgreSQL 18 cannot stream from this slot. A new logical slot skips the missed changes. See <https://www.postgresql.org/docs/15/warm-standby.html#STREAMING-REPLICATION-SLOTS>.',
     source: 'PostgreSQL, replication/slot.c',
     examples: [
       'can no longer get changes from replication slot "debezium"',

@@ -8,7 +8,7 @@ export default [
     cause:
       'A received timestamp is ahead of this node’s clock by more than the allowed offset. Either clock may be wrong.',
     remedy:
-      'Synchronize all nodes with the same time source, and look for a suspended virtual machine.',
+      'Compare the clocks with chronyc tracking, and look for a suspended virtual machine. A clock jump can stop a node. See <https://www.cockroachlabs.com/docs/stable/cockroach-start>.',
     source: 'CockroachDB, pkg/util/hlc/hlc.go',
     examples: ['remote wall time is too far ahead'],
   },

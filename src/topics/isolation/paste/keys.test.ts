@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { runToEnd } from '#core/slices.ts';
 import { withConfirmation, withCorrections } from '#paste/corrections.ts';
 import { readText } from '#paste/read-text.ts';
 import { reading } from './grammar.ts';
+import { analyzeSql } from './sql/analyze.ts';
 import { getConfirmedAnswer, inTransaction, load } from './testing/answers.ts';
 
 // On PostgreSQL 15, two such requests with their own IDs overdraw the account and book the room twice.
@@ -104,5 +106,23 @@ describe('the all-clear waits for a confirmation', () => {
 
   test('but a race does not', async () => {
     expect((await readText(LEDGER, reading)).answer.verdict).toBe('Write skew.');
+  });
+});
+
+describe('SQL that the chosen database rejects', () => {
+  const analyze = (text, system, level) => runToEnd(analyzeSql([text], system, level));
+
+  test('gets no all-clear: PostgreSQL locks no rows under an aggregate, as MySQL does', () => {
+    const text = inTransaction(
+      'SELECT count(*) FROM doctors WHERE on_call = true FOR UPDATE;',
+      'UPDATE doctors SET on_call = false WHERE id = 1;',
+    );
+    expect(analyze(text, 'postgresql-15', 'read-committed').summary).toMatch(/rejects .*aggregate/);
+    expect(analyze(text, 'mysql-9', 'read-committed').isClear).toBe(true);
+  });
+
+  test('is not given as a fix: DuckDB cannot add a constraint to a table', () => {
+    const [{ setupSql }] = analyze(BOOKING, 'duckdb-1.5', 'snapshot').fixes;
+    expect(setupSql).toMatch(/^create unique index \w+ on bookings \(room, day\)$/i);
   });
 });

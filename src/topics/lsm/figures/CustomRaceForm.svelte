@@ -135,7 +135,7 @@ function start(): void {
     {/each}
   </fieldset>
   {#if selection.stores.includes('universal')}
-    <p>Universal’s trigger: {@render choice('trigger', 'Universal’s trigger')}</p>
+    <span>Universal’s trigger:</span>{@render choice('trigger', 'Universal’s trigger')}
   {/if}
   {#if job.busy}
     <span role="status">
@@ -174,14 +174,14 @@ div {
   align-items: center;
 }
 strong,
-p,
 fieldset {
   flex-basis: 100%;
   margin: 0;
 }
 fieldset {
-  display: grid;
-  grid-template-columns: repeat(auto-fill, minmax(112px, 1fr));
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 16px;
   min-width: 0;
   padding: 0;
   border: 0;

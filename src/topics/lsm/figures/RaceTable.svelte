@@ -20,7 +20,7 @@ const MAX_EXPLAINED_STORES = 5;
 <table class="strategies">
   <thead>
     <tr>
-      <th scope="col">Strategy</th><th scope="col">Largest compaction (output)</th><th scope="col">
+      <th scope="col">Strategy</th><th scope="col">Compaction output, max.</th><th scope="col">
         Write stalls
       </th>
     </tr>

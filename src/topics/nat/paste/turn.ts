@@ -15,7 +15,7 @@ const CODES: Readonly<Record<number, string>> = {
 };
 
 const FORBIDDEN_ADVICE =
-  'If the reason is “Forbidden IP”, find the peer’s address in coturn’s line “A peer IP … denied”. Keep the rule if that address is private or loopback, because it protects the server’s own network. If it is public, check denied-peer-ip in turnserver.conf.';
+  'If the reason is “Forbidden IP”, find the peer’s address in coturn’s line “A peer IP … denied”. Loopback peers may get no such line. If the address is public, check denied-peer-ip in turnserver.conf. Otherwise keep the rule, which protects your network.';
 const ALLOCATION_REQUEST =
   'The result of a request for a relay: paste the lines of coturn’s log with “ALLOCATE” or “error”. BINDING requests are only STUN. If there are no such lines, check that the client has a turn: URL and credentials.';
 

@@ -30,7 +30,7 @@ const REQUEST_FAULTS: readonly (readonly [statuses: RegExp, advice: string])[] =
   ],
   [
     /^50[01]$/,
-    'The application reported an error. Read its log, and check whether a single request fails too.',
+    'The application or a proxy failed. Read their logs, and check whether a single request fails too.',
   ],
 ];
 

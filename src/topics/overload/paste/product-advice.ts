@@ -84,7 +84,7 @@ export const PRODUCT_ADVICE: Readonly<Record<ProductId, ProductAdvice>> = {
       'retry-on conn-failure',
     ],
     deadline: (maxWait, workers) => [
-      `Queue requests in HAProxy, and let it reject those that have waited too long. That needs a maxconn on each server, adding up to your ${workers} workers.`,
+      `Let HAProxy queue requests and reject those that wait too long. Give each server a maxconn, adding up to your ${workers} workers over all HAProxy instances.`,
       `timeout queue ${maxWait}ms`,
     ],
   },

@@ -43,7 +43,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     cause:
       'The write exceeded the limit of the process or the file system, so the file is incomplete.',
     remedy:
-      'Check ulimit -f and the file system’s maximum file size. Do not rename the incomplete file over the old one.',
+      'Check the file size limits in /proc/PID/limits and of the file system. Do not rename the incomplete file over the old one.',
     source: 'Linux, write(2)',
   },
   {

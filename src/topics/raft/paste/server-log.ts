@@ -164,7 +164,7 @@ const checkClocks: LogCheck = (events) => {
         ...{ id: 'clock', tone: 'watch', verdict: 'A clock is wrong.' },
         lines: linesOfEvents(events, 'clock'),
         message: `The clock of ${names} is ${difference ? formatSeconds(difference) : 'more than a second'} off. Raft tolerates that, but leases and certificates may not.`,
-        help: 'Set up time synchronization on all hosts, with chrony or NTP.',
+        help: 'Check each host with chronyc tracking. A clock jump can expire leases in older releases.',
       },
     ],
     facts: difference ? { clockDifference: difference } : {},

@@ -1,5 +1,6 @@
 import { getQuery } from '../../engine/format-sql.ts';
 import type { Query } from '../../engine/statements.ts';
+import { findSystem } from '../../engine/systems/levels.ts';
 import { listEqualities, walkExpression } from '../../engine/walk.ts';
 import { listMixedRanges } from './column-values.ts';
 import { type CompiledSql, parsePair, type SqlInput } from './compile.ts';
@@ -8,6 +9,7 @@ import { toReference } from './foreign-keys.ts';
 import { isRowId } from './inserted-keys.ts';
 import { hasSeveralSessions } from './other-texts.ts';
 import { isColumnName, listQueries } from './tables.ts';
+import { findRejectedStructure } from './typed/refusals.ts';
 import { listCombinations, MAX_COMBINATIONS } from './variants.ts';
 
 /** Statements that are accepted, although a part of their effect is not simulated. */
@@ -121,7 +123,12 @@ export function listGaps(input: SqlInput, compiled: CompiledSql): readonly strin
   const withSubqueries = compiled.lines
     .flat()
     .flatMap(({ statements }) => statements.flatMap((each) => getQuery(each) ?? []));
+  const system = findSystem(input.system)!;
   const gaps = [
+    ...input.sources.flat().flatMap(({ line, sql }) => {
+      const rejected = findRejectedStructure(sql, system);
+      return rejected ? `${system.title} rejects ${rejected}, as in line ${line}.` : [];
+    }),
     ...input.sources
       .flat()
       .flatMap(({ line, sql }) =>

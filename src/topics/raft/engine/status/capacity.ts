@@ -13,7 +13,7 @@ const isAbout = (size: number, quota: number) => size > 0.97 * quota && size < 1
 export const findUsualQuota = (size: number): number | null =>
   USUAL_QUOTAS.find((quota) => isAbout(size, quota)) ?? null;
 
-const DEFRAG = 'Defragmenting releases free space, but blocks the member while it runs.';
+const DEFRAG = 'Defragmenting frees space, but blocks the member, so do one at a time.';
 
 export const FREE_SPACE_HELP = `Compacting discards the history below a revision. ${DEFRAG} Follow etcd’s guide to maintenance, which ends with disarming any alarm.`;
 

@@ -52,7 +52,9 @@ export function addConstraint({ config, lines }: RewriteInput): Rewrite | null {
         lines,
         tables,
         violationsQuery: `select ${columns}, count(*) from ${insert.table} group by ${columns} having count(*) > 1`,
-        setupSql: `alter table ${insert.table} add unique (${columns})`,
+        setupSql: /^(?:sqlite|duckdb)/.test(config.system)
+          ? `create unique index ${insert.table}_key on ${insert.table} (${columns})`
+          : `alter table ${insert.table} add unique (${columns})`,
       };
     }
   }

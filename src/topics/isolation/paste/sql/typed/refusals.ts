@@ -70,6 +70,12 @@ function describeRefusal(
   return found.advice ? `${sentence} ${found.advice}` : sentence;
 }
 
+/** Names what a database rejects in the structure of a statement; `undefined` if nothing. */
+export const findRejectedStructure = (sql: string, { id }: SystemInfo): string | undefined =>
+  unlessUnparsed(() => listStructureDifferences(parseSql(sql).statement)).find(({ rejectedBy }) =>
+    rejectedBy?.includes(id),
+  )?.name;
+
 /** Lists by database the lines of compiled SQL that it rejects, or that the engine cannot follow. */
 export function listRefusals(own: CustomCase): Readonly<Record<string, readonly Refusal[]>> {
   const sessions = own.txns.map((_, txn) => listDifferences(own, txn));
