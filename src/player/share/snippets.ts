@@ -95,7 +95,8 @@ export const ELEMENT_SCRIPT = 'lockstep-figure.js';
  */
 export function formatPageElement(file: string, { parameters, title }: ElementState): string {
   const attributes = formatAttributes({ src: `/${file}`, frame: parameters.get('f')!, title });
-  return `<script type="module" async src="/${ELEMENT_SCRIPT}"></script>\n<lockstep-figure${attributes} isolated></lockstep-figure>`;
+  const script = formatAttributes({ src: `/${ELEMENT_SCRIPT}` });
+  return `<script type="module" async${script}></script>\n<lockstep-figure${attributes} isolated></lockstep-figure>`;
 }
 
 /**

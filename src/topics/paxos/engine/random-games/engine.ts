@@ -98,7 +98,7 @@ function getCaption(state: RandomGamesState): string {
     return `After move ${moveCount}, ${length || 'none'} of the ${GAME_COUNT} games ${length === 1 ? 'has' : 'have'} two chosen values.`;
   return length > 0
     ? `${condition}, ${length} of ${GAME_COUNT} games choose two values.`
-    : `${condition}, all ${GAME_COUNT} games pass.`;
+    : `${condition}, all ${GAME_COUNT} games ${config.flaw ? 'still ' : ''}pass.`;
 }
 
 export const randomGamesEngine = createEngineTables<

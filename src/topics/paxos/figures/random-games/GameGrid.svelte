@@ -13,9 +13,11 @@ import { drawGrid, drawTile, findGameAt, GRIDS, type Grid } from './grid.ts';
 /** Every game as a small board, with a piece for each accepted value. */
 interface Props {
   remark: string | undefined;
+  /** Whether the rules are known to be unsafe, even if every game passes. */
+  isRefuted: boolean;
   onopen: ((game: number) => void) | undefined;
 }
-const { remark, onopen }: Props = $props();
+const { remark, isRefuted, onopen }: Props = $props();
 const stage = getStage<typeof randomGamesEngine>();
 const { config, moveCount } = $derived(stage.frame.state);
 const games = $derived(getGames(config.flaw));
@@ -46,7 +48,11 @@ describePicture(() => ({
 <FittedStage
   sizes={{ wide: GRIDS.wide.size, narrow: GRIDS.narrow.size }}
   {remark}
-  captionTone={failures.length > 0 ? 'bad' : isOver(stage.frame.state) ? 'good' : undefined}
+  captionTone={isRefuted || failures.length > 0
+    ? 'bad'
+    : isOver(stage.frame.state)
+      ? 'good'
+      : undefined}
   {legend}
 >
   {#snippet drawing(layout)}

@@ -2,6 +2,7 @@ import { formatInteger } from '#core/format.ts';
 import { runInSlices } from '#core/slices.ts';
 import { isMotionOff } from '#player/motion/preference.ts';
 import type { StageContext } from '#player/stage.ts';
+import type { GameAction } from '../../engine/game/types.ts';
 import {
   isOver,
   type RandomGamesConfig,
@@ -12,12 +13,20 @@ import { FLAWS, type Flaw, GAME_COUNT, getGamesSliced } from '../../engine/rando
 /** Time in which the games are played after a change of rule. */
 const PLAY_MS = 1100;
 
+/** Only the flaw that random games miss is checked, and it shows in the last proposal. */
+function describeCounterexample(moves: readonly GameAction[]): string {
+  const mistake = moves.findLastIndex(({ type }) => type === 'propose') + 1;
+  return `The checker finds the bug: in move ${mistake}, a proposer ignores the highest report.`;
+}
+
 /** What the reader can do with the random games. Each choice is a configuration of the same branch. */
 export class RandomGameControls {
   readonly #stage: StageContext<typeof randomGamesEngine>;
   isChecking = $state(false);
   /** Result of the model checker, and the frame at which it stands in place of the caption. */
   #verdict = $state.raw<{ readonly text: string; readonly frame: unknown }>();
+  /** Flaw for which the model checker has found a counterexample. */
+  #refuted = $state<Flaw>();
 
   constructor(stage: StageContext<typeof randomGamesEngine>) {
     this.#stage = stage;
@@ -27,7 +36,14 @@ export class RandomGameControls {
     return this.#stage.frame.state.config;
   }
 
+  /** Whether the finished games are shown, although the model checker has refuted their rules. */
+  get isRefuted(): boolean {
+    const { state } = this.#stage.frame;
+    return this.#refuted === this.config.flaw && !state.board && isOver(state);
+  }
+
   get remark(): string | undefined {
+    if (this.isRefuted) return `All ${GAME_COUNT} games pass, but the model checker found a bug.`;
     return this.#verdict?.frame === this.#stage.frame ? this.#verdict.text : undefined;
   }
 
@@ -58,10 +74,10 @@ export class RandomGameControls {
       const { stateCount, counterexample } = await checkAllStates(config.flaw);
       if (this.config !== config) return;
       this.open(counterexample);
-      const states = `${formatInteger(stateCount)} states`;
+      if (counterexample) this.#refuted = config.flaw;
       const text = counterexample
-        ? `After ${states}, the model checker finds these ${counterexample.length} moves, which choose two values.`
-        : `The model checker visits all ${states}. None has two chosen values.`;
+        ? describeCounterexample(counterexample)
+        : `The model checker visits all ${formatInteger(stateCount)} states. None has two chosen values.`;
       this.#verdict = { text, frame: this.#stage.frame };
     } finally {
       this.isChecking = false;
