@@ -173,7 +173,7 @@ lecture:
       slides:
         - at: random-networks/outcome
           title: With random delays, luck soon ends the tie.
-          notes: Each column is a booking, and each row a round. The first column repeats our solution. In the others, each round’s votes leave together, and take 10 to 20 ms at random. Open the figure’s controls with W, and ask the class how far you have to drag the diagonals until no seat is sold.
+          notes: Each column is a booking, and each row a round. The first column is the game’s endless run. In the others, each round’s votes leave together, and take 10 to 20 ms at random. Open the figure’s controls with W, and ask the class how far you have to drag the diagonals until no seat is sold.
         - at: slow-diagonals/outcome
           from: outcome
           title: Slower diagonals make that luck rare.
@@ -184,7 +184,7 @@ lecture:
           notes: Every network now follows our solution, without an adversary. This relies on the assumption that each round’s votes leave together.
         - title: Is this protocol just naive?
           points:
-            - A **timeout** would cure these fixed delays, because the processes would count the same four votes.
+            - A **timeout** would cure these delays, because all would see four votes, and break the tie alike.
             - But a vote can be delayed beyond any timeout.
             - The theorem finds an endless run for **every** deterministic protocol that neither blocks nor disagrees.
           notes: Ask the class for a repair first. A timeout works here only because these delays have a known limit. The theorem’s network has none, and may answer each protocol with another schedule.

@@ -173,6 +173,9 @@ describeFurtherOutcomes(() => {
       await expect(networks.caption).toContainText('1,152');
       await networks.press('Back');
       await networks.expectFrame(1151);
+      // The bar starts at 9.5 ms, and a press on its left arrow moves it by 2 ms.
+      await page.mouse.click(x + (10.5 / 22) * width, y + height / 2);
+      await expect(slider).toHaveValue('7.5');
       await expect(networks.root.locator('.branches')).toHaveCount(0);
     });
   });

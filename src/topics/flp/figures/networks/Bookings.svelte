@@ -72,7 +72,7 @@ const traceVotes = (value: Bit): string =>
   height={size[1] - top}
   rx="8"
 />
-<text class="label wrong middle" x={columns[0]!.x} y={top - 9}>Ours</text>
+<text class="label wrong middle" x={columns[0]!.x} y={top - 9}>Game</text>
 <text class="label bold" x={left} y={top - 9}>
   {isNarrow ? 'Random networks' : `${layout.networks.length} random networks`}
 </text>

@@ -21,6 +21,11 @@ let input: HTMLInputElement;
 let grip = $state<number | null>(null);
 /** Start of a touch that has not yet moved sideways, and so may still scroll the page. */
 let touchStart: PointerEvent | null = null;
+/** Whether the bar has moved since it was grabbed. */
+let hasMoved = false;
+
+/** Width of the arrow at each end of the bar, and the distance by which a press on it moves the bar. */
+const ARROW_MS = 2;
 
 function locate({ clientX, currentTarget }: SliderEvent): number {
   const { left, width } = currentTarget.getBoundingClientRect();
@@ -31,6 +36,7 @@ function grab(event: SliderEvent): void {
   if (event.button !== 0) return;
   const offset = locate(event) - diagonalMs;
   grip = offset >= 0 && offset <= JITTER_MS ? offset : JITTER_MS / 2;
+  hasMoved = false;
   touchStart = event.pointerType === 'touch' ? event : null;
   event.currentTarget.setPointerCapture(event.pointerId);
   // Otherwise the press would take the focus away again.
@@ -46,9 +52,21 @@ function drag(event: SliderEvent): void {
 
 function moveBar(event: SliderEvent): void {
   if (grip === null) return;
-  const snapped = Math.round((locate(event) - grip) / DIAGONAL_STEP_MS) * DIAGONAL_STEP_MS;
-  const ms = Math.max(0, Math.min(MAX_DIAGONAL_MS, snapped));
-  if (ms !== diagonalMs) onchange(ms);
+  moveTo(Math.round((locate(event) - grip) / DIAGONAL_STEP_MS) * DIAGONAL_STEP_MS);
+}
+
+function moveTo(wanted: number): void {
+  const ms = Math.max(0, Math.min(MAX_DIAGONAL_MS, wanted));
+  if (ms === diagonalMs) return;
+  hasMoved = true;
+  onchange(ms);
+}
+
+function release(event: SliderEvent): void {
+  moveBar(event);
+  if (grip === null || hasMoved) return;
+  if (grip < ARROW_MS) moveTo(diagonalMs - ARROW_MS);
+  if (grip > JITTER_MS - ARROW_MS) moveTo(diagonalMs + ARROW_MS);
 }
 </script>
 
@@ -58,7 +76,7 @@ function moveBar(event: SliderEvent): void {
   style={placeControl({ wide: getPlace(LAYOUTS.wide), narrow: getPlace(LAYOUTS.narrow) })}
   onpointerdown={grab}
   onpointermove={drag}
-  onpointerup={moveBar}
+  onpointerup={release}
   onlostpointercapture={() => (grip = null)}
 >
   <input

@@ -19,7 +19,7 @@ export function describeNetworks(state: NetworksState): Record<string, string> {
   return {
     'Delay on the sides': describeDelays(0),
     'Delay on the diagonals': describeDelays(config.diagonalMs),
-    'Our order of arrival': unsold,
+    'The game’s order of arrival': unsold,
     [`Seats of ${bookings.length} random networks`]:
       sales.length > 0 ? `${sales.length} sold, ${shares.join(' and ')}` : unsold,
     'Rounds of the sales': [...Map.groupBy(rounds, (each) => each)]
