@@ -231,7 +231,11 @@ test('a figure that is left stops playing', async ({ page }) => {
   await expect(figure).not.toHaveAttribute('data-mode', 'playing');
 });
 
-test('<lockstep-figure> follows its attributes and dispatches events', async ({ page }) => {
+test('<lockstep-figure> follows its attributes and dispatches events', async ({
+  page,
+  pageErrors,
+}) => {
+  pageErrors.allow(/<lockstep-figure>: .*nowhere/);
   await open(page, 2, 1);
   const details = await page.evaluate(async () => {
     const figure = document.querySelector('lockstep-figure') as HTMLElement & {

@@ -71,6 +71,13 @@ test('a Page shows its author’s run on another site, where phrases move it', a
     await expect(framed.locator('.branches [role=tab]')).toHaveCount(2);
     await expect(page.locator('iframe')).toBeInViewport({ ratio: 0.9 });
   });
+
+  await test.step('the element’s parameters survive a redirect that drops the query', async () => {
+    await page.locator('iframe').evaluate((iframe: HTMLIFrameElement) => {
+      iframe.src = iframe.src.replace(/\?[^#]*/, '').replace('f=4', 'f=2');
+    });
+    await expect(framed).toHaveAttribute('data-frame', '2');
+  });
 });
 
 test('the Embed panel leaves the picture in view, and shows each stop by its caption', async ({

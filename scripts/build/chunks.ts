@@ -50,12 +50,15 @@ export const MODULES = {
     'core/challenge.ts',
     'core/command.ts',
     'core/decode-text.ts',
+    'core/edit-distance.ts',
+    'core/engine-tables.ts',
     'core/event-queue.ts',
     'core/gunzip.ts',
     'core/link',
     'core/packed-text.ts',
     'core/run-file.ts',
     'core/search/',
+    'core/size-limit.ts',
     'core/worker-service.ts',
     'player/LocalOnlyNotice.svelte',
     'player/QrCode.svelte',
@@ -102,6 +105,8 @@ export const MODULES = {
   ],
   /** Few figures search. Like `rules`, this module would otherwise end up in one topic's script. */
   explore: ['core/search/explore.ts'],
+  /** The same holds for this one, which the largest engines do not use. */
+  tables: ['core/engine-tables.ts'],
   /** Large engines that their simulator and their article's first figure do not need. */
   laterEngines: [
     'topics/crdt/engine/fast/',
@@ -161,6 +166,7 @@ export const CHUNK_GROUPS: CodeSplittingGroup[] = [
     priority: 1,
   },
   { name: 'explore', test: (id) => isIn(id, 'explore') },
+  { name: 'tables', test: (id) => isIn(id, 'tables') },
   { name: 'machines', test: (id) => isIn(id, 'machines') },
   { name: 'shapes', test: (id) => isIn(id, 'shapes') },
   { name: getTopicChunk, minShareCount: 3 },

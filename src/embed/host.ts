@@ -70,6 +70,8 @@ function addQuery(page: string, query: URLSearchParams): string {
   const url = new URL(page, document.baseURI);
   for (const [name, value] of query)
     if (!url.searchParams.has(name)) url.searchParams.set(name, value);
+  // Some servers drop the query when they redirect to an address without `.html`.
+  url.hash ||= url.search;
   return url.href;
 }
 
@@ -191,11 +193,14 @@ export class LockstepFigure extends HTMLElement {
     }
     this.#theme = this.#getTheme();
     query.set('theme', this.#theme);
+    const src = this.getAttribute('src');
+    const page = src && addQuery(src, query);
+    // An unchanged address with a fragment does not load again, so no message would end the queue.
+    if (page && page === frame.src) return;
     this.#queue = [];
     this.#setTitle(frame);
     const load = ++this.#loadCount;
-    const page = this.getAttribute('src');
-    if (page) frame.src = addQuery(page, query);
+    if (page) frame.src = page;
     else
       this.#locateFigure((address) => {
         if (load === this.#loadCount) frame.src = `${address}?${query}`;
@@ -276,6 +281,7 @@ export class LockstepFigure extends HTMLElement {
       for (const command of queued) this.#send(command);
       this.#syncFallback();
     }
+    if (type === 'error') console.warn(`<lockstep-figure>: ${detail.message}`);
     if (type === 'frame') markPhrases(this, detail.original ? [detail.f, ...detail.labels] : []);
     if (type === 'key') {
       const { key, code, keyCode, shiftKey } = detail;

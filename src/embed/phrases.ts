@@ -17,10 +17,13 @@ export function markPhrases(figure: Element, names: readonly unknown[]): void {
 }
 
 /** If a click was on a phrase of the figure, brings the figure into view and returns the frame. */
-export function followPhrase(figure: Element, event: MouseEvent): string | undefined {
+export function followPhrase(figure: HTMLElement, event: MouseEvent): string | undefined {
   const phrase = listPhrases(figure).find((each) => each.contains(event.target as Node));
   if (!phrase || event.ctrlKey || event.metaKey || event.shiftKey) return undefined;
   event.preventDefault();
+  // The element's own margin clears a sticky header, unless the page's padding does that already.
+  if (Number.parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop))
+    figure.style.scrollMarginTop = '0';
   // The picture is at the top of a figure that is too high for the window.
   figure.scrollIntoView({ block: figure.clientHeight > innerHeight - 80 ? 'start' : 'nearest' });
   return phrase.dataset.frame;

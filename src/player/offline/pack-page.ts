@@ -4,12 +4,13 @@ import { Packer, type ReadFile } from './packer.ts';
 
 /**
  * Lets the file's own query override the saved one. A page in `srcdoc` has no URL, so a slide
- * file passes its query in `data-query`.
+ * file passes its query in `data-query`. `<lockstep-figure>` repeats the query in the fragment.
  */
 const MERGE_QUERY = `<script>{
   const { dataset } = document.documentElement;
   const url = new URL(dataset.address);
-  for (const [name, value] of new URLSearchParams(dataset.query ?? location.search))
+  const search = location.search || (location.hash.startsWith('#?') ? location.hash.slice(1) : '');
+  for (const [name, value] of new URLSearchParams(dataset.query ?? search))
     url.searchParams.set(name, value);
   dataset.address = url;
 }</script>`;
