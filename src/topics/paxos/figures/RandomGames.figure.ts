@@ -4,6 +4,7 @@ import RandomGamesStage from './RandomGamesStage.svelte';
 
 export default {
   title: 'Paxos, played at random',
+  extraHeight: 20,
   stage: RandomGamesStage,
   scenarios: randomGameScenarios,
   hidesPresets: true,
