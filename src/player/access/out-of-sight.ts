@@ -21,7 +21,10 @@ function focusText(): HTMLElement | undefined {
     block.checkVisibility({ visibilityProperty: true }),
   );
   const line = READING_SHARE * innerHeight;
-  const block = blocks.find((each) => each.getBoundingClientRect().bottom > line) ?? blocks.at(-1);
+  // If a figure fills the window from that line on, the text above it is the last that is in view.
+  const reached = blocks.filter((each) => each.getBoundingClientRect().top < innerHeight);
+  const block =
+    reached.find((each) => each.getBoundingClientRect().bottom > line) ?? reached.at(-1);
   if (block && !block.hasAttribute('tabindex')) {
     block.tabIndex = -1;
     block.style.outline = 'none';
