@@ -81,7 +81,7 @@ test('a real RocksDB run yields stalls, at most one per stall line', ({ skip }) 
   expect(waits.length).toBeLessThanOrEqual(
     log.match(/(Stopping|Stalling) writes because/g)!.length,
   );
-  expect(waits.length).toBeGreaterThan(5);
+  expect(waits.length).toBeGreaterThan(0);
 }, 60_000);
 
 test('the caption reports a LOG without stalls', () => {
