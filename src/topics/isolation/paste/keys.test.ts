@@ -110,7 +110,8 @@ describe('the all-clear waits for a confirmation', () => {
 });
 
 describe('SQL that the chosen database rejects', () => {
-  const analyze = (text, system, level) => runToEnd(analyzeSql([text], system, level));
+  const analyze = (text: string, system: string, level: string) =>
+    runToEnd(analyzeSql([text], system, level));
 
   test('gets no all-clear: PostgreSQL locks no rows under an aggregate, as MySQL does', () => {
     const text = inTransaction(
@@ -122,7 +123,7 @@ describe('SQL that the chosen database rejects', () => {
   });
 
   test('is not given as a fix: DuckDB cannot add a constraint to a table', () => {
-    const [{ setupSql }] = analyze(BOOKING, 'duckdb-1.5', 'snapshot').fixes;
+    const { setupSql } = analyze(BOOKING, 'duckdb-1.5', 'snapshot').fixes[0]!;
     expect(setupSql).toMatch(/^create unique index \w+ on bookings \(room, day\)$/i);
   });
 });

@@ -36,7 +36,8 @@ test.each(['scenario', 'seed', 'operations'])('run --csv refuses --%s', async (o
 test('universal compaction merges nothing below its trigger, which no other strategy takes', () => {
   // Each value fills a memtable of 4 MiB, so seven are flushed.
   const csv = Array.from({ length: 8 }, (_, i) => `put,${i},${4 << 20}`).join('\n');
-  const countTables = (trigger) => runCsv(csv, { strategy: 'universal', trigger }).levels[0]!.files;
+  const countTables = (trigger: number) =>
+    runCsv(csv, { strategy: 'universal', trigger }).levels[0]!.files;
   expect(countTables(8)).toBe(7);
   expect(countTables(7)).toBe(1);
   expect(() => countTables(20)).toThrow(/trigger.*2.*19/);

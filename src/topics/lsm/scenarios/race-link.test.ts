@@ -5,7 +5,7 @@ import { findLinkObstacle } from '#core/link-check.ts';
 import { createMainRun } from '#core/timeline.ts';
 import { type Race, selectCaptionLanes } from '../engine/race/engine.ts';
 import { createCustomRaceScenario, raceScenarios } from './race.ts';
-import { DEFAULT_INPUTS } from './race-load.ts';
+import { DEFAULT_INPUTS, type RaceInputs } from './race-load.ts';
 
 const preset = await loadConfig(raceScenarios[0]!);
 /** As the links of the releases have them: a group of stores, and no trigger. */
@@ -19,8 +19,8 @@ const INPUTS = {
   stores: 'today',
 };
 
-function reopen(inputs): Promise<OpenedLink> {
-  const run = createMainRun(createCustomRaceScenario(preset.config, inputs));
+function reopen(inputs: object): Promise<OpenedLink> {
+  const run = createMainRun(createCustomRaceScenario(preset.config, inputs as RaceInputs));
   return openLink(preset, new URLSearchParams({ f: 'end', a: encodeRun(run) }));
 }
 

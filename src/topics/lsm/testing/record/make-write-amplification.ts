@@ -17,8 +17,11 @@ let version = '';
 const results: Record<string, Record<string, number>> = {};
 for (const [name, createConfig] of Object.entries(WORKLOADS)) {
   const { workload, keys, options } = createConfig();
-  const lines = listOperations(workload, keys).map(({ op, key, bytes }) => `${op} ${key} ${bytes}`);
-  const input = lines.toArray().join('\n');
+  const lines = Array.from(
+    listOperations(workload, keys),
+    ({ op, key, bytes }) => `${op} ${key} ${bytes}`,
+  );
+  const input = lines.join('\n');
   results[name] = {};
   for (const [setting, { style, trigger }] of Object.entries(SETTINGS))
     await inTemporaryDirectory(async (folder) => {
