@@ -142,7 +142,7 @@ export default [
   {
     id: 'replica-stopped',
     pattern: REPLICA_ERROR,
-    verdict: 'A replica met an error or a conflict.',
+    verdict: 'A replica met an error or conflict.',
     cause:
       'The error comes from replication, and not from an application. A duplicate or missing row means that the replica’s data differs from its source’s.',
     remedy:
