@@ -72,7 +72,9 @@ async function expectFirstScreen(page: Page): Promise<void> {
     if (viewport === LAPTOP) await expect(figure.button('Step')).toBeInViewport({ ratio: 0.99 });
     await expect(figure.root.locator('.caption')).toBeInViewport({ ratio: 0.99 });
   }
-  const leaving = '.narrative a[href^="/embed/"]:not([data-points], [data-guest], [id])';
+  // The form for a reader's workload is too high for the place beside the text, so it opens as a page.
+  const leaving =
+    '.narrative a[href^="/embed/"]:not([data-points], [data-guest], [id], [href*="/race-yours/"])';
   await expect(page.locator(leaving)).toHaveCount(0);
 }
 
