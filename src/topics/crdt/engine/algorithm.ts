@@ -246,3 +246,15 @@ export function getOrigins(doc: Doc, after: Id | null): Origins {
   const next = doc[after === null ? 0 : getElementIndex(doc, after) + 1];
   return { leftOrigin: after, rightOrigin: next?.id ?? null };
 }
+
+/** Counts the visible elements that begin in the first `length` code units of their text. */
+export function countVisibleIn(doc: Doc, length: number): number {
+  let [count, rest] = [0, length];
+  for (const { deleted, value } of doc) {
+    if (rest <= 0) break;
+    if (deleted) continue;
+    count += 1;
+    rest -= value.length;
+  }
+  return count;
+}

@@ -1,4 +1,4 @@
-import { type Algorithm, getText } from './algorithm.ts';
+import { type Algorithm, countVisibleIn, getText } from './algorithm.ts';
 import { createNetwork, deleteAt, insertAfter, insertAt, type Network, send } from './replica.ts';
 
 /**
@@ -45,6 +45,8 @@ export function splitGraphemes(text: string): readonly string[] {
 /** Replicas that a script can edit, by their indexes. An edit throws if `at` is out of range. */
 export interface ScriptTarget {
   getText(r: number): string;
+  /** Counts the elements that begin in the first `length` code units of the text. */
+  countIn(r: number, length: number): number;
   insert(r: number, at: number, grapheme: string): void;
   delete(r: number, at: number): void;
   send(from: number, to: number): void;
@@ -66,6 +68,7 @@ export function runScript(algorithm: Algorithm, script: Script): Network {
   let network = createNetwork(algorithm, script.replicas.length);
   playScript(script, {
     getText: (r) => getText(network.replicas[r]!.doc),
+    countIn: (r, length) => countVisibleIn(network.replicas[r]!.doc, length),
     insert(r, at, grapheme) {
       network = insertAt(network, r, at, grapheme);
     },
@@ -92,7 +95,7 @@ function applyStep(target: ScriptTarget, names: readonly string[], step: ScriptS
     return;
   }
   const r = getReplicaIndex(step.replica);
-  const at = typeof step.at === 'number' ? step.at : findEnd(target.getText(r), step.at.after);
+  const at = typeof step.at === 'number' ? step.at : findEnd(target, r, step.at.after);
   if ('insert' in step) {
     for (const [i, value] of splitGraphemes(step.insert).entries()) target.insert(r, at + i, value);
   } else if ('type' in step) {
@@ -115,11 +118,12 @@ export function typeForward(network: Network, r: number, at: number, text: strin
   return after;
 }
 
-/** Returns the index after the only occurrence of `part`, in graphemes. */
-function findEnd(text: string, part: string): number {
+/** Returns the visible index after the only occurrence of `part` in the text of replica `r`. */
+function findEnd(target: ScriptTarget, r: number, part: string): number {
+  const text = target.getText(r);
   const start = text.indexOf(part);
   if (start < 0 || text.indexOf(part, start + 1) >= 0) {
     throw new Error(`“${part}” must occur exactly once, and the text is “${text}”.`);
   }
-  return splitGraphemes(text.slice(0, start + part.length)).length;
+  return target.countIn(r, start + part.length);
 }

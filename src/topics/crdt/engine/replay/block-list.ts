@@ -1,4 +1,11 @@
-import { type ElementList, type Id, type ListElement, type Side, toKey } from '../algorithm.ts';
+import {
+  countVisibleIn,
+  type ElementList,
+  type Id,
+  type ListElement,
+  type Side,
+  toKey,
+} from '../algorithm.ts';
 
 /** Number of elements above which a block is split. */
 const MAX_BLOCK_SIZE = 512;
@@ -34,6 +41,14 @@ interface Block {
   visibleCount: number;
   /** Index in the list of blocks. */
   index: number;
+  /** The visible text, until the block changes. */
+  text: string | null;
+}
+
+function getBlockText(block: Block): string {
+  // A string made with `+=` is a rope, which each later `join` would walk again.
+  block.text ??= block.items.map(({ deleted, value }) => (deleted ? '' : value)).join('');
+  return block.text;
 }
 
 /**
@@ -41,7 +56,7 @@ interface Block {
  * which the last one ended.
  */
 export class BlockList implements ElementList {
-  readonly #blocks: Block[] = [{ items: [], visibleCount: 0, index: 0 }];
+  readonly #blocks: Block[] = [{ items: [], visibleCount: 0, index: 0, text: null }];
   readonly #byId: (MutableElement | undefined)[][] = [];
   length = 0;
   visibleCount = 0;
@@ -83,6 +98,7 @@ export class BlockList implements ElementList {
     const block = this.#cursor;
     block.items.splice(index - this.#totalBefore, 0, item);
     block.visibleCount += 1;
+    block.text = null;
     item.block = block;
     this.length += 1;
     this.visibleCount += 1;
@@ -96,8 +112,25 @@ export class BlockList implements ElementList {
     if (item.deleted) return;
     item.deleted = true;
     item.block!.visibleCount -= 1;
+    item.block!.text = null;
     this.visibleCount -= 1;
     if (item.block!.index < this.#cursor.index) this.#visibleBefore -= 1;
+  }
+
+  getText(): string {
+    return this.#blocks.map(getBlockText).join('');
+  }
+
+  /** Counts the visible elements that begin in the first `length` code units of the text. */
+  countIn(length: number): number {
+    let [count, rest] = [0, length];
+    for (const block of this.#blocks) {
+      const size = getBlockText(block).length;
+      if (rest < size) return count + countVisibleIn(block.items, rest);
+      count += block.visibleCount;
+      rest -= size;
+    }
+    return count;
   }
 
   toArray(): readonly MutableElement[] {
@@ -120,7 +153,7 @@ export class BlockList implements ElementList {
 
   #split(block: Block): void {
     const items = block.items.splice(MAX_BLOCK_SIZE / 2);
-    const behind: Block = { items, visibleCount: 0, index: 0 };
+    const behind: Block = { items, visibleCount: 0, index: 0, text: null };
     for (const item of items) {
       item.block = behind;
       if (!item.deleted) behind.visibleCount += 1;

@@ -76,6 +76,22 @@ test.each(ALGORITHMS)('the report of $id follows the definitions', (algorithm) =
   expect(counts.size === 1).toBe(algorithm.id === 'fugue-max');
 });
 
+test('a position “after” counts separately typed characters, although they form one grapheme', () => {
+  const accent = '\u0301';
+  const script: Script = {
+    replicas: ['A'],
+    steps: [
+      { replica: 'A', at: 0, insert: `${'🧵'.repeat(600)}cafe!` },
+      { replica: 'A', at: { after: 'cafe' }, insert: accent },
+      { replica: 'A', at: 0, delete: 1 },
+      { replica: 'A', at: { after: '!' }, insert: '?' },
+    ],
+  };
+  const expected = `${'🧵'.repeat(599)}cafe${accent}!?`;
+  expect(mergeScript('fugue', script).texts.A).toBe(expected);
+  expect(getTexts(runScript(ALGORITHMS[0]!, script))).toEqual([expected]);
+});
+
 test.each(ALGORITHM_IDS)('%s merges long concurrent texts without scanning them', (algorithm) => {
   const type = 'x'.repeat(10_000);
   const steps: ScriptStep[] = [

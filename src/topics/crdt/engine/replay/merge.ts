@@ -62,6 +62,7 @@ export function mergeScript(algorithm: AlgorithmId, script: Script): MergeReport
   const editors = script.replicas.map((_, r, { length }) => new Editor(algorithm, r, length));
   playScript(script, {
     getText: (r) => editors[r]!.text.text(),
+    countIn: (r, length) => editors[r]!.text.countIn(length),
     insert(r, at, grapheme) {
       const { text } = editors[r]!;
       assertIndex('inserted', at, text.length);

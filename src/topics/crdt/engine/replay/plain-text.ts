@@ -154,9 +154,12 @@ export class PlainText {
   }
 
   text(): string {
-    const values: string[] = [];
-    for (const { deleted, value } of this.#list.toArray()) if (!deleted) values.push(value);
-    return values.join('');
+    return this.#list.getText();
+  }
+
+  /** Converts a length of the text, in code units, into a visible index. */
+  countIn(length: number): number {
+    return this.#list.countIn(length);
   }
 
   /** Every element in list order, as the plain engine of the same name has it. */

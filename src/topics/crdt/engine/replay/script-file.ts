@@ -5,7 +5,7 @@ import type { Script, ScriptStep } from '../script.ts';
 
 const MAX_REPLICAS = 16;
 const MAX_STEPS = 10_000;
-/** Limit on inserted plus deleted characters. Each position `after` searches the whole text. */
+/** Limit on inserted plus deleted characters. */
 const MAX_CHARACTERS = 2_000;
 
 /** Error for an invalid script. The message numbers steps from 1. */
