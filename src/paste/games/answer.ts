@@ -146,7 +146,7 @@ export const createGameGrammar = (notation: Notation): Grammar => ({
   *read({ lines }) {
     const game = tryPlay(notation, lines);
     if (!(game instanceof NotationError)) return yield* createGameAnswer(notation, lines, game);
-    const errors = [...listErrors(notation, lines, game)];
+    const errors = yield* listErrors(notation, lines, game);
     return {
       summary: null,
       advice: [

@@ -39,7 +39,7 @@ export function playText<Result extends Game, Move>(
   const { lines } = cleanText(text);
   const game = tryPlay(notation, lines);
   if (game instanceof NotationError) {
-    const errors = listErrors(notation, lines, game);
+    const errors = runToEnd(listErrors(notation, lines, game));
     throw new BadInput(errors.map((error) => formatError(error, ' ')).join('\n'));
   }
   const { summary, advice } = runToEnd(createGameAnswer(notation, lines, game));

@@ -1,3 +1,4 @@
+import type { SlicedTask } from '#core/slices.ts';
 import type { Line } from '../text.ts';
 import { type Game, isMoveLine, type Notation } from './game.ts';
 import { findIntendedVerb, isAbsentStep, isNegated } from './meaning.ts';
@@ -58,14 +59,15 @@ function advise(notation: Notation, lines: readonly Line[], error: NotationError
  * Lists the first errors of a text in line order, by reading it again without each faulty line.
  * An error that the absence of an earlier line could have caused is left out.
  */
-export function listErrors(
+export function* listErrors(
   notation: Notation,
   lines: readonly Line[],
   first: NotationError,
-): readonly LineError[] {
+): SlicedTask<number, LineError[]> {
   const found = [first];
   const isFaulty = ({ number }: Line): boolean => found.some(({ line }) => line === number);
   while (found.length < MAX_READINGS) {
+    yield found.length / MAX_READINGS;
     const rest = lines.filter((line) => !isFaulty(line));
     const error = rest.some(isMoveLine) && tryPlay(notation, rest);
     if (!(error instanceof NotationError)) break;

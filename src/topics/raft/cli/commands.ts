@@ -11,6 +11,7 @@ import {
 import { runToEnd } from '#core/slices.ts';
 import { createPlayCommand } from '#paste/games/command.ts';
 import { Unreadable } from '#paste/reading.ts';
+import { boardEngine } from '../engine/board/board-engine.ts';
 import type { ReplayResult } from '../engine/etcd/run-steps.ts';
 import { InvalidRecording } from '../engine/etcd/script.ts';
 import { formatServer } from '../engine/format.ts';
@@ -165,7 +166,11 @@ function runReplay(bytes: Uint8Array, broken: BrokenRule | null): ReplayResult {
 }
 
 const playCommand = createPlayCommand(notation, (game) =>
-  game.report().moves.map(({ line, move, caption }) => ({ line, move, says: caption })),
+  game.report().moves.map(({ line, move, state, events }) => ({
+    line,
+    move,
+    says: boardEngine.caption(state, events),
+  })),
 );
 
 export const commands: readonly CliCommand[] = [exploreCommand, replayCommand, playCommand];

@@ -83,7 +83,7 @@ function raftSide(frames: readonly RaftVsPaxosFrame[]): SideView {
   const { raft, crashed } = frame.state;
   const { servers } = raft;
   const truncated = servers.map((_, server) => listLastTruncated(frames, server));
-  const committed = listCommittedEntries(raft).map(({ entry }) => entry);
+  const committed = listCommittedEntries(raft);
   const newest = Math.max(...servers.map(({ role, term }) => (role === 'leader' ? term : 0)));
   const placeEntry = (server: number, entry: EntryView, state: 'held' | 'lost'): PlacedEntry => ({
     name: `raft ${entry.id} ${server}`,

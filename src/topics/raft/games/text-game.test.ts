@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { readAnyText } from '#catalog/grammars.ts';
 import { openLink } from '#core/link.ts';
 import { runToEnd } from '#core/slices.ts';
+import { getCpuTimeMs } from '#core/testing/cpu-time.ts';
 import { getBranch } from '#core/timeline.ts';
 import { createGameLink } from '#paste/games/command.ts';
 import { cleanText } from '#paste/text.ts';
@@ -169,4 +170,12 @@ test.each([
 ])('%j gives the log %j', async (text, commands) => {
   const { views } = await draw(`A times out\nB votes for A\nA leads\n${text}`);
   expect(listCommands(views.at(-1)!.servers[0]!.log)).toEqual(commands);
+});
+
+test('a run of nearly 500 lines is checked without comparing every entry with every other', () => {
+  const round = 'A writes\nA copies to all\nA commits\n';
+  const text = `board 9 members\nA times out\nB, C, D, E vote for A\nA leads\n${round.repeat(160)}`;
+  const startMs = getCpuTimeMs();
+  expect(read(text).facts).toMatchObject({ committed: 160, violation: null });
+  expect(getCpuTimeMs() - startMs).toBeLessThan(5_000);
 });

@@ -11,7 +11,13 @@ import { boardEngine } from '../engine/board/board-engine.ts';
 import { createRaftConfig } from '../engine/builders.ts';
 import { formatIndexRange, formatServer, parseServer } from '../engine/format.ts';
 import { INVARIANTS } from '../engine/invariants.ts';
-import { BROKEN_RULES, type RaftAction, type RaftConfig, type RaftState } from '../engine/types.ts';
+import {
+  BROKEN_RULES,
+  type RaftAction,
+  type RaftConfig,
+  type RaftEvent,
+  type RaftState,
+} from '../engine/types.ts';
 import { anyGame } from '../scenarios/typed.ts';
 import { findRefusal, isNoOp, toActions } from './notation/actions.ts';
 import { type Move, parseMove, VERBS } from './notation/moves.ts';
@@ -19,9 +25,9 @@ import { type Move, parseMove, VERBS } from './notation/moves.ts';
 interface PlayedMove {
   readonly line: number;
   readonly move: string;
-  readonly caption: string;
   readonly action: RaftAction;
   readonly state: RaftState;
+  readonly events: readonly RaftEvent[];
 }
 
 interface RaftGame extends Game {
@@ -100,7 +106,7 @@ function playMoves(
         }
         const step = boardEngine.step(state, action);
         state = step.state;
-        moves.push({ ...label, caption: boardEngine.caption(state, step.events), action, state });
+        moves.push({ ...label, action, ...step });
       }
     }
   }
@@ -124,26 +130,23 @@ function judge(moves: readonly PlayedMove[], committed: number): Game['outcome']
 }
 
 /** Replaces the board's letters with the names in the text. A write keeps its name. */
-function translateRun(
+const translate = (sentence: string, members: readonly string[]): string =>
+  sentence.replaceAll(
+    /(?<!committed entry \S*)\b[A-I]\b(?! client)/g,
+    (letter) => members[parseServer(letter)] ?? letter,
+  );
+
+const translateRun = (
   { moves, refused }: Pick<RaftGame, 'moves' | 'refused'>,
-  outcome: Game['outcome'],
   members: readonly string[],
-): Pick<RaftGame, 'moves' | 'refused' | 'outcome'> {
-  const translate = (sentence: string): string =>
-    sentence.replaceAll(
-      /(?<!committed entry \S*)\b[A-I]\b(?! client)/g,
-      (letter) => members[parseServer(letter)] ?? letter,
-    );
-  return {
-    moves: moves.map((each) => ({ ...each, move: translate(each.move) })),
-    refused: refused && {
-      ...refused,
-      title: translate(refused.title),
-      reasons: refused.reasons.map(translate),
-    },
-    outcome: { ...outcome, summary: translate(outcome.summary) },
-  };
-}
+): Pick<RaftGame, 'moves' | 'refused'> => ({
+  moves: moves.map((each) => ({ ...each, move: translate(each.move, members) })),
+  refused: refused && {
+    ...refused,
+    title: translate(refused.title, members),
+    reasons: refused.reasons.map((reason) => translate(reason, members)),
+  },
+});
 
 function play(lines: readonly Line[]): RaftGame {
   const setup = parseSetup(lines, BROKEN_RULES);
@@ -171,17 +174,25 @@ function play(lines: readonly Line[]): RaftGame {
   const committed = Math.max(0, ...servers.map(({ commit }) => commit));
   const drawn = { ...config, places: Math.max(2, ...servers.map(({ log }) => log.length)) };
   const fitsFigure = v.is(anyGame.configSchema!, drawn) && run.moves.length < anyGame.maxFrames;
-  const outcome = judge(run.moves, committed);
+  // The search for a remedy plays many variants of a text, and needs no verdict on them.
+  let outcome: Game['outcome'] | undefined;
+  const getOutcome = (): Game['outcome'] => (outcome ??= judge(run.moves, committed));
   const names = createAliases(members.map((name, i) => [name, formatServer(i)]));
   const legend = Object.entries(names).map(([own, board]) => `${own} is ${board}`);
   return {
-    ...translateRun(run, outcome, members),
+    ...translateRun(run, members),
+    get outcome() {
+      return { ...getOutcome(), summary: translate(getOutcome().summary, members) };
+    },
     repairs: run.repairs,
     setup,
     members,
     notes: legend.length > 0 ? [`In the figure, ${legend.join(', ')}.`] : [],
     report: () => ({ ...run, members, names }),
-    facts: { committed, violation: outcome.violationLine === null ? null : outcome.summary },
+    get facts() {
+      const { violationLine, summary } = getOutcome();
+      return { committed, violation: violationLine === null ? null : summary };
+    },
     scenario: fitsFigure ? withCustomConfig(anyGame, drawn) : null,
     deviations: run.moves.map(({ action }, at) => ({ at, action })),
   };

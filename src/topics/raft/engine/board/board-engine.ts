@@ -1,9 +1,15 @@
-import { getLastEntry, getLatestConfig, getTermRecord, hasQuorum } from '../derived.ts';
+import {
+  getLastEntry,
+  getLatestConfig,
+  getTermRecord,
+  hasQuorum,
+  isSameRequest,
+} from '../derived.ts';
 import { raftEngine } from '../engine.ts';
 import { formatServer, formatServers, formatTally, joinNames } from '../format.ts';
 import { INVARIANTS } from '../invariants.ts';
-import type { BrokenRule, Entry, RaftEvent, RaftState } from '../types.ts';
-import { type EntryView, getEntryView, listCommittedEntries } from './entries.ts';
+import type { BrokenRule, Entry, RaftEvent, RaftState, Server } from '../types.ts';
+import { type EntryView, getEntryView } from './entries.ts';
 
 type EventOfKind<Kind extends RaftEvent['kind']> = Extract<RaftEvent, { readonly kind: Kind }>;
 
@@ -24,30 +30,40 @@ function describeMissingRule(broken: BrokenRule | null): string {
 
 /** Invariant: every committed entry stays on a majority and in the log of every later leader. */
 function checkDurability(state: RaftState): string | null {
-  const { servers, config } = state;
+  const { config } = state;
   if (config.members && INVARIANTS['two-truths'](state)) {
     return `Two leaders have committed different entries at one index.${describeMissingRule(config.broken)}`;
   }
-  for (const { entry, term } of listCommittedEntries(state)) {
-    const holds = servers.map(({ log }) =>
-      log.some((_, i) => getEntryView(log, i + 1, servers.length).id === entry.id),
-    );
-    const holders = [...holds.keys()].filter((server) => holds[server]);
-    const name = entry.text || 'no-op';
-    if (holders.length === 0) {
-      return `The committed entry ${name} is lost on every server.${describeMissingRule(config.broken)}`;
-    }
-    const leader = servers.findIndex(
-      (server, s) => server.role === 'leader' && server.term > term && !holds[s],
-    );
-    if (leader >= 0)
-      return `${formatServer(leader)} is leader without the committed entry ${name}.`;
-    if (holders.length * 2 <= servers.length && !config.members) {
-      const have = holders.length > 1 ? 'have' : 'has';
-      return `Only ${formatServers(holders)} still ${have} the committed entry ${name}.`;
-    }
-  }
+  for (const [t, row] of state.termRecords.entries())
+    for (const { leaderLog, leaderCommit } of row)
+      for (let index = 1; index <= Math.min(leaderCommit, leaderLog?.length ?? 0); index += 1) {
+        const danger = checkCommittedEntry(state, leaderLog!, index, t + 1);
+        if (danger) return danger;
+      }
   return null;
+}
+
+/** Checks the entry that the leader of `term` has committed at `index` of its log. */
+function checkCommittedEntry(
+  { servers, config }: RaftState,
+  leaderLog: readonly Entry[],
+  index: number,
+  term: number,
+): string | null {
+  const holds = ({ log }: Server): boolean => isSameRequest(log[index - 1], leaderLog[index - 1]);
+  if (servers.every(holds)) return null;
+  const holders = servers.flatMap((server, s) => (holds(server) ? s : []));
+  const getName = (): string => getEntryView(leaderLog, index, servers.length).text || 'no-op';
+  if (holders.length === 0)
+    return `The committed entry ${getName()} is lost on every server.${describeMissingRule(config.broken)}`;
+  const leader = servers.findIndex(
+    (server) => server.role === 'leader' && server.term > term && !holds(server),
+  );
+  if (leader >= 0)
+    return `${formatServer(leader)} is leader without the committed entry ${getName()}.`;
+  if (holders.length * 2 > servers.length || config.members) return null;
+  const have = holders.length > 1 ? 'have' : 'has';
+  return `Only ${formatServers(holders)} still ${have} the committed entry ${getName()}.`;
 }
 
 function caption(state: RaftState, [event]: readonly RaftEvent[]): string {
@@ -139,7 +155,7 @@ function describeAppend(state: RaftState, event: EventOfKind<'append'>): string 
   const current = toViews(log);
   const names = (entries: readonly EntryView[]) => joinNames(entries.map(({ name }) => name));
   const dropped = toViews([...log.slice(0, kept), ...cut]).filter(
-    ({ id }) => !current.some((each) => each.id === id),
+    ({ id }, i) => current[i]?.id !== id,
   );
   if (kept < upTo) {
     const truncates = dropped.length > 0 ? ` truncates ${names(dropped)} from its log, and` : '';

@@ -44,7 +44,9 @@ export function getEntryView(log: readonly Entry[], index: number, servers: numb
   if (before && (before.written ?? before.term) !== written) {
     return { id, tone: 'empty', text: '', term, name: `the no-op of term ${term}` };
   }
-  const own = log.slice(0, index - 1).filter((entry) => entry.writer === writer).length;
+  let own = 0;
+  for (let i = 0; i < index - 1 && own < LETTERS[tone].length; i += 1)
+    if (log[i]!.writer === writer) own += 1;
   const text = LETTERS[tone][own] ?? '?';
   return { id, tone, text, term, name: `write ${text}` };
 }
@@ -60,16 +62,12 @@ export function formatCommand(text: string): string {
   return `${letters.slice(0, 3).join('')}…${letters.slice(-2).join('')}`;
 }
 
-/** Lists the entries that leaders have committed, each with the term of the commit. */
-export function listCommittedEntries({
-  termRecords,
-  servers,
-}: RaftState): readonly { readonly entry: EntryView; readonly term: number }[] {
-  return termRecords.flatMap((row, t) =>
-    row.flatMap(({ leaderLog, leaderCommit }) =>
+/** Lists the entries that leaders have committed. */
+export const listCommittedEntries = ({ termRecords, servers }: RaftState): readonly EntryView[] =>
+  termRecords
+    .flat()
+    .flatMap(({ leaderLog, leaderCommit }) =>
       (leaderLog ?? [])
         .slice(0, leaderCommit)
-        .map((_, i) => ({ entry: getEntryView(leaderLog!, i + 1, servers.length), term: t + 1 })),
-    ),
-  );
-}
+        .map((_, i) => getEntryView(leaderLog!, i + 1, servers.length)),
+    );
