@@ -1,4 +1,5 @@
 <script lang="ts">
+import { runInSlices } from '#core/slices.ts';
 import Button from '#drawing/controls/Button.svelte';
 import Menu from '#drawing/controls/Menu.svelte';
 import Toggle from '#drawing/controls/Toggle.svelte';
@@ -8,10 +9,10 @@ import { getStage } from '#player/stage-context.ts';
 import { getLevelTitle } from '../engine/display/level-names.ts';
 import type { Exploration } from '../engine/exploration/setup.ts';
 import type { simulatorEngine } from '../engine/simulator/engine.ts';
-import { analyzeSetup, type Setup, toTypedConfig } from '../engine/simulator/setup.ts';
+import { analyzeLevels, analyzeSetup, type Setup, toTypedConfig } from '../engine/simulator/setup.ts';
 import { findSystem } from '../engine/systems/levels.ts';
 import { addRefusals } from '../scenarios/settings.ts';
-import { changeSettings, replayOrder } from './commands.ts';
+import { changeSettings, patchSetup, replayOrder } from './commands.ts';
 import DatabaseMenu from './panel/DatabaseMenu.svelte';
 import FixMenu from './panel/FixMenu.svelte';
 import RunSummary from './panel/RunSummary.svelte';
@@ -38,9 +39,28 @@ function closeEditor(): void {
   draft.setAside();
 }
 
-const change = (patch: Partial<Setup>) => controller && changeSettings(controller, setup, patch);
+/** Changes that the controls show already, while their interleavings are being counted. */
+let pending = $state.raw<Partial<Setup> | null>(null);
+const chosen = $derived({ ...setup, ...pending });
+
+/** Edited SQL can have hundreds of interleavings at each level, too many to run in one task. */
+async function change(patch: Partial<Setup>): Promise<void> {
+  const changes = { ...pending, ...patch };
+  pending = changes;
+  if (setup.own) await runInSlices(analyzeLevels(patchSetup(setup, changes)));
+  if (pending !== changes) return;
+  pending = null;
+  if (controller) changeSettings(controller, setup, changes);
+}
+
 const useSql = (exploration: Exploration) =>
   controller?.configure?.(toTypedConfig(exploration), { startsNewRun: true });
+
+async function useRewrite(exploration: Exploration): Promise<void> {
+  const original = setup;
+  await runInSlices(analyzeLevels(exploration));
+  if (setup === original) useSql(exploration);
+}
 
 // A history entry of 0.6.0 or before has no refusals.
 $effect(() => {
@@ -95,8 +115,8 @@ function applyFix(fix: Setup['fix']): void {
     >
       Edit the SQL
     </Button>
-    <FixMenu {setup} onfix={applyFix} onrewrite={useSql} />
-    <DatabaseMenu system={setup.system} onchange={(system) => change({ system })} />
+    <FixMenu {setup} onfix={applyFix} onrewrite={useRewrite} />
+    <DatabaseMenu system={chosen.system} onchange={(system) => change({ system })} />
     <div class="phone-level">
       <Menu
         label="Isolation level"
@@ -109,7 +129,7 @@ function applyFix(fix: Setup['fix']): void {
       />
     </div>
     <div class="retry">
-      <Toggle isOptional isOn={!!setup.again} ontoggle={() => change({ again: !setup.again })}>
+      <Toggle isOptional isOn={!!chosen.again} ontoggle={() => change({ again: !chosen.again })}>
         Retry aborted transactions
       </Toggle>
     </div>

@@ -1,10 +1,13 @@
 <script lang="ts">
+import { runInSlices } from '#core/slices.ts';
 import CodeEditor from '#drawing/CodeEditor.svelte';
 import Button from '#drawing/controls/Button.svelte';
 import type { Draft } from '#paste/draft.svelte.ts';
 import RestoreButton from '#paste/RestoreButton.svelte';
+import { Job } from '#player/jobs/job.svelte.ts';
 import type { Exploration } from '../engine/exploration/setup.ts';
 import type { SimulatorState } from '../engine/simulator/engine.ts';
+import { analyzeLevels } from '../engine/simulator/setup.ts';
 import { getEditableSql, parseEditedSql } from './edited-sql.ts';
 import type { InputError } from './parse-input.ts';
 import { SQL_TOKEN_PATTERN } from './sql-tokens.ts';
@@ -27,14 +30,37 @@ function finish(): void {
   onclose();
 }
 
-async function apply(): Promise<void> {
-  if (texts.join() === initialTexts.join()) return finish();
+/** An edit cancels the check, and so does closing the editor. */
+const check = new Job<number>();
+
+async function checkTexts(signal: AbortSignal): Promise<Exploration | InputError> {
   const parsed = await parseEditedSql(texts, current.setup);
+  if (!('message' in parsed))
+    await runInSlices(analyzeLevels(parsed), { isCancelled: () => signal.aborted });
+  return parsed;
+}
+
+function accept(parsed: Exploration | InputError): void {
   if ('message' in parsed) error = parsed;
   else {
     onapply(parsed);
     finish();
   }
+}
+
+function apply(): void {
+  if (texts.join() === initialTexts.join()) finish();
+  else check.start((_api, _report, signal) => checkTexts(signal), accept);
+}
+
+function edit(txn: number, text: string): void {
+  check.cancel();
+  draft.edit(texts.with(txn, text));
+}
+
+function onrestore(): void {
+  check.cancel();
+  error = null;
 }
 </script>
 
@@ -55,7 +81,7 @@ async function apply(): Promise<void> {
         wrapsLines
         errorLine={error?.txn === txn ? error.line : null}
         editable
-        oninput={(next) => draft.edit(texts.with(txn, next))}
+        oninput={(next) => edit(txn, next)}
       />
     </div>
   {/each}
@@ -66,9 +92,9 @@ async function apply(): Promise<void> {
         statement conditional. A new table gets sample rows, with <code>id</code> as its key.
       </p>
     {/if}
-    <RestoreButton {draft} subject="SQL" onrestore={() => (error = null)} />
+    <RestoreButton {draft} subject="SQL" {onrestore} />
     <Button onclick={onclose}>Cancel</Button>
-    <Button isMain onclick={apply}>Use this SQL</Button>
+    <Button isMain onclick={apply}>{check.busy ? 'Checking…' : 'Use this SQL'}</Button>
   </div>
 </div>
 

@@ -1,19 +1,19 @@
 import type { StageController } from '#player/stage.ts';
 import { getSupportedLevel } from '../engine/display/level-names.ts';
 import type { simulatorEngine } from '../engine/simulator/engine.ts';
-import type { Setup } from '../engine/simulator/setup.ts';
+import { atLevel, type Setup } from '../engine/simulator/setup.ts';
 
 type Controller = StageController<typeof simulatorEngine>;
 
-/** Changes some settings. Both sessions get the same level, which the database has to have. */
+/** Applies a change of settings. Both sessions get the same level, which the database has to have. */
+export function patchSetup(setup: Setup, patch: Partial<Setup>): Setup {
+  const patched = { ...setup, ...patch };
+  return atLevel(patched, getSupportedLevel(patched.system, patched.level));
+}
+
 export function changeSettings(controller: Controller, setup: Setup, patch: Partial<Setup>): void {
-  const { system, level, again } = { ...setup, ...patch };
-  controller.act({
-    type: 'configure',
-    system,
-    level: getSupportedLevel(system, level),
-    again,
-  });
+  const { system, level, again } = patchSetup(setup, patch);
+  controller.act({ type: 'configure', system, level, again });
 }
 
 /** Plays an interleaving from its first statement. */

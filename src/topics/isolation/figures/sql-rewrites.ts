@@ -1,8 +1,8 @@
-import { runInSlices } from '#core/slices.ts';
+import { runInSlices, type SlicedTask } from '#core/slices.ts';
 import { type Exploration, toConfig } from '../engine/exploration/setup.ts';
 import { getQuery } from '../engine/format-sql.ts';
 import type { Tally } from '../engine/interleavings.ts';
-import { analyzeSetup } from '../engine/simulator/setup.ts';
+import { analyzeSetupSliced } from '../engine/simulator/setup.ts';
 import { findSqlFixes, type SqlFix } from '../paste/sql/fixes/find-fixes.ts';
 import { formatGuard } from '../paste/sql/format.ts';
 import { withLevel } from '../paste/sql/set-level.ts';
@@ -39,11 +39,12 @@ function formatFix({ config, setupSql }: SqlFix, { own, system, second }: Explor
 }
 
 /** Formats each interleaving's verdict and final rows, without a table that a fix adds for its lock. */
-function formatOutcomes(fixed: Exploration, { own }: Exploration): string {
+function* formatOutcomes(fixed: Exploration, { own }: Exploration): SlicedTask<number, string> {
   const isOriginal = (rows: string) =>
     own!.script!.tables.some(({ name }) => rows.startsWith(`${name}: `));
-  return analyzeSetup(fixed)
-    .outcomes.map(({ left, verdict }) => `${left.split('; ').filter(isOriginal).sort()} ${verdict}`)
+  const { outcomes } = yield* analyzeSetupSliced(fixed);
+  return outcomes
+    .map(({ left, verdict }) => `${left.split('; ').filter(isOriginal).sort()} ${verdict}`)
     .join();
 }
 
@@ -54,15 +55,14 @@ export async function listRewrites(
 ): Promise<readonly SqlRewrite[]> {
   const hasAnomaly = ({ nearest }: Tally) => nearest !== null;
   const fixes = await runInSlices(findSqlFixes(toConfig(current), hasAnomaly), { isCancelled });
+  const format = (fixed: Exploration) =>
+    runInSlices(formatOutcomes(fixed, current), { isCancelled });
   const rewrites: SqlRewrite[] = [];
   for (const fix of fixes.filter(({ id }) => id !== 'level')) {
     const { txns, script } = fix.config;
     const intended = { ...current, own: { ...current.own!, txns, script: script! } };
     const exploration = await parseEditedSql(formatFix(fix, current), intended);
-    if (
-      !('message' in exploration) &&
-      formatOutcomes(exploration, current) === formatOutcomes(intended, current)
-    )
+    if (!('message' in exploration) && (await format(exploration)) === (await format(intended)))
       rewrites.push({ title: fix.title, exploration });
   }
   return rewrites;

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { runToEnd } from '#core/slices.ts';
+import { runToEnd, type SlicedTask } from '#core/slices.ts';
 import { CASES } from '../cases.ts';
 import {
   type Exploration,
@@ -87,14 +87,30 @@ export function describeSql(setup: Setup): string {
 const analysisCache = new Map<string, Analysis>();
 
 /** Runs all interleavings. Memoized. */
-export function analyzeSetup(setup: Setup): Analysis {
+export const analyzeSetup = (setup: Setup): Analysis => runToEnd(analyzeSetupSliced(setup));
+
+export function* analyzeSetupSliced(setup: Setup): SlicedTask<number, Analysis> {
   const key = JSON.stringify(setup);
   const cached = analysisCache.get(key);
   if (cached) return cached;
   const config = toFixedConfig(setup);
-  const outcomes = runToEnd(runAllInterleavings(config, setup.again));
+  const outcomes = yield* runAllInterleavings(config, setup.again);
   const stops = outcomes.some(({ trace }) => trace.some(isStopToken));
   const analysis = { config, outcomes, tally: stops ? null : tallyOutcomes(outcomes) };
   analysisCache.set(key, analysis);
   return analysis;
+}
+
+/** Returns the setup with both sessions at one level. */
+export const atLevel = (setup: Setup, level: string): Setup => ({
+  ...setup,
+  level,
+  second: undefined,
+});
+
+/** Memoizes a setup at each of its database's levels, all of which the simulator shows at once. */
+export function* analyzeLevels(setup: Setup): SlicedTask<number, void> {
+  yield* analyzeSetupSliced(setup);
+  for (const { id } of findSystem(setup.system)!.levels)
+    yield* analyzeSetupSliced(atLevel(setup, id));
 }

@@ -10,7 +10,7 @@ import { analyzeSetup, FIX_IDS, getSetupError, type Setup } from '../../engine/s
 interface Props {
   setup: Setup;
   onfix: (fix: Setup['fix']) => void;
-  onrewrite: (exploration: Exploration) => void;
+  onrewrite: (exploration: Exploration) => Promise<void>;
 }
 const { setup, onfix, onrewrite }: Props = $props();
 
@@ -40,9 +40,9 @@ $effect(() => {
   return () => (isStale = true);
 });
 
-function select(value: string): void {
+async function select(value: string): Promise<void> {
   const rewrite = rewrites.find(({ title }) => title === value);
-  if (rewrite) onrewrite(rewrite.exploration);
+  if (rewrite) await onrewrite(rewrite.exploration);
   else onfix(FIX_IDS.find((id) => id === value));
 }
 </script>

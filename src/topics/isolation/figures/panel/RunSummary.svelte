@@ -1,7 +1,7 @@
 <script lang="ts">
 import { getStage } from '#player/stage-context.ts';
 import { findOutcome, type simulatorEngine } from '../../engine/simulator/engine.ts';
-import { analyzeSetup } from '../../engine/simulator/setup.ts';
+import { analyzeSetup, atLevel } from '../../engine/simulator/setup.ts';
 import { changeSettings } from '../commands.ts';
 import LevelTable from './LevelTable.svelte';
 import Verdict from './Verdict.svelte';
@@ -24,9 +24,7 @@ const { setup, database } = $derived(frame.state);
     <LevelTable
       system={setup.system}
       level={setup.level}
-      getTally={hasCounts
-        ? (level) => analyzeSetup({ ...setup, level, second: undefined }).tally
-        : undefined}
+      getTally={hasCounts ? (level) => analyzeSetup(atLevel(setup, level)).tally : undefined}
       onchange={controller && ((level) => changeSettings(controller, setup, { level }))}
     />
   {/if}
