@@ -6,7 +6,11 @@ import { createContext, onDestroy, type Snippet } from 'svelte';
  * legend is below the picture, `action` below the caption, and the settings last.
  */
 export interface StageParts {
-  /** State that the mechanism acts on, and the reader's actions on it. Always visible. */
+  /**
+   * State that the mechanism acts on, and the reader's actions on it. Always visible. A panel that
+   * is too high scrolls to the element with `aria-current`, `data-current` or the class `changed`,
+   * or else to the row that changed last.
+   */
   readonly panel?: Snippet | undefined;
   /** Place of the panel in a figure of 900 px or more. Default: beside the picture. */
   readonly panelPlace?: 'beside' | 'below' | undefined;

@@ -3,7 +3,10 @@ import * as v from 'valibot';
 const text = v.pipe(v.string(), v.nonEmpty());
 
 const frontMatterSchema = v.object({
-  /** Paper, specification or manual that describes the mechanism; the original, if there is one. */
+  /**
+   * Paper, specification or manual that describes the mechanism. Without an original one, cite a
+   * standard account or the documentation of the simulated system.
+   */
   source: v.object({
     title: text,
     /** Authors and year, or the manual or standard that contains the text. */
