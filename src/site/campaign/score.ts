@@ -48,7 +48,10 @@ const SYMBOLS: Readonly<Record<Mark, string>> = { open: '⬜', done: '🟩', hel
 export const formatSymbols = (results: readonly LevelResult[], pars: Pars): string =>
   results.map((result, index) => SYMBOLS[getMark(result, pars[index]!)]).join('');
 
-/** Formats results as in `results=11.5.8h.-.5.13.s.15`: moves, `h` for help, `s` for the search. */
+/**
+ * Formats results as in `results=11.5.8h.-.5.13.s.15`. Each entry is a level's moves, with `h` after
+ * a win with help, `s` for the search, or `-` for a level that is not done.
+ */
 export function formatFragment(results: readonly LevelResult[]): string {
   const parts = results.map((result) => {
     if (result === null) return '-';

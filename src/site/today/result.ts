@@ -46,7 +46,10 @@ export function addGame(
   };
 }
 
-/** Formats a day's result, such as `Second attempt □■`; `null` before the first win. */
+/**
+ * Formats a day's result, such as `Second attempt □■`, in which ■ is a success and □ a failure.
+ * Returns `null` before the first win.
+ */
 export function formatResult(kind: KindId, record: DayRecord, par: number): string | null {
   const { tries, usedHint } = record;
   const best = Math.min(...tries.flatMap(({ moves, isWon }) => (isWon ? [moves] : [])));
