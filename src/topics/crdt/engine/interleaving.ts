@@ -68,7 +68,11 @@ const intrusions = new WeakMap<Doc, Intrusion | null>();
  * A character and each of its two origins are neighbours: its author saw them side by side. A text is
  * interleaved if a visible character lies between two neighbours, and is concurrent with both.
  *
- * - A deleted neighbour counts as long as its passage has visible text on that side.
+ * - Text that is typed after a merge is concurrent with nothing, so it changes no verdict.
+ * - A deleted neighbour counts as long as its passage has visible text on that side. The passage is
+ *   its author's text that is concurrent with the intruding character, up to the nearest text that
+ *   both authors had when they typed, including text that its author received later. A deletion can
+ *   therefore end an interleaving, but cannot cause one.
  * - A character may lose its right origin to text that is concurrent with its left origin, because it
  *   can then stay next to only one of the two (Lemma 5 of "The Art of the Fugue").
  */

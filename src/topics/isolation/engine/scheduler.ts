@@ -41,8 +41,11 @@ export interface Config {
   /** ID of the case whose wording (`display/wording.ts`) the captions use. */
   readonly story?: string;
   /**
-   * Present for typed SQL: the lines at which a run stops. Its client also sends the lines after a
-   * duplicate key, whereas any other client rolls back after an error.
+   * Present for typed SQL: the lines at which a run stops. On MySQL, MariaDB and SQLite, its client
+   * also sends the lines after a duplicate key, whereas any other client rolls back after an error.
+   * It still rolls back after SQLite's write on an outdated snapshot, since no later write could
+   * succeed. A failed NOWAIT on MySQL or MariaDB stops the run, because the session would go on
+   * without the row.
    */
   readonly refusals?: readonly Refusal[];
 }

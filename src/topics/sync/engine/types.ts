@@ -19,8 +19,15 @@ export type Payload = (typeof PAYLOADS)[number];
 export const OPERATIONS = ['book', 'any', 'cancel'] as const;
 
 /**
- * Closer looks at one system. `workers` has the stages of Convex's server, and `http` has Braid's
- * messages. The other two store an Automerge document in a row, which an UPDATE replaces or merges.
+ * Closer looks at one system.
+ *
+ * - `workers`: Convex's mutations and queries wait in a sync worker until the action `run`. A query
+ *   reads all seats, so every write makes it run again.
+ * - `http`: each of Simpleton's messages has a form in Braid-HTTP, in which the table is a text.
+ * - `row-replace`, `row-merge`: a push carries the whole Automerge document, and each log entry is a
+ *   version of a PostgreSQL row, which an UPDATE replaces or merges.
+ *
+ * In `workers` and `http`, Ben's phone starts offline, so that the run shows how it subscribes.
  */
 export const VARIANTS = ['workers', 'http', 'row-replace', 'row-merge'] as const;
 export type Variant = (typeof VARIANTS)[number];

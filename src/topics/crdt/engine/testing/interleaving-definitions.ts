@@ -30,7 +30,7 @@ export function splitsPassage(replica: Replica): boolean {
   });
 }
 
-/** The README's definition, without the shortcuts of the engine. */
+/** The definition at `findIntrusion`, without the shortcuts of the engine. */
 export function meetsDefinition(replica: Replica): boolean {
   const { doc } = replica;
   const seen = createSeenTest(replica);

@@ -1,4 +1,10 @@
-/** Records seeded random histories on real servers: `node record.ts [first seed] [count] > FILE`. */
+/**
+ * Records seeded random histories on real servers, on loopback and in a temporary folder. It
+ * needs Debian's PostgreSQL 15, and root to run the servers as the user `postgres`. The arguments
+ * are the first seed and the count:
+ *
+ *     node record.ts 1 30 | gzip -9n > ../recordings/postgres-seeded.ndjson.gz
+ */
 
 import { createTemplate } from '#core/testing/servers/postgres.ts';
 import type { Observation } from '../../engine/history.ts';
