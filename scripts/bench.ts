@@ -194,6 +194,18 @@ function printTasks(heading: string, pages: readonly PageTasks[]): void {
   );
 }
 
+/**
+ * Parts that can be named after `npm run bench --`. The default is all.
+ *
+ * - `engines` times optimized engines against their references, and `inputs` large inputs.
+ * - `steps` times a step, `long-runs` one after many random actions, and `timeline` one with the
+ *   Timeline open.
+ * - `starts`, `playing` and `scrolling` measure the long tasks while a figure starts on a slow
+ *   phone, Raft plays, or an article scrolls.
+ *
+ * `TOPICS=raft,saga` limits `steps`, `long-runs` and `scrolling`, and also takes `simulators` and
+ * `pieces`. `BEFORE=<folder of another build>` adds ratios to `steps` and `scrolling`.
+ */
 const BENCHMARKS: Readonly<Record<string, () => void | Promise<void>>> = {
   engines: printEngines,
   inputs: printInputs,

@@ -2,8 +2,8 @@ import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 /**
- * Rules of `docs/developing/browsers.md` that the browser tests, on localhost and without
- * extensions, would miss.
+ * Rules that the browser tests, on localhost and without extensions, would miss. Plain HTTP has no
+ * `navigator.clipboard`, and Dark Reader makes a figure's labels unreadable.
  */
 
 const sources = globSync('src/**/*.{ts,svelte,astro}', { exclude: ['**/*.test.ts'] }).map(
