@@ -10,7 +10,7 @@ export interface PastedCase {
   readonly facts: Readonly<Record<string, unknown>>;
   /** Conclusions that would be wrong or harmful. */
   readonly never: readonly string[];
-  /** Acceptable reply of a grammar that does not support the text, in prose. */
+  /** What cannot be concluded from the text, often with a way to find out, in prose. */
   readonly ifNotKnown?: string;
 }
 
