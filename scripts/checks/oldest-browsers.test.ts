@@ -60,7 +60,7 @@ function listFeatures(css: string, nodes: Nodes = parseCss(css).children): reado
       const { property, value } = node;
       if (nodes.some((each) => 'property' in each && each.property === `-webkit-${property}`))
         return [];
-      // Until 26.2, Safari ignores this shorthand if it has anything but the line.
+      // Until 26.2, Safari ignores this shorthand if it has more than the line, so use longhands.
       if (property === 'text-decoration' && value.includes(' '))
         return ['properties.text-decoration.includes_thickness'];
       return [

@@ -98,7 +98,10 @@ const getPathCommands = ({ d }: ElementSnapshot) => d?.replaceAll(/[^a-z]/gi, ''
 export const canMorph = (a: ElementSnapshot, b: ElementSnapshot): boolean =>
   getPathCommands(a) === getPathCommands(b);
 
-/** Tests whether path data can be animated. Otherwise a path is only translated. */
+/**
+ * Tests whether path data can be animated, which WebKit cannot do. Otherwise a path is only
+ * translated, and has its new shape from the start of the step.
+ */
 const supportsPathAnimation = (): boolean => CSS.supports('d', 'path("M0 0")');
 
 /**

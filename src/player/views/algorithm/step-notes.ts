@@ -5,7 +5,10 @@ export const isStruckOut = (
   isOff: (rule: string) => boolean,
 ): boolean => (rule !== undefined && isOff(rule)) || alsoStruckBy.some(isOff);
 
-/** Builder of a `StepReading`, for a source's `read`. */
+/**
+ * Builder of a `StepReading`, for a source's `read`. A line that ran is yellow, a passed check is
+ * pale yellow with “goes on”, and a struck line that would have acted is red.
+ */
 export class StepNotes<Id extends string> implements StepReading {
   readonly ran: Id[] = [];
   readonly passed: Id[] = [];

@@ -44,6 +44,7 @@ const MIN_FOLDED_FRAMES = 9;
 /** Extent of a column. A run that scrolls even at `min` gets `scrolling`, which is easier to read. */
 const PITCH_PX = { min: 9, scrolling: 12, max: 40 } as const;
 const MAX_HOP_PX = 96;
+/** Most columns that a slide or an export shows, up to the current frame. */
 const STATIC_COLUMNS = 30;
 /** Part of the visible axis in which “now” may move, and its place after the axis has scrolled. */
 const NOW_SHARE = { min: 0.25, max: 0.9, scrolled: 0.6 } as const;
