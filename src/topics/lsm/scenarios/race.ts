@@ -3,7 +3,14 @@ import { getConfiguredScenario } from '#core/configure.ts';
 import { type AnyScenario, defineScenario } from '#core/engine.ts';
 import { runInSlices } from '#core/slices.ts';
 import { focusOnAppends } from '../engine/race/appends.ts';
-import { getLaneSnapshots, type Race, raceCourse, raceEngine } from '../engine/race/engine.ts';
+import {
+  type Lane,
+  type Race,
+  type RaceState,
+  raceCourse,
+  raceEngine,
+} from '../engine/race/engine.ts';
+import { getLaneSnapshot } from '../engine/race/lane-snapshot.ts';
 import { createRaceSpec, DEFAULT_INPUTS, type RaceInputs, raceInputsSchema } from './race-load.ts';
 
 type RecordingName = 'overwrites' | 'in-order' | 'small' | 'large' | 'today';
@@ -38,6 +45,22 @@ type ScenarioOptions = Pick<AnyScenario, 'id' | 'title' | 'summary' | 'opening'>
   Partial<Pick<AnyScenario, 'labels' | 'phases' | 'isNarrated'>> &
   ({ readonly config: Race } | { load(): Promise<Race> });
 
+const highestPeaks = new WeakMap<
+  Race,
+  { readonly lanes: readonly Lane[]; readonly peak: number }
+>();
+
+/** Whether a store has needed the largest disk of the whole race. */
+function hasReachedHighestPeak({ race, userBytes }: RaceState): boolean {
+  if (!highestPeaks.has(race)) {
+    const peaks = race.lanes.map((lane) => getLaneSnapshot(lane, race.bytes).peak);
+    const peak = Math.max(...peaks);
+    highestPeaks.set(race, { lanes: race.lanes.filter((_, i) => peaks[i] === peak), peak });
+  }
+  const { lanes, peak } = highestPeaks.get(race)!;
+  return lanes.some((lane) => getLaneSnapshot(lane, userBytes).peak === peak);
+}
+
 const createRaceScenario = (options: ScenarioOptions): AnyScenario =>
   defineScenario(raceEngine, {
     configInputs: { schema: raceInputsSchema, compute: computeRace },
@@ -46,14 +69,7 @@ const createRaceScenario = (options: ScenarioOptions): AnyScenario =>
     maxFrames: 200,
     phases: { 'client writes': 0 },
     labels: {
-      // The moment of the largest disk that any of them needs.
-      'most-disk': ({ state }) => {
-        const { race } = state;
-        const highestPeak = Math.max(
-          ...getLaneSnapshots({ race, userBytes: race.bytes }).map(({ peak }) => peak),
-        );
-        return getLaneSnapshots(state).some(({ peak }) => peak === highestPeak);
-      },
+      'most-disk': ({ state }) => hasReachedHighestPeak(state),
       end: ({ state }) => state.userBytes === state.race.bytes,
     },
     figures: ['Race'],
