@@ -12,6 +12,11 @@ interface Props {
   onchange?: ((level: string) => void) | undefined;
 }
 const { system, level, getTally, onchange }: Props = $props();
+
+/** Two fractions with longer numbers would touch. The grid's heading has the total too. */
+const MAX_SHOWN_TOTAL = 99;
+const formatCount = (count: number, { orders }: Tally): string =>
+  orders > MAX_SHOWN_TOTAL ? String(count) : `${count}/${orders}`;
 </script>
 
 <div class={['levels', { counted: getTally }]} role="group" aria-label="Isolation level">
@@ -31,8 +36,8 @@ const { system, level, getTally, onchange }: Props = $props();
     >
       <span class="level">{getLevelTitle(system, id)}</span>
       {#if getTally}
-        <span class={{ wrong: anomalies }}>{tally ? `${anomalies}/${tally.orders}` : '?'}</span>
-        <span>{tally ? `${tally.aborts}/${tally.orders}` : '?'}</span>
+        <span class={{ wrong: anomalies }}>{tally ? formatCount(anomalies!, tally) : '?'}</span>
+        <span>{tally ? formatCount(tally.aborts, tally) : '?'}</span>
       {/if}
     </button>
   {/each}
