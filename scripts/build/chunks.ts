@@ -13,7 +13,6 @@ export const MODULES = {
     'core/base-path.ts',
     'player/loading/early-input.ts',
     'player/browser/figure-events.ts',
-    'player/game/best.ts',
     'player/browser/page-url.ts',
     'player/loading/retry-load.ts',
     'site/article/reader-presence.ts',
@@ -38,7 +37,6 @@ export const MODULES = {
     'drawing/controls/Menu.svelte',
     'drawing/controls/Slider.svelte',
     'drawing/Stage.svelte',
-    'drawing/controls/Switch.svelte',
     'drawing/controls/Toggle.svelte',
     'drawing/colours.ts',
     'drawing/description.svelte.ts',
@@ -151,6 +149,8 @@ const SCALE_LIBRARY = /\/node_modules\/d3-[\w-]+\//;
 export const CHUNK_GROUPS: CodeSplittingGroup[] = [
   { name: 'page', test: (id) => id.includes('preload-helper') || isIn(id, 'page'), priority: 3 },
   { name: 'libraries', test: SHARED_LIBRARY, minShareCount: 10, priority: 2 },
+  // In `page`, Valibot would delay the first paint, and few pages need it that early.
+  { name: 'schemas', test: /\/node_modules\/valibot\//, priority: 2 },
   { name: 'arrays', test: ARRAY_LIBRARY, minShareCount: 10, priority: 2 },
   { name: 'scales', test: SCALE_LIBRARY, minShareCount: 10, priority: 2 },
   { name: 'rules', test: (id) => isIn(id, 'rules'), priority: 2 },
