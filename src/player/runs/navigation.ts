@@ -1,11 +1,7 @@
 import { type AnyScenario, loadConfig } from '#core/engine.ts';
 import { runInSlices } from '#core/slices.ts';
-import {
-  createMainRun,
-  type Deviation,
-  openRunSliced,
-  openTimelineSliced,
-} from '#core/timeline.ts';
+import { createMainRun, type Deviation, openRunSliced } from '#core/timeline.ts';
+import { prepareTimeline } from '../loading/prepare-timeline.ts';
 import { retryLoad } from '../loading/retry-load.ts';
 import type { Player } from '../player.svelte.ts';
 
@@ -36,7 +32,7 @@ export class Navigation {
   ): Promise<void> {
     const request = ++this.#requests;
     const scenario = await retryLoad(() => loadConfig(definition));
-    const main = await runInSlices(openTimelineSliced(scenario));
+    const main = await runInSlices(prepareTimeline(scenario));
     const timeline = await runInSlices(
       openRunSliced(main, { ...createMainRun(scenario), deviations }),
     );
