@@ -87,6 +87,11 @@ test('edited SQL is run, fixed from the menu, and kept in the link', async ({ pa
   await figure.root.getByLabel('Apply a fix').selectOption('SELECT … FOR UPDATE');
   await expect(locate(figure, 'session-0')).toContainText('FOR UPDATE');
   await expect(figure.picture.locator('.wrong')).toHaveCount(0);
+  await test.step('a database without FOR UPDATE is refused, and the menu returns', async () => {
+    await figure.root.getByLabel('Database').selectOption('sqlite-3');
+    await expect(figure.caption).toContainText(/SQLite.*FOR UPDATE/);
+    await expect(figure.root.getByLabel('Database')).toHaveValue('postgresql-15');
+  });
   await test.step('SQL of another database is refused, or stops the run', async () => {
     const upsert =
       'BEGIN;\nINSERT INTO stock (id, n) VALUES (1, 5) ON CONFLICT DO NOTHING;\nCOMMIT;';

@@ -9,7 +9,7 @@ import { getStage } from '#player/stage-context.ts';
 import { getLevelTitle } from '../engine/display/level-names.ts';
 import type { Exploration } from '../engine/exploration/setup.ts';
 import type { simulatorEngine } from '../engine/simulator/engine.ts';
-import { analyzeLevels, analyzeSetup, type Setup, toTypedConfig } from '../engine/simulator/setup.ts';
+import { analyzeLevels, analyzeSetup, getSetupError, type Setup, toTypedConfig } from '../engine/simulator/setup.ts';
 import { findSystem } from '../engine/systems/levels.ts';
 import { addRefusals } from '../scenarios/settings.ts';
 import { changeSettings, patchSetup, replayOrder } from './commands.ts';
@@ -47,10 +47,12 @@ const chosen = $derived({ ...setup, ...pending });
 async function change(patch: Partial<Setup>): Promise<void> {
   const changes = { ...pending, ...patch };
   pending = changes;
-  if (setup.own) await runInSlices(analyzeLevels(patchSetup(setup, changes)));
+  const next = patchSetup(setup, changes);
+  if (next.own && !getSetupError(next)) await runInSlices(analyzeLevels(next));
   if (pending !== changes) return;
   pending = null;
-  if (controller) changeSettings(controller, setup, changes);
+  // The reader may have opened another run meanwhile.
+  if (controller && setup.own === next.own) changeSettings(controller, setup, changes);
 }
 
 const useSql = (exploration: Exploration) =>
