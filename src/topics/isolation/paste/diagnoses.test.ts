@@ -230,3 +230,30 @@ test('the answer states its schema, rows, parameters and boundaries', async () =
   expect(assumptions).toMatch(/id = 1, id #2 = 2 .* id = 2, id #2 = 1/);
   expect(assumptions).toMatch(/lines 1 to 4/);
 });
+
+describe('remedies that were run on MySQL 9.6', () => {
+  // A failed INSERT keeps a shared lock on the row, so two requests that then update it deadlock.
+  test('a gap lock is avoided with an upsert, and not with a plain INSERT', async () => {
+    const [remedy] = (await getAnswer(load('gap-lock-two-keys'))).advice;
+    expect(remedy).toContain('ON DUPLICATE KEY UPDATE');
+    expect(remedy).not.toMatch(/insert first/i);
+  });
+
+  // A replica with STATEMENT stops with error 1666 once its source logs rows.
+  test('the log format for read committed concerns replicas too', async () => {
+    const [remedy] = (await getAnswer(load('gap-lock-two-keys'))).advice;
+    expect(remedy).toMatch(/binlog_format.*replica/);
+  });
+
+  // Source and replica updated different rows, because their keys were in a different order.
+  test('an upsert with several unique keys is unsafe for statement replication', async () => {
+    const { advice } = await getAnswer(
+      `CREATE TABLE users (id int PRIMARY KEY, name text) ENGINE=InnoDB;\n${inTransaction(
+        'SELECT * FROM users WHERE id = 7;',
+        '-- if no row:',
+        "INSERT INTO users (id, name) VALUES (7, 'Ann');",
+      )}`,
+    );
+    expect(advice.find((text) => text.includes('ON DUPLICATE KEY'))).toMatch(/STATEMENT.*replica/);
+  });
+});

@@ -31,7 +31,7 @@ const ERRORS: Readonly<Record<string, { readonly name: string; readonly remedy: 
   duplicate: {
     name: 'Unique violation',
     remedy:
-      'Catch the duplicate key error. If the new values may overwrite the row, use an upsert: ON CONFLICT in PostgreSQL and SQLite, ON DUPLICATE KEY UPDATE in MySQL and MariaDB, where a match in any unique key overwrites that row.',
+      'Catch the duplicate key error. If the new values may overwrite the row, use an upsert: ON CONFLICT in PostgreSQL and SQLite, ON DUPLICATE KEY UPDATE in MySQL and MariaDB, where a match in any unique key overwrites that row. With several such keys and binlog_format=STATEMENT, a replica can overwrite a different row.',
   },
   locked: { name: 'Lock not available', remedy: RETRY },
 };

@@ -24,5 +24,5 @@ export function describeGapLock({ config, lines }: CompiledSql): string | null {
     });
   });
   if (!one || !other) return null;
-  return `Line ${one.line} finds no row, so InnoDB takes a gap lock where the row would be. Both transactions can lock the same gap, and each INSERT then waits for the other transaction. If the row has a unique key, insert first and handle the duplicate key error, or use read committed, which takes no gap lock here, but refuses writes with binlog_format=STATEMENT. Without that key, either change allows duplicate rows.`;
+  return `Line ${one.line} finds no row, so InnoDB takes a gap lock where the row would be. Both transactions can lock the same gap, and each INSERT then waits for the other transaction. If the row has a unique key, start with INSERT … ON DUPLICATE KEY UPDATE k = k, where k is a column of that key. This creates the row or locks the existing one. Or use read committed, which takes no gap lock here, and handle the duplicate key error. Its writes need binlog_format=ROW or MIXED, also on replicas. Without a unique key, either change allows duplicate rows.`;
 }
