@@ -119,13 +119,10 @@ const diagnosePortMapping: DiagnosisRule = ({
       'portMapping',
     ];
   }
-  if (!wan)
-    return portMapping ? ['The port is forwarded.', 'The router granted the port mapping.'] : null;
+  const granted = 'The router granted the port mapping, which leads only to the host named in it.';
+  if (!wan) return portMapping ? ['The port is forwarded.', granted] : null;
   return portMapping
-    ? [
-        'The port is forwarded.',
-        `The router granted the port mapping. Its WAN address ${wan} is public.`,
-      ]
+    ? ['The port is forwarded.', `${granted} The router’s WAN address ${wan} is public.`]
     : [
         'The router’s WAN address is public.',
         `The router has a public address, ${wan}, which port forwarding requires.`,

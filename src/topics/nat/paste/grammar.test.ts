@@ -107,7 +107,7 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
   'router-page': CARRIER,
   'upnpc-conflict': {
     summary: /supports UPnP.*rejected port 27015/,
-    advice: [/192\.168\.1\.95 itself.*other than 27015/],
+    advice: [/27015.*different external port.*192\.168\.1\.95 itself/],
     missing: [/upnpc -l/],
     never: /carrier|is off/,
   },

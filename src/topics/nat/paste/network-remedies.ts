@@ -22,7 +22,7 @@ function adviseOnFinding(network: NetworkReport): readonly string[] | null {
     ];
   if (refused)
     return [
-      `Request the mapping from ${refused.client} itself, or use a port other than ${refused.port} if the program allows it.`,
+      `If another host holds port ${refused.port}, request a different external port, which peers must then use. Otherwise, check that the request comes from ${refused.client} itself.`,
     ];
   if (hasDoubleNat(network))
     return [
