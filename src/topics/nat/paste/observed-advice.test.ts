@@ -24,3 +24,41 @@ describe('miniupnpd 2.3.1, where a second host holds the port', () => {
     expect(summary).toMatch(/only.* host/);
   });
 });
+
+describe('Tailscale 1.96 behind Linux NATs', () => {
+  const netcheck = (varies: string, portMapping = '') =>
+    read('* UDP: true', `* MappingVariesByDestIP: ${varies}`, `* PortMapping: ${portMapping}`);
+
+  // A node advertises its own port, so it stayed relayed with 41642 forwarded to 41641.
+  test('a forwarded port keeps its number, and a second node needs its own', async () => {
+    const forward = (await netcheck('true')).advice.find((text) => text.includes('41641'));
+    expect(forward).toMatch(/same .*number/);
+    expect(forward).toContain('--port');
+  });
+
+  // The router offered UPnP and PCP, and the node stayed relayed.
+  test('port mapping is advised only with a public WAN address', async () => {
+    const { advice } = await netcheck('true');
+    expect(advice.find((text) => text.includes('UPnP'))).toMatch(/WAN address/);
+  });
+
+  // With a carrier’s address, upnpc 2.2.4 prints no ExternalIPAddress.
+  test('the WAN address is not sought with upnpc alone', async () => {
+    const { missing } = await netcheck('true', 'UPnP, PCP');
+    expect(missing.find((text) => text.includes('WAN address'))).toMatch(/status page/);
+  });
+
+  // With one STUN server, the field stayed empty in every run.
+  test('a repeated netcheck needs two relays', async () => {
+    const { missing } = await netcheck('');
+    expect(missing.find((text) => text.includes('netcheck'))).toMatch(/two relays/);
+  });
+
+  // The command rejects the name that the warning prints, and a user other than root.
+  test('a home relay is tested by its code, as root', async () => {
+    const { advice } = await read(
+      "Tailscale could not connect to the 'Region one' relay server. Your Internet connection might be down, or the server might be temporarily unavailable.",
+    );
+    expect(advice[0]).toMatch(/sudo tailscale debug derp.*code.*netcheck/);
+  });
+});

@@ -12,7 +12,7 @@ import { hasCarrierNat, isOffline } from './pair.ts';
 /** A test of the mapping that runs where the text came from. */
 const suggestMappingTest = ({ programs }: NetworkReport): string =>
   programs.has('tailscale')
-    ? '“tailscale netcheck” again'
+    ? '“tailscale netcheck” again, while at least two relays answer over UDP'
     : programs.has('console') || programs.has('router')
       ? '“tailscale netcheck” on a computer in the same network (no account is needed)'
       : '“tailscale netcheck”, or “stunclient --mode behavior SERVER” with a server that has two addresses';
@@ -67,7 +67,7 @@ export function listOpenQuestions(network: NetworkReport): readonly string[] {
     findings.mapping !== 'endpoint-independent'
   ) {
     missing.push(
-      'Whether the router’s WAN address is public, which a port mapping requires: run “upnpc -s” and read ExternalIPAddress.',
+      'Whether the router’s WAN address is public, which a port mapping requires: read it on the router’s status page.',
     );
   }
   if (findings.open) {

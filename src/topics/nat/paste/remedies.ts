@@ -16,8 +16,8 @@ interface AdviceContext {
   readonly names?: Readonly<Record<'a' | 'b', string>>;
 }
 
-const describePort = (programs: ReadonlySet<SourceProgram>): string =>
-  programs.has('tailscale') ? 'Tailscale’s UDP port (default: 41641)' : 'the program’s UDP port';
+const EXPOSED = 'This exposes the port to the internet.';
+const TAILSCALE_FORWARD = `Forward Tailscale’s UDP port (default: 41641) to this host, with the same external number. ${EXPOSED} Each further host needs its own port, which tailscaled’s --port sets. See <https://tailscale.com/docs/reference/faq/firewall-ports>.`;
 
 /** Advice that connects any pair; a browser has no TURN server unless one is configured. */
 export const TURN_ADVICE =
@@ -26,11 +26,13 @@ export const TURN_ADVICE =
 /** Each with its cost or its condition. */
 const ADVICE_TEMPLATES: Partial<Record<RemedyId, (context: AdviceContext) => string>> = {
   ask: () =>
-    'Enable UPnP or NAT-PMP on the router. Any program in this network can then open a public port.',
+    'Enable UPnP or NAT-PMP on the router, if its WAN address is public. Any program in this network can then open a public port.',
   'static-port': () =>
     'On pfSense or OPNsense, enable Static Port in the outbound NAT rule for this host’s UDP. Two hosts with that rule cannot use the same source port for the same destination.',
   forward: ({ programs }) =>
-    `Forward ${describePort(programs)} to this host. This exposes the port to the internet.`,
+    programs.has('tailscale')
+      ? TAILSCALE_FORWARD
+      : `Forward the program’s UDP port to this host. ${EXPOSED}`,
   ipv6: ({ ipv6 }) =>
     ipv6
       ? 'Use IPv6 if the peer also has it.'

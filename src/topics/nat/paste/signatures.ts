@@ -156,7 +156,7 @@ export const SIGNATURES: readonly ErrorSignature[] = [
     cause:
       'Peers first reach this host through its home relay (DERP server), so new connections can fail, including direct ones. The warning also appears briefly after a start or a change of relay.',
     remedy:
-      'If it persists, run “tailscale debug derp REGION”, and check outbound HTTPS from this host. For your own relay, check its name, port and certificate. Tailscale advises against running it behind an HTTP proxy. See <https://tailscale.com/docs/reference/derp-servers>.',
+      'If it persists, run “sudo tailscale debug derp CODE” with the relay’s short code from “tailscale netcheck”, and check outbound HTTPS from this host. For your own relay, check its name, port and certificate. Tailscale advises against running it behind an HTTP proxy. See <https://tailscale.com/docs/reference/derp-servers>.',
     source: 'Tailscale, package health',
     section: 'relays-turn',
   },

@@ -64,7 +64,7 @@ export function analyzeRelays({ relays, networks }: Evidence): AnswerPart {
     assumesAbsent: ['a relay’s latency'],
     causes: silent.slice(0, MAX_LISTED_ENTRIES).map(({ line }) => line),
     advice: [
-      `If you run that relay, check that it is up and that its STUN port (UDP 3478 by default) is open. Test it with “tailscale debug derp ${codes[0]}”.`,
+      `If you run that relay, check that it is up and that its STUN port (UDP 3478 by default) is open. Test it with “sudo tailscale debug derp ${codes[0]}”.`,
     ],
   };
 }
