@@ -126,7 +126,7 @@ export const NETBIRD_RULES: readonly LineRule[] = [
     ([, bytes]) => createFieldObservation('transfer', bytes!, 'bytes received and sent'),
   ],
   createIgnoreRule(
-    /^(?:Peers detail:|NetBird IP:|Public key:|-- detail --|Direct: |Relay server address:|Last connection update:|Quantum resistance:|Routes:|Networks:|Latency:|Daemon version:|CLI version:|Management:|Signal:|Relays:|Nameservers:|FQDN:|Interface type:|Peers count:|OS:|Profile:|NetBird IPv6:|Wireguard port:|Lazy connection:|SSH Server:|Forwarding rules:|Events:)/,
+    /^(?:Peers detail:|NetBird IP:|Public key:|-- detail --|Direct: |Relay server address:|Last connection update:|Quantum resistance(?: mechanism)?:|Routes:|Networks:|Latency:|Daemon version:|CLI version:|Management:|Signal:|Relays:|Nameservers:|FQDN:|Interface type:|Peers count:|OS:|Profile:|NetBird IPv6:|Wireguard port:|Lazy connection:|(?:SSH|VNC) Server:|Session expires:|Forwarding rules:|Events:)/,
     'another field of netbird',
   ),
 ];

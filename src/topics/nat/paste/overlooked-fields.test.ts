@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { readText } from '#paste/read-text.ts';
 import { getAllText } from '#paste/testing/signatures.ts';
 import { reading } from './grammar.ts';
+import { parseLinePart } from './lines.ts';
 
 const read = async (...lines: string[]) => (await readText(lines.join('\n'), reading)).answer;
 
@@ -89,4 +90,12 @@ test('a denied peer address does not hide a later refusal', async () => {
     'session 002: realm <r> user <u>: incoming packet ALLOCATE processed, error 437: Mismatched allocation',
   );
   expect(summary).toContain('437');
+});
+
+test.each([
+  'VNC Server: Disabled',
+  'Quantum resistance mechanism: ML-KEM',
+  'Session expires: 2027-01-10T01:00:00Z (in 23h 5m)',
+])('the field “%s” of NetBird 0.86 is known', (line) => {
+  expect(parseLinePart(line)).toMatchObject({ kind: 'nothing' });
 });
