@@ -52,9 +52,12 @@ const kindCache = new WeakMap<readonly Outcome[], readonly Kind[]>();
 
 function listKinds(config: Config, outcomes: readonly Outcome[]): readonly Kind[] {
   const start = createInitialState(config);
+  // After a lock wait, many interleavings send their statements in the same order.
+  const names = new Map<string, string>();
   const named = outcomes.map(({ order, sent, trace, verdict }, index) => {
     if (typeof verdict === 'string') {
-      const name = nameAnomaly(start, sent);
+      const name = names.get(sent.join()) ?? nameAnomaly(start, sent);
+      names.set(sent.join(), name);
       return { index, label: SHORT_NAMES[name] ?? name, tone: 'wrong' } as const;
     }
     if (trace.some(isStopToken)) return { index, label: 'no result', tone: 'aborted' } as const;
