@@ -9,7 +9,13 @@ import { getStage } from '#player/stage-context.ts';
 import { getLevelTitle } from '../engine/display/level-names.ts';
 import type { Exploration } from '../engine/exploration/setup.ts';
 import type { simulatorEngine } from '../engine/simulator/engine.ts';
-import { analyzeLevels, analyzeSetup, getSetupError, type Setup, toTypedConfig } from '../engine/simulator/setup.ts';
+import {
+  analyzeLevels,
+  analyzeSetup,
+  getSetupError,
+  type Setup,
+  toTypedConfig,
+} from '../engine/simulator/setup.ts';
 import { findSystem } from '../engine/systems/levels.ts';
 import { addRefusals } from '../scenarios/settings.ts';
 import { changeSettings, patchSetup, replayOrder } from './commands.ts';
