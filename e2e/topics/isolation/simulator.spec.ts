@@ -89,7 +89,7 @@ test('edited SQL is run, fixed from the menu, and kept in the link', async ({ pa
   await expect(figure.picture.locator('.wrong')).toHaveCount(0);
   await test.step('a database without FOR UPDATE is refused, and the menu returns', async () => {
     await figure.root.getByLabel('Database').selectOption('sqlite-3');
-    await expect(figure.caption).toContainText(/SQLite.*FOR UPDATE/);
+    await expect(figure.notice).toContainText(/SQLite.*FOR UPDATE/);
     await expect(figure.root.getByLabel('Database')).toHaveValue('postgresql-15');
   });
   await test.step('SQL of another database is refused, or stops the run', async () => {
@@ -98,7 +98,8 @@ test('edited SQL is run, fixed from the menu, and kept in the link', async ({ pa
     await figure.press('Edit the SQL');
     await editor(1).fill(upsert.replace('ON CONFLICT DO NOTHING', 'ON DUPLICATE KEY UPDATE n = 5'));
     await figure.press('Use this SQL');
-    await expect(figure.root.getByRole('alert')).toContainText(/PostgreSQL.*ON DUPLICATE KEY/);
+    const error = figure.root.getByRole('group', { name: 'Edit the SQL' }).getByRole('alert');
+    await expect(error).toContainText(/PostgreSQL.*ON DUPLICATE KEY/);
     await editor(1).fill(upsert);
     await figure.press('Use this SQL');
     await expect(locate(figure, 'session-0')).toContainText('INSERT');
