@@ -206,11 +206,17 @@ test('the words for the ear are there at once, and those for the eye when it has
   await expect(figure.caption).toHaveCSS('opacity', '1');
 });
 
-test('the hidden layout is left out while stepping, and returns at its width', async ({ page }) => {
+test('hydration and steps leave out the hidden layout, which returns at its width', async ({
+  page,
+}) => {
   const figure = await FigureView.open(page, '/embed/pieces/merkle-tree/?f=1');
   const phoneTexts = figure.root.locator('.picture .narrow text');
-  await figure.press('Step');
+  const wideTexts = figure.root.locator('.picture .is-wide-only text');
   await expect(phoneTexts).toHaveCount(0);
   await page.setViewportSize({ width: 390, height: 844 });
-  await expect(phoneTexts.getByText('k=2')).toBeVisible();
+  await expect(phoneTexts.getByText('k=1').first()).toBeVisible();
+  await figure.press('Step');
+  await expect(wideTexts).toHaveCount(0);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await expect(wideTexts.getByText('k=2')).toBeVisible();
 });

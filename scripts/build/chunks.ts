@@ -39,6 +39,7 @@ export const MODULES = {
     'drawing/controls/Toggle.svelte',
     'drawing/colours.ts',
     'drawing/description.svelte.ts',
+    'drawing/hidden-layout.ts',
     'drawing/panel-outlet.svelte.ts',
     'drawing/percent.ts',
   ],

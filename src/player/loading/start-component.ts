@@ -1,4 +1,5 @@
 import { type Component, hydrate, mount } from 'svelte';
+import { withoutHiddenLayout } from '#drawing/hidden-layout.ts';
 import { followTranslation } from '../browser/translation.ts';
 
 const CONTROLS = 'a, button, input, select, textarea, summary, [tabindex]';
@@ -31,9 +32,12 @@ export function startComponent<Props extends object, Exports extends object>(
   options: { readonly target: Element; readonly props: Props },
 ): Exports {
   const { target } = options;
-  const start = target.firstChild && !target.querySelector('font') ? hydrate : mount;
-  const render = () => start(component as Component<object, Exports>, options);
-  const exports = start === mount && target.firstChild ? replaceMarkup(target, render) : render();
+  const start = (method: typeof mount): Exports =>
+    method(component as Component<object, Exports>, options);
+  let exports: Exports;
+  if (!target.firstChild) exports = start(mount);
+  else if (target.querySelector('font')) exports = replaceMarkup(target, () => start(mount));
+  else exports = withoutHiddenLayout(target, () => start(hydrate));
   followTranslation(target);
   return exports;
 }
