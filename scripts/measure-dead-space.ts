@@ -68,7 +68,9 @@ for (const viewport of VIEWPORTS) {
   const all: number[] = [];
   for (const path of paths) {
     await page.goto(path);
-    await page.waitForSelector('html:not([data-deferred])');
+    await page.waitForSelector('[data-deferred] [data-mount]:not([data-laid-out])', {
+      state: 'detached',
+    });
     await page.evaluate(() => document.fonts.ready);
     const shares = await measurePage(page);
     const worst = [...shares].filter(([, share]) => share > LIMIT);

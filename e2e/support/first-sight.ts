@@ -89,7 +89,9 @@ async function layOutAllPictures(page: Page): Promise<void> {
 
 /** Expects every figure of the page to show its controls, labels and state on each screen. */
 export async function expectWholeAtFirstSight(page: Page): Promise<void> {
-  await page.waitForSelector('html:not([data-deferred])');
+  await page.waitForSelector('[data-deferred] [data-mount]:not([data-laid-out])', {
+    state: 'detached',
+  });
   await page.evaluate(() => document.fonts.ready);
   await layOutAllPictures(page);
   // Every figure is measured as if it were current, with caption and bar in their own places.

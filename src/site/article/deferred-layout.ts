@@ -4,20 +4,22 @@ import { prefetchAllowed } from './reader-presence.ts';
  * Parts of an article for which `narrative.css` defers the layout. Those after the text come first:
  * their parent is the whole article, which is cheap to check for repainting while its docks are empty.
  */
-const PARTS = [
-  '.narrative ~ :is(.table, .sources)',
-  '.result-slot figure',
-  '.figure-mount > .figure',
-];
+const PARTS = ['.narrative ~ :is(.table, .sources)', '.result-slot figure', '[data-mount]'];
 
-const { dataset } = document.documentElement;
-const finish = (): boolean => delete dataset.deferred;
+/** Removing `data-deferred` at the end would restyle all figures in one task, so each part is marked. */
+const pending =
+  'deferred' in document.documentElement.dataset
+    ? PARTS.flatMap((selector) => [...document.querySelectorAll(selector)])
+    : [];
+
+function release(part: Element): void {
+  part.setAttribute('data-laid-out', '');
+  part.closest('.dock')?.setAttribute('data-laid-out', '');
+}
 
 async function layOutEach(): Promise<void> {
-  for (const part of PARTS.flatMap((selector) => [...document.querySelectorAll(selector)])) {
-    if (dataset.deferred === undefined) return;
-    part.setAttribute('data-laid-out', '');
-    part.closest('.dock')?.setAttribute('data-laid-out', '');
+  for (let part = pending.shift(); part; part = pending.shift()) {
+    release(part);
     // Measuring lays out the part and its dock in this task, and leaves only the painting for later.
     part.getBoundingClientRect();
     await new Promise((resume) => setTimeout(resume));
@@ -29,7 +31,7 @@ async function layOutEach(): Promise<void> {
  * laid out one at a time, after the first paint, since together they would block a slow phone.
  * `Article.astro` sets `data-deferred`. A click or a key ends it, because it may jump to an anchor.
  */
-export const figuresLaidOut = prefetchAllowed.then(layOutEach).then(finish);
+export const figuresLaidOut = prefetchAllowed.then(layOutEach);
 
 for (const type of ['click', 'keydown'])
-  addEventListener(type, finish, { capture: true, once: true });
+  addEventListener(type, () => pending.splice(0).forEach(release), { capture: true, once: true });

@@ -41,6 +41,8 @@ const PRELOAD_DELAY_MS = 100;
 /** Number of later triggers whose scenarios are loaded ahead. */
 const TRIGGERS_AHEAD = 2;
 
+const nextTask = (): Promise<void> => new Promise((resume) => setTimeout(resume));
+
 /**
  * Keeps a page's figures at the frames that its text describes. Scrolling stays native, and
  * changes neither the focus nor the URL.
@@ -75,9 +77,10 @@ export class Narrative {
 
   static async start(root: HTMLElement): Promise<Narrative> {
     const narrative = new Narrative(root);
+    // Measuring the docks and restyling the text get a task each.
+    await nextTask();
     await narrative.#placement.start(narrative.#scenes[0]!);
-    // Masking restyles the text, which gets a task of its own.
-    await new Promise((resume) => setTimeout(resume));
+    await nextTask();
     for (const { dock } of narrative.#scenes) maskAfterQuestions(dock);
     narrative.#mutePassages();
     narrative.#listen(root);
