@@ -118,6 +118,16 @@ test('the copies of figures for print have no hydration markers', () => {
   expect(stills.filter((still) => still.includes('<!--')).length).toBe(0);
 });
 
+test('the first paint of an article waits for its introduction, and no longer', () => {
+  const article = read('/articles/paxos-board-game/');
+  const expected = article.querySelector('head link[rel=expect][blocking=render]')!;
+  const end = article.querySelector(expected.getAttribute('href')!)!;
+  const [opening, second] = article.querySelectorAll('[data-mount]');
+  const introduction = opening!.closest('.dock')!.querySelectorAll('> p').at(-1)!;
+  expect(end.range[0]).toBeGreaterThan(introduction.range[0]);
+  expect(end.range[0]).toBeLessThan(second!.range[0]);
+});
+
 test('the numbered figures of an article have different titles', () => {
   for (const path of articles) {
     const html = readWithoutStills(path);
