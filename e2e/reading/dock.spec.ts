@@ -163,6 +163,15 @@ test('a dock stays with the passage under it, and hands over to the next figure'
       await scroll(page, 50);
     }
   });
+
+  await test.step('a tag takes the free end of a row, whose frame is not drawn', async () => {
+    await read(page.locator('.passage[data-figure=compaction][data-frame=first-copy]'));
+    const tag = page.locator('#compaction .mark-tag');
+    await expect(tag).toHaveText('written a 4th time');
+    const row = await getBox(page.locator('#compaction .tray.output').filter({ visible: true }));
+    await expect.poll(async () => (await getBox(tag)).top).toBeGreaterThanOrEqual(row.top);
+    expect((await getBox(tag)).bottom).toBeLessThanOrEqual(row.bottom);
+  });
 });
 
 test('the reader keeps their place without scroll anchoring, as in WebKit', async ({ page }) => {

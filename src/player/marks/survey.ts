@@ -133,8 +133,9 @@ export class Survey {
     if (element instanceof HTMLElement) return this.#coverWords(element);
     if (element instanceof SVGLineElement) return coverRing(this.#measureLine(element));
     if (!(element instanceof SVGGeometryElement)) return [];
-    if (element instanceof SVGPathElement && getComputedStyle(element).fill === 'none')
-      return this.#coverPath(element);
+    const { fill, stroke } = getComputedStyle(element);
+    if (fill === 'none' && stroke === 'none') return [];
+    if (fill === 'none' && element instanceof SVGPathElement) return this.#coverPath(element);
     const box = this.#toBox(element.getBoundingClientRect());
     return getArea(box) < BACKGROUND_AREA || element.closest('[data-part]') ? [box] : [];
   }
