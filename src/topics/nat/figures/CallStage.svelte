@@ -67,7 +67,7 @@ describePicture(() => ({
       sends[side] ? 'sending' : 'stopped',
       describeHole(side),
       isDropping(call, side) ? 'dropped' : hasPicture(call, side) ? 'accepted' : 'none',
-      hasPicture(call, side) ? 'the other person' : 'no picture',
+      hasPicture(call, side) ? 'the other person' : 'no video',
     ]),
   ],
 }));

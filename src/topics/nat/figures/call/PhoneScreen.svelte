@@ -50,7 +50,7 @@ const corner = $derived({ x: 8, y: height - own.height - 8 });
     {@render children()}
   {:else if !hasPicture}
     <text x={width * (isUpright ? 0.62 : 0.5)} y={height * (isUpright ? 0.56 : 0.46)}>
-      No picture
+      No video
     </text>
   {/if}
   <svg {...corner} {...own}>
