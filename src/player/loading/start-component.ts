@@ -32,12 +32,12 @@ export function startComponent<Props extends object, Exports extends object>(
   options: { readonly target: Element; readonly props: Props },
 ): Exports {
   const { target } = options;
-  const start = (method: typeof mount): Exports =>
-    method(component as Component<object, Exports>, options);
+  const root = component as Component<object, Exports>;
   let exports: Exports;
-  if (!target.firstChild) exports = start(mount);
-  else if (target.querySelector('font')) exports = replaceMarkup(target, () => start(mount));
-  else exports = withoutHiddenLayout(target, () => start(hydrate));
+  if (!target.firstChild) exports = mount(root, options);
+  else if (target.querySelector('font'))
+    exports = replaceMarkup(target, () => mount(root, options));
+  else exports = withoutHiddenLayout(target, () => hydrate(root, options));
   followTranslation(target);
   return exports;
 }
