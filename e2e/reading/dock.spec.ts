@@ -165,9 +165,10 @@ test('a dock stays with the passage under it, and hands over to the next figure'
   });
 
   await test.step('a tag takes the free end of a row, whose frame is not drawn', async () => {
-    await read(page.locator('.passage[data-figure=compaction][data-frame=first-copy]'));
+    const pointer = page.locator('a.points[data-points=compaction][data-frame=first-copy]');
+    await read(page.locator('.passage', { has: pointer }));
     const tag = page.locator('#compaction .mark-tag');
-    await expect(tag).toHaveText('written a 4th time');
+    await expect(tag).toHaveText((await pointer.getAttribute('data-note'))!);
     const row = await getBox(page.locator('#compaction .tray.output').filter({ visible: true }));
     await expect.poll(async () => (await getBox(tag)).top).toBeGreaterThanOrEqual(row.top);
     expect((await getBox(tag)).bottom).toBeLessThanOrEqual(row.bottom);

@@ -15,6 +15,7 @@ export const MODULES = {
     'player/browser/figure-events.ts',
     'player/browser/page-url.ts',
     'player/loading/retry-load.ts',
+    'site/article/next-task.ts',
     'site/article/reader-presence.ts',
     'site/article/reading-line.ts',
     'site/article/running-figures.ts',

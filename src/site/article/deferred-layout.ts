@@ -1,3 +1,4 @@
+import { nextTask } from './next-task.ts';
 import { prefetchAllowed } from './reader-presence.ts';
 
 /**
@@ -22,7 +23,7 @@ async function layOutEach(): Promise<void> {
     release(part);
     // Measuring lays out the part and its dock in this task, and leaves only the painting for later.
     part.getBoundingClientRect();
-    await new Promise((resume) => setTimeout(resume));
+    await nextTask();
   }
 }
 

@@ -3,6 +3,7 @@ import { isEmbedPage } from '#player/browser/page-url.ts';
 import { retryLoad } from '#player/loading/retry-load.ts';
 import { figuresLaidOut } from './deferred-layout.ts';
 import type { Narrative } from './narrative/narrative.ts';
+import { nextTask } from './next-task.ts';
 import { prefetchAllowed, readerPresent } from './reader-presence.ts';
 import { linkedMount, startForRequest, startOnce } from './running-figures.ts';
 import { shrinkToFit } from './shrink-figures.ts';
@@ -69,7 +70,7 @@ async function requestFirstFigure(isReaderPresent: boolean): Promise<void> {
     if (preloads) link.setAttribute('rel', 'modulepreload');
     // In the body, a link would restyle the figure that follows it.
     document.head.append(link);
-    await Promise.race([readerPresent, new Promise((resume) => setTimeout(resume))]);
+    await Promise.race([readerPresent, nextTask()]);
   }
 }
 

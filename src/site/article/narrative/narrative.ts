@@ -1,5 +1,6 @@
 import { type FrameChange, onFrameChange, requestFrame } from '#player/browser/figure-events.ts';
 import { type Guest, loadGuest } from '../guests.ts';
+import { nextTask } from '../next-task.ts';
 import { isOpenedByLink, jumpToAnchor, unfold } from './anchors.ts';
 import { Exploration } from './exploration.ts';
 import { FigurePlacement } from './figure-placement.ts';
@@ -40,8 +41,6 @@ import {
 const PRELOAD_DELAY_MS = 100;
 /** Number of later triggers whose scenarios are loaded ahead. */
 const TRIGGERS_AHEAD = 2;
-
-const nextTask = (): Promise<void> => new Promise((resume) => setTimeout(resume));
 
 /**
  * Keeps a page's figures at the frames that its text describes. Scrolling stays native, and
